@@ -68,7 +68,7 @@ from k8sarch.sandbox.limits import (
     API_NODES_MAX,
     API_SOCKETS_MAX,
     API_WATCHES_MAX,
-    size_problem,
+    find_size_problem,
 )
 from k8sarch.site.asgi_types import Receive, Scope, Send
 
@@ -297,7 +297,7 @@ class Gateway:
                 "the body of the request was in an unknown format - accepted media types include: "
                 f"application/json, {protobuf.MEDIA_TYPE}"
             )
-        if problem := size_problem(document, self.nodes_max):
+        if problem := find_size_problem(document, self.nodes_max):
             raise BadRequest(f"the object {problem}")
         return document
 

@@ -17,7 +17,7 @@ from urllib.parse import parse_qs
 from k8sarch.cluster import Document, StatusError
 from k8sarch.gateway import spdy
 from k8sarch.gateway.container_sockets import send_on_channel
-from k8sarch.sandbox.limits import FRAME_PERIOD, TUNNEL_FRAMES_A_SECOND, TUNNEL_FRAMES_BURST
+from k8sarch.sandbox.limits import FRAME_PERIOD, TUNNEL_FRAMES_BURST, TUNNEL_FRAMES_PER_SECOND
 from k8sarch.site.asgi_types import Receive, Send
 from k8sarch.site.limits import Bucket
 
@@ -46,7 +46,7 @@ class Forwarding:
     def __init__(self, path: str, receive: Receive, send: Send, ask: Ask) -> None:
         self.path, self.receive, self.send, self.ask = path, receive, send, ask
         self.reader, self.writer = spdy.Reader(), spdy.Writer()
-        self.frames = Bucket(TUNNEL_FRAMES_A_SECOND, TUNNEL_FRAMES_BURST)
+        self.frames = Bucket(TUNNEL_FRAMES_PER_SECOND, TUNNEL_FRAMES_BURST)
         self.errors: dict[str, int] = {}  # number of a connection → its stream for errors
         self.channels: dict[int, Channel] = {}  # stream for data → its connection
 

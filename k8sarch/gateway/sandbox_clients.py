@@ -44,11 +44,11 @@ from k8sarch.sandbox.limits import (
     CLIENT_WATCH_MAX,
     CLIENT_WATCHES_MAX,
     CLOCK_PERIOD,
-    COMMANDS_A_SECOND,
     COMMANDS_BURST,
+    COMMANDS_PER_SECOND,
     FRAME_PERIOD,
     MANIFEST_LINE_MAX,
-    reasons_budget,
+    create_questions_budget,
 )
 from k8sarch.sandbox.protocol.requests import LimitReached, RequestError
 from k8sarch.site.asgi_types import Receive, Scope, Send
@@ -75,8 +75,8 @@ class SandboxGateway(Gateway):
     def __init__(self, sandbox: sandboxes.Sandbox) -> None:
         super().__init__(sandbox.cluster, 1)
         self.sandbox = sandbox
-        self.commands = Bucket(COMMANDS_A_SECOND, COMMANDS_BURST)
-        self.reading = reasons_budget()
+        self.commands = Bucket(COMMANDS_PER_SECOND, COMMANDS_BURST)
+        self.reading = create_questions_budget()
         self._computing = asyncio.Lock()
         self.ends: dict[int, asyncio.Task[None]] = {}  # number of a watch → the task that ends it in time
         self._socket_limits: set[asyncio.Timeout] = set()  # the time limits of open WebSockets

@@ -18,14 +18,14 @@ TICK_BUDGET = 0.035  # real seconds of computing in one frame period, for all sa
 # The budget during a failover. If the running clusters need more, their clocks slow down.
 TICK_BUDGET_IN_FAILOVER = 0.008
 LONG_SLICE = 0.05  # CPU seconds of a slice after which its sandbox rests: a single event can take that long
-RESTS = 4  # times the length of that slice: so one sandbox never takes more than a fifth of a core
+REST_FACTOR = 4  # times the length of that slice: so one sandbox never takes more than a fifth of a core
 # A sandbox is busy for BUSY_KEPT real seconds after a long slice. The busy sandboxes of members also rest
-# together, for BUSY_RESTS times the length of the slice. So they never take more than a third of a core,
-# however many there are.
-BUSY_RESTS = 2
+# together, for BUSY_REST_FACTOR times the length of the slice. So they never take more than a third of a
+# core, however many there are.
+BUSY_REST_FACTOR = 2
 BUSY_KEPT = 60.0
 # Real seconds after a long slice in which no cluster computes. A request needs several loop iterations.
-PAUSE = 0.02
+PAUSE_AFTER_LONG_SLICE = 0.02
 # The part of a core for the requests and long slices of one account (see engine/core/cpu_shares.py), and for
 # those of all visitors who are in no class. Each may use CPU_BURST seconds at once.
 CPU_SHARE = 0.25
@@ -44,13 +44,13 @@ RESTART_DELAY = 1.0  # real seconds until the clock task restarts after an error
 
 # Clusters that run in every tick; if there are more, the quiet ones take turns. A turn costs as much as a
 # third of a second of a quiet cluster, because the processor's caches have none of its data.
-CROWD = 10
+CROWD_SIZE = 10
 # The most ticks between two turns of a quiet cluster in a crowd or a failover. This is usually one second.
 QUIET_TURN_MAX = 20
 FAST_FRAME_MAX = 4  # in a crowd, a fast cluster gets a frame at least every fourth tick
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet
 # In a crowd, turns get rarer after a command: the wait is this fraction of the time since the command.
-WAITS_AFTER_COMMAND = 1 / 2
+TURN_DELAY_FRACTION = 1 / 2
 QUIET_CHECK_TURNS = 4  # in a crowd, the timers and the task of a quiet cluster are checked every fourth turn
 
 # Frames
@@ -58,7 +58,7 @@ QUIET_CHECK_TURNS = 4  # in a crowd, the timers and the task of a quiet cluster 
 STILL_PERIOD = 0.5  # real seconds between frames in which only the clock has moved
 TIMERS_PERIOD = 0.4  # real seconds between two updates of a sandbox's timers
 TIMERS_SHOWN = 24  # rows of timers; those tied to a command come first, the rest is only counted
-SOON_PERIOD = 1.0  # real seconds that minor changes may wait for others on the map
+MINOR_CHANGE_PERIOD = 1.0  # real seconds that minor changes may wait for others on the map
 ROUTINE_PERIOD = 2.0  # real seconds that rates and lease renewals may wait; the page runs its own clock
 # Real seconds after a frame in which served visitors wait. The shop has two a second, so they come in pairs.
 VISITORS_PERIOD = 0.8
@@ -66,37 +66,39 @@ HIDDEN_PERIOD = 5.0  # real seconds between two frames for a hidden tab
 KEPT_ROWS_MAX = 2_000  # changes of rows kept for a page that lost its connection
 KEPT_SECONDS = 120.0  # and for how long
 PRINTED_KEPT = 40  # outputs of kubectl kept for such a page; a page shows no more
-PRINTED_LETTERS_MAX = 1_000_000  # of one such output, and of all that are kept
-ROW_LETTERS_MAX = 600  # of a text in a row of the projection; a name has up to 253
+PRINTED_LENGTH_MAX = 1_000_000  # of one such output, and of all that are kept
+ROW_LENGTH_MAX = 600  # of a text in a row of the projection; a name has up to 253
 
 # Sockets
 
-UNSEEN_MAX = 256  # unacknowledged messages, after which a page gets a whole projection instead of a backlog
-UNSEEN_BYTES_MAX = 1024 * 1024
-SEEN_WAIT_MAX = 30.0  # real seconds that a message may stay unacknowledged until its connection is closed
+UNACKED_MESSAGES_MAX = (
+    256  # unacknowledged messages, after which a page gets a whole projection instead of a backlog
+)
+UNACKED_BYTES_MAX = 1024 * 1024
+ACK_TIMEOUT = 30.0  # real seconds that a message may stay unacknowledged until its connection is closed
 # Acknowledgements wait behind a request. If it takes longer than this (real seconds), that time starts again.
 SLOW_ANSWER = 1.0
 BEAT_PERIOD = 3.0  # real seconds of silence on a socket before a heartbeat; a page gives up after eight
 ACCEPT_WAIT_MAX = 30.0  # real seconds in which a socket gets heartbeats while it waits to be served
 EARLY_BYTES_MAX = 4_096  # a waiting socket may send this much; a page only says hello
-SOCKETS_A_SANDBOX = 40  # a class that watches one sandbox
-SOCKETS_A_PERSON = 5
+SOCKETS_PER_SANDBOX = 40  # a class that watches one sandbox
+SOCKETS_PER_PERSON = 5
 # For visitors without an account who are in no class. The system allows this process OPEN_FILES connections.
-SOCKETS_OF_VISITORS = 2_000
-SOCKETS_A_NETWORK = 1_000
+VISITORS_SOCKETS_MAX = 2_000
+SOCKETS_PER_NETWORK = 1_000
 
 # Requests of a page
 
 MESSAGE_BYTES_MAX = 64 * 1024  # one WebSocket message from a page; the longest real one is a kubectl command
-LINE_LETTERS_MAX = 2_000  # one typed command
-MANIFEST_LETTERS_MAX = 32_000  # a whole tutorial application; its YAML is read in 40 ms
-MANIFEST_LINE_MAX = 2 * MANIFEST_LETTERS_MAX  # the same as a command, in which JSON escapes some characters
-COMMANDS_A_SECOND = 20  # nobody clicks faster; a script should use the API
+LINE_LENGTH_MAX = 2_000  # one typed command
+MANIFEST_LENGTH_MAX = 32_000  # a whole tutorial application; its YAML is read in 40 ms
+MANIFEST_LINE_MAX = 2 * MANIFEST_LENGTH_MAX  # the same as a command, in which JSON escapes some characters
+COMMANDS_PER_SECOND = 20  # nobody clicks faster; a script should use the API
 COMMANDS_BURST = 60
-READS_A_SECOND = 4  # requests of a drawer; an open one sends two a second while the clock runs
+READS_PER_SECOND = 4  # requests of a drawer; an open one sends two a second while the clock runs
 READS_BURST = 12
-SEEN_A_SECOND = 20  # acknowledgements; a page sends one every few seconds
-SEEN_BURST = 60
+ACKS_PER_SECOND = 20  # acknowledgements; a page sends one every few seconds
+ACKS_BURST = 60
 START_OVER_PERIOD = 1.0  # real seconds between two restarts of one sandbox: each leaves a cluster to free
 
 # Questions, scenes and views of messages
@@ -105,15 +107,17 @@ ANSWER_COST_MAX = 150_000  # units of the cost meter for one question, record or
 VIEW_PERIOD = 0.25  # real seconds between two updates of a scene or a view of messages
 MESSAGES_KEPT = 4_000  # of one cluster, while a view shows messages: 20 to 40 s of a quiet one
 MESSAGES_SHOWN = 1_500  # of those kept; a view is made from them
-RING_WINDOW = 10_000_000  # microseconds before a view was opened whose messages are replayed
-RING_SPEED_MAX = 60  # cluster seconds a second; at a higher speed messages are not recorded
-REASONS_SPENT = 0.1  # real seconds of computing a second for the questions and component views of one sandbox
-REASONS_BURST = 1.0  # real seconds of computing that may be used at once
+MESSAGES_REPLAY_WINDOW = 10_000_000  # microseconds before a view was opened whose messages are replayed
+MESSAGES_SPEED_MAX = 60  # cluster seconds a second; at a higher speed messages are not recorded
+QUESTIONS_CPU_SHARE = (
+    0.1  # real seconds of computing a second for the questions and component views of one sandbox
+)
+QUESTIONS_CPU_BURST = 1.0  # real seconds of computing that may be used at once
 LIFELINES_MAX = 8  # programs in one view of messages
 VIEWS_BUDGET = 0.008  # real seconds of a tick's computing for all these views together
-OLDER_PERIOD = 2.0  # real seconds between two replays of older history in a sandbox
+HISTORY_REPLAY_PERIOD = 2.0  # real seconds between two replays of older history in a sandbox
 HISTORY_MAX = 20_000  # changes that are replayed at once for a question about older history
-REFERENCE_LETTERS_MAX = 600  # a kind, a namespace and a name of 253 letters at most each
+REFERENCE_LENGTH_MAX = 600  # a kind, a namespace and a name of 253 letters at most each
 GRAPH_BOXES_MAX = 60  # of one ownership graph; the rest is counted in a sentence
 GRAPH_MORE_LINES_MAX = 10  # arrows from further owners; Graphviz needs minutes for thousands
 
@@ -135,7 +139,7 @@ SNAPSHOTS_BYTES_MAX = 192 * 1024 * 1024  # all snapshots in the memory of this p
 SNAPSHOT_FILE_BYTES_MAX = 2 * 1024 * 1024 * 1024  # those on disk: an hour of 70 busy clusters
 DISK_RESERVE = 1024 * 1024 * 1024  # free bytes that snapshots leave to the database
 # snapshots compressed in a second at most; a hundred clusters at x1 take one in that time
-SNAPSHOTS_PACKED = 2
+SNAPSHOTS_PACKED_PER_SECOND = 2
 
 # Moving in time
 
@@ -170,12 +174,14 @@ LOOK_AHEAD_MAX = 600_000_000
 STRETCH_BYTES_MAX = 12 * 1024 * 1024
 STRETCH_REPLAY_COST_MAX = 150_000
 # Samples are at least SAMPLE_SPACING microseconds apart. In a long stretch, a page gets a new one at least
-# SAMPLES_OF_A_STRETCH times, which is about as often as from a running cluster.
+# SAMPLES_PER_STRETCH times, which is about as often as from a running cluster.
 SAMPLE_SPACING = 4_000_000
-SAMPLES_OF_A_STRETCH = 12
+SAMPLES_PER_STRETCH = 12
 SCENES_SAMPLED = 6
 RESTORE_WORK = SNAPSHOT_SPACING // 5  # work that takes as long as replacing a cluster by a snapshot
-SHARED_FROM = 20_000_000  # microseconds; a shared stretch of this length gets a snapshot near its end
+SHARED_STRETCH_SNAPSHOT_FROM = (
+    20_000_000  # microseconds; a shared stretch of this length gets a snapshot near its end
+)
 # How far the clock of an incident runs by itself until a part is done. The learner may know a faster repair,
 # and the time counts for a mark.
 INCIDENT_FORECAST_MAX = 60_000_000
@@ -210,7 +216,7 @@ VISITORS_MEMORY_MAX = 2 * NETWORK_MEMORY_MAX
 # real seconds that a full server keeps the place of a page that left, because it may be reloading
 PLACE_KEPT = 5.0
 QUEUE_MAX = 2_000  # visitors' sandboxes that wait for a place, and as many others; 500 bytes each
-ANSWER_TO_CALL_MAX = 10.0  # real seconds that a called page has to join
+QUEUE_JOIN_TIMEOUT = 10.0  # real seconds that a called page has to join
 IDLE_MAX = 1_800  # real seconds without a viewer until a sandbox is unloaded (its tape stays)
 UNUSED_MAX = 40  # sandboxes without a viewer that stay in memory; a busy one takes about 25 MiB
 # real seconds without a viewer in which that limit does not apply: a class may be reloading
@@ -227,26 +233,28 @@ CLOCK_PERIOD = 1.0  # real seconds between two saves of the clocks
 # CLOCKS_WAIT_MAX periods. After a crash, each page reports how far its cluster had run.
 CLOCKS_SAVED = 30
 CLOCKS_WAIT_MAX = 5
-USED_PERIOD = 10.0  # real seconds between two saves while all sandboxes are dormant
+DORMANT_SAVE_PERIOD = 10.0  # real seconds between two saves while all sandboxes are dormant
 CHECKPOINT_PERIOD = 30.0  # real seconds between two checkpoints of a sandbox, at least
 # Work (branches.work_of) between them, which is done again after a crash: a minute of a quiet cluster. A
 # checkpoint is also a snapshot, so with this spacing a crowd needs no others.
 CHECKPOINT_WORK = SNAPSHOT_SPACING * 3 // 4
 # With more sandboxes than this, each gets its checkpoints sooner, because a failover replays all of them.
 CHECKPOINTS_SOONER_FROM = 50
-CHECKPOINTS_A_SECOND = 4  # each takes 30 ms of computing
+CHECKPOINTS_PER_SECOND = 4  # each takes 30 ms of computing
 # The newest changes, which a checkpoint has even if they are routine: a minute of a quiet cluster.
 CHECKPOINT_ROUTINE_KEPT = 250
 # all checkpoint files together: about 4,000 sandboxes; the oldest are deleted first
 CHECKPOINTS_BYTES_MAX = 2 * 1024 * 1024 * 1024
 # after a restart: microseconds to run at most, up to the last change that a page has shown
 CATCH_UP_MAX = 600_000_000
-CATCH_UP_SPENT = 0.25  # CPU seconds that catching up may take; not real seconds, as the machine may be busy
+CATCH_UP_CPU_SECONDS_MAX = (
+    0.25  # CPU seconds that catching up may take; not real seconds, as the machine may be busy
+)
 
 # What one person can store
 
-SANDBOXES_A_PERSON = 3  # besides those for the home page and the lessons
-HELPS_A_PERSON = 6  # copies that a helper keeps: one for each learner helped in a quarter of an hour
+SANDBOXES_PER_PERSON = 3  # besides those for the home page and the lessons
+HELP_COPIES_PER_PERSON = 6  # copies that a helper keeps: one for each learner helped in a quarter of an hour
 EXERCISES_KEPT = 32  # sandboxes of exercises that one person has; twice those of an exam
 TAPE_LINES_MAX = 2_000  # so that replaying a tape stays quick; after that the learner has to start over
 VISITOR_COMMANDS_MAX = 5_000  # in all clusters of a visitor who is in no class: 10 MB at most
@@ -255,28 +263,28 @@ VISITOR_ATTEMPTS_MAX = 10  # earlier attempts that are kept for each cluster of 
 # script would fill the disk otherwise.
 MEMBER_COMMANDS_MAX = 20_000
 MEMBER_ATTEMPTS_MAX = 200
-# Characters of commands longer than LINE_LETTERS_MAX, in all clusters of one person. The definitions of
+# Characters of commands longer than LINE_LENGTH_MAX, in all clusters of one person. The definitions of
 # Argo CD have 0.6 million.
-MANIFESTS_LETTERS_MAX = 12_000_000
+MANIFESTS_TOTAL_LENGTH_MAX = 12_000_000
 BRANCHES_PER_ATTEMPT = 100  # branches between two restarts, including dropped ones, whose commands stay
 # Characters of whole tapes in the export of a person's data. Each branch repeats the commands before its
 # fork, so further branches list only their own.
-EXPORTED_TAPES_LETTERS_MAX = 4_000_000
+EXPORTED_TAPES_LENGTH_MAX = 4_000_000
 
 # Moments
 
-MOMENTS_A_PERSON = 100  # a moment takes 10 to 100 kB of the database
-MOMENTS_A_DAY = 40  # for one person, in 24 hours
+MOMENTS_PER_PERSON = 100  # a moment takes 10 to 100 kB of the database
+MOMENTS_PER_DAY = 40  # for one person, in 24 hours
 MOMENTS_MAX = 20_000  # for all people, so that many new browsers cannot fill the disk
 MOMENTS_BYTES_MAX = 2 * 1024 * 1024 * 1024  # for all people: 20,000 ordinary moments
-VISITORS_MOMENTS = 0.5  # visitors who are in no class can use this part of the two limits above
+VISITORS_MOMENTS_SHARE = 0.5  # visitors who are in no class can use this part of the two limits above
 MOMENT_BYTES_MAX = 512 * 1024  # the content of one moment, compressed; and its tape
 MOMENT_JSON_BYTES_MAX = 8 * 1024 * 1024  # the same content as JSON, which each visit of its link parses
 MOMENT_ANSWERS_MAX = 1_500  # questions whose answers are saved with a moment
 MOMENT_ANSWERS_SECONDS = 3.0  # CPU seconds for these answers; an ordinary cluster takes less than one
-MOMENT_PATIENCE = 20.0  # real seconds that a moment waits for others, which are saved one by one
+MOMENT_QUEUE_TIMEOUT = 20.0  # real seconds that a moment waits for others, which are saved one by one
 RECORDED_POINTS = 16  # turning points before a moment that its embed plays; twice as many in all
-MOMENT_ACTS_MAX = 20  # commands whose consequences are saved with a moment, the latest ones
+MOMENT_COMMANDS_MAX = 20  # commands whose consequences are saved with a moment, the latest ones
 
 # Uploaded tapes
 
@@ -323,7 +331,7 @@ CLIENT_WATCHES_MAX = 20  # a dashboard in a terminal opens ten
 CLIENT_SOCKETS_MAX = 5
 # Frames in the WebSocket of one `kubectl port-forward`. A connection takes about six. One message can have
 # 10,000 frames, which would block the server.
-TUNNEL_FRAMES_A_SECOND = 200
+TUNNEL_FRAMES_PER_SECOND = 200
 TUNNEL_FRAMES_BURST = 1_000
 CLIENT_WATCH_MAX = 3_600.0  # real seconds until a watch ends; clients then open another
 # Microseconds of cluster time in which an API server has to answer a read: as long as kubectl waits for a
@@ -331,7 +339,7 @@ CLIENT_WATCH_MAX = 3_600.0  # real seconds until a watch ends; clients then open
 CLIENT_READ_WITHIN = 30_000_000
 
 # The web server must let through what a page may send.
-assert FRAMES_A_SECOND >= COMMANDS_A_SECOND + SEEN_A_SECOND
+assert FRAMES_A_SECOND >= COMMANDS_PER_SECOND + ACKS_PER_SECOND
 assert MESSAGE_BYTES_READ_MAX >= 2 * MESSAGE_BYTES_MAX
 assert max(TAPE_FILE_BYTES_MAX, CLIENT_BODY_BYTES_MAX) < WEB_BODY_BYTES_MAX
 
@@ -359,11 +367,11 @@ class Budget:
         self.spent += seconds
 
 
-def reasons_budget() -> Budget:
-    return Budget(REASONS_SPENT, REASONS_BURST)
+def create_questions_budget() -> Budget:
+    return Budget(QUESTIONS_CPU_SHARE, QUESTIONS_CPU_BURST)
 
 
-def size_problem(value: object, nodes_max: int = API_NODES_MAX) -> str:
+def find_size_problem(value: object, nodes_max: int = API_NODES_MAX) -> str:
     """Return how a JSON value exceeds the limits of size and depth, as the end of a sentence, or ""."""
     count, level = 0, [value]
     for _ in range(API_DEPTH_MAX + 1):

@@ -4,7 +4,7 @@ import re
 
 from playwright.sync_api import Page, expect
 
-from k8sarch.sandbox.limits import LINE_LETTERS_MAX
+from k8sarch.sandbox.limits import LINE_LENGTH_MAX
 from tests.browser.sandboxes import open_new
 from tests.browser.stage import box_of
 from tests.support.servers import Server
@@ -12,11 +12,11 @@ from tests.support.servers import Server
 
 def test_output_stays_with_its_line_after_a_refused_line(site: Server, page: Page):
     stage = open_new(page, site)
-    lines = ("kubectl", "get pods " + "x" * LINE_LETTERS_MAX, "get nodes", "get namespaces")
+    lines = ("kubectl", "get pods " + "x" * LINE_LENGTH_MAX, "get nodes", "get namespaces")
     answers = [stage.type(line) for line in lines]
 
     expect(answers[0]).to_contain_text("kubectl controls the Kubernetes cluster manager.")
-    expect(answers[1]).to_contain_text(f"1 to {LINE_LETTERS_MAX} printable characters")
+    expect(answers[1]).to_contain_text(f"1 to {LINE_LENGTH_MAX} printable characters")
     expect(answers[2]).to_contain_text("worker-1")
     expect(stage.screen).to_contain_text("kube-system")
 

@@ -218,7 +218,7 @@ async def api_text(record: SandboxRecord, client: Client) -> str:
 async def test_no_page_socket_or_export_tells_a_hidden_cause(monkeypatch):
     for limit in ("COMMANDS_BURST", "READS_BURST"):
         monkeypatch.setattr(f"k8sarch.sandbox.web.consumers.{limit}", 10_000)
-    for limit in ("SEEN_WAIT_MAX", "UNSEEN_MAX"):  # this client acknowledges nothing
+    for limit in ("ACK_TIMEOUT", "UNACKED_MESSAGES_MAX"):  # this client acknowledges nothing
         monkeypatch.setattr(f"k8sarch.sandbox.engine.delivery.connection.{limit}", 10_000)
     world = await create_world()
     client, records, leaks = world.clients["learner"], {}, []

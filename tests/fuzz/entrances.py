@@ -20,8 +20,8 @@ from k8sarch.explain.script import PLACEHOLDER
 from k8sarch.gateway import protobuf
 from k8sarch.sandbox.limits import (
     CLIENT_BODY_BYTES_MAX,
-    LINE_LETTERS_MAX,
-    MANIFEST_LETTERS_MAX,
+    LINE_LENGTH_MAX,
+    MANIFEST_LENGTH_MAX,
     TAPE_FILE_BYTES_MAX,
     TAPE_FILE_LINE_BYTES_MAX,
 )
@@ -100,9 +100,9 @@ def print_objects(target: Target, random: Random, kind: str) -> None:
 def type_hostile(target: Target, random: Random, line: str) -> None:
     """Type a mutation of `line`. A text of several lines may be longer."""
     if random.random() < 0.5:
-        target.type(mutated_text(line, random, LINE_LETTERS_MAX))
+        target.type(mutated_text(line, random, LINE_LENGTH_MAX))
     else:
-        target.type(mutated_text(line, random, MANIFEST_LETTERS_MAX - 2) + "\n:")
+        target.type(mutated_text(line, random, MANIFEST_LENGTH_MAX - 2) + "\n:")
 
 
 def terminal(target: Target, random: Random) -> None:
@@ -111,7 +111,7 @@ def terminal(target: Target, random: Random) -> None:
     for _ in range(TRIES):
         type_hostile(target, random, filled(target, typed_in(line)))
         type_hostile(target, random, random.choice(corpus.READS))
-    unfinished = mutated_text(typed_in(line), random, LINE_LETTERS_MAX)
+    unfinished = mutated_text(typed_in(line), random, LINE_LENGTH_MAX)
     target.inputs.append(f"complete {unfinished}")
     target.step("a completion", completions, target.cluster, unfinished)
 
@@ -170,7 +170,7 @@ def manifests(target: Target, random: Random) -> None:
     """Manifests of all kinds, in the editor and with server-side apply."""
     document = MANIFESTS[random.choice(sorted(MANIFESTS))]
     for _ in range(TRIES // 2):
-        text = mutated_text(yaml.safe_dump(document), random, MANIFEST_LETTERS_MAX)
+        text = mutated_text(yaml.safe_dump(document), random, MANIFEST_LENGTH_MAX)
         target.send(do="apply", id="a", manifest=text)
         target.step("the help of the editor", fields_at, target.cluster, text)
         target.step("the errors in the editor", problems_in, target.cluster, text)

@@ -25,7 +25,7 @@ from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.core.template import Template
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
-from k8sarch.sandbox.limits import CLIENT_BODY_BYTES_MAX, CLIENT_NODES_MAX, size_problem
+from k8sarch.sandbox.limits import CLIENT_BODY_BYTES_MAX, CLIENT_NODES_MAX, find_size_problem
 from k8sarch.sandbox.protocol.commands import build_command
 from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.protocol.parsing import parse_request
@@ -102,7 +102,7 @@ class Target:
 
     def call(self, method: str, path: str, body: Any = None, media_type: str = "application/json") -> None:
         """Send a request as a real kubectl does, unless the gateway refuses its size."""
-        if size_problem(body, CLIENT_NODES_MAX) or letters_in(body) > CLIENT_BODY_BYTES_MAX:
+        if find_size_problem(body, CLIENT_NODES_MAX) or letters_in(body) > CLIENT_BODY_BYTES_MAX:
             return
         text = orjson.dumps(body).decode()
         if len(text) <= CLIENT_BODY_BYTES_MAX:

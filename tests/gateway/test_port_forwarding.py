@@ -7,7 +7,7 @@ import pytest
 
 from k8sarch.gateway import spdy
 from k8sarch.gateway.port_forwarding import Forwarding, PlainForwarding, asked_ports, is_complete
-from k8sarch.sandbox.limits import TUNNEL_FRAMES_A_SECOND, TUNNEL_FRAMES_BURST
+from k8sarch.sandbox.limits import TUNNEL_FRAMES_BURST, TUNNEL_FRAMES_PER_SECOND
 
 
 class Client:
@@ -112,7 +112,7 @@ async def test_frame_flood_yields_to_other_tasks():
     """One message can have 10,000 frames."""
     ping = spdy.Writer().control(spdy.PING, bytes(4))
     neighbour = asyncio.create_task(asyncio.sleep(0))
-    frames = TUNNEL_FRAMES_BURST + 2 * TUNNEL_FRAMES_A_SECOND  # the bucket refills while the test runs
+    frames = TUNNEL_FRAMES_BURST + 2 * TUNNEL_FRAMES_PER_SECOND  # the bucket refills while the test runs
     sent = await answers([ping * frames], {})
 
     assert len(sent) == frames

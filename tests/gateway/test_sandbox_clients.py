@@ -131,7 +131,7 @@ async def test_watch_gets_changes_and_ends_when_the_key_is_revoked():
 
 
 async def test_rate_limit_is_shared_between_requests(monkeypatch):
-    monkeypatch.setattr(sandbox_clients, "COMMANDS_A_SECOND", 0)  # nothing comes back
+    monkeypatch.setattr(sandbox_clients, "COMMANDS_PER_SECOND", 0)  # nothing comes back
     async with open_page("a") as (record, server):
         for _ in range(2):
             await call("POST", server, NAMESPACES, NEW)
@@ -158,7 +158,7 @@ async def test_dangerous_bodies_are_refused(body, code):
 
 
 async def test_write_over_the_limit_of_manifests_is_forbidden(monkeypatch):
-    monkeypatch.setattr(store, "MANIFESTS_LETTERS_MAX", 1_000)
+    monkeypatch.setattr(store, "MANIFESTS_TOTAL_LENGTH_MAX", 1_000)
     large = {**NEW, "metadata": {"name": "mine", "annotations": {"a": "a" * 3_000}}}
     async with open_page("a") as (_record, server):
         code, status = await call("POST", server, NAMESPACES, large)

@@ -20,7 +20,7 @@ from websockets.exceptions import ConnectionClosed, InvalidStatus
 from websockets.sync.client import ClientConnection
 
 from courses.limits import JOIN_TRIES_MAX
-from k8sarch.sandbox.limits import COMMANDS_A_SECOND, COMMANDS_BURST, MESSAGE_BYTES_MAX
+from k8sarch.sandbox.limits import COMMANDS_BURST, COMMANDS_PER_SECOND, MESSAGE_BYTES_MAX
 from k8sarch.site import log_filter
 from k8sarch.site.limits import (
     BODIES_AT_ONCE_MAX,
@@ -266,7 +266,7 @@ def test_message_flood_is_dropped_without_blocking_other_sockets(visitor, socket
         for number in range(20 * COMMANDS_BURST):
             ask(flooder, do="why", of=f"change/{number}")
         assert is_alive(neighbour)
-        while str(COMMANDS_A_SECOND) not in (message := until(flooder, "error")["message"]):
+        while str(COMMANDS_PER_SECOND) not in (message := until(flooder, "error")["message"]):
             pass
         assert "dropped" in message
 

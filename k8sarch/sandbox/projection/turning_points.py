@@ -73,7 +73,7 @@ from k8sarch.cluster import (
 )
 from k8sarch.explain import STATIC_PODS, component_of, events, without_header
 from k8sarch.explain.events import Event
-from k8sarch.sandbox.limits import LINE_LETTERS_MAX
+from k8sarch.sandbox.limits import LINE_LENGTH_MAX
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.rows import Row, shortened
@@ -294,7 +294,7 @@ class TurningPoints:
                 self.command, self.is_refused = change.number, False
                 self.before = {name: getattr(self, name) for name in ("seen", "begun", "is_failing", "line")}
                 self.seen, self.begun, self.is_failing = set(), change.at, False
-                self.line = shortened(abbreviate_line(typed_in(fact.line) or fact.line)[0], LINE_LETTERS_MAX)
+                self.line = shortened(abbreviate_line(typed_in(fact.line) or fact.line)[0], LINE_LENGTH_MAX)
                 self.add(change, COMMAND, Point("", f"{fact.describes}."))
             return
         self.now = change.at

@@ -8,7 +8,7 @@ from k8sarch.explain import Records as Recorded
 from k8sarch.explain import because as because_of
 from k8sarch.explain import caused as caused_by
 from k8sarch.explain import records_of
-from k8sarch.sandbox.limits import LINE_LETTERS_MAX
+from k8sarch.sandbox.limits import LINE_LENGTH_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import shortened
 from k8sarch.sandbox.protocol.messages import BecauseMessage, CausedMessage
@@ -44,7 +44,7 @@ def caused(cluster: Cluster, projection: Projection, of: str, hides: bool = Fals
 def _named(content: Any, projection: Projection) -> Any:
     """Replace the keys of pods by their names in all texts, and cut those that are very long."""
     if isinstance(content, str):
-        return projection.insert_pod_names(shortened(content, 2 * LINE_LETTERS_MAX))
+        return projection.insert_pod_names(shortened(content, 2 * LINE_LENGTH_MAX))
     if isinstance(content, list):
         return [_named(each, projection) for each in content]
     if isinstance(content, dict):

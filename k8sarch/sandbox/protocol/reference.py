@@ -5,7 +5,12 @@ import inspect
 from typing import Any, is_typeddict
 
 from k8sarch.explain import replies
-from k8sarch.sandbox.limits import COMMANDS_A_SECOND, COMMANDS_BURST, MESSAGE_BYTES_MAX, UNSEEN_MAX
+from k8sarch.sandbox.limits import (
+    COMMANDS_BURST,
+    COMMANDS_PER_SECOND,
+    MESSAGE_BYTES_MAX,
+    UNACKED_MESSAGES_MAX,
+)
 from k8sarch.sandbox.protocol import messages, requests
 from k8sarch.sandbox.protocol.typescript import list_members
 
@@ -26,8 +31,8 @@ and the server its message in `kind`:
 - Instants are whole microseconds since the cluster began.
 - A *branch* is a line of history. Its name is a letter.
 - A request has at most {MESSAGE_BYTES_MAX // 1024} KiB. Keys that the server does not know are ignored.
-- A page may send {COMMANDS_A_SECOND} requests a second, after a burst of {COMMANDS_BURST}.
-- The first request is `hello`. A page with more than {UNSEEN_MAX} unacknowledged messages receives nothing
+- A page may send {COMMANDS_PER_SECOND} requests a second, after a burst of {COMMANDS_BURST}.
+- The first request is `hello`. A page with more than {UNACKED_MESSAGES_MAX} unacknowledged messages receives nothing
   until it has acknowledged all of them, and then a new `projection`.
 - Close codes: 4404 (no such sandbox, or no right to see it) and 4429 (too many connections) are final.
   After any other code, such as 4013, the page connects again.

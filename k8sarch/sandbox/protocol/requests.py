@@ -25,8 +25,8 @@ from k8sarch.sandbox.limits import (
     APPROACH_SECONDS,
     BRANCH_LETTERS,
     LIFELINES_MAX,
-    LINE_LETTERS_MAX,
-    MANIFEST_LETTERS_MAX,
+    LINE_LENGTH_MAX,
+    MANIFEST_LENGTH_MAX,
     SPEEDS,
 )
 
@@ -82,7 +82,7 @@ def check_word(text: str) -> str:
 
 def check_typed_line(line: str) -> str:
     """Check what was typed into the terminal. Several lines may be longer, as they can hold a manifest."""
-    length_max = MANIFEST_LETTERS_MAX if "\n" in line else LINE_LETTERS_MAX
+    length_max = MANIFEST_LENGTH_MAX if "\n" in line else LINE_LENGTH_MAX
     is_printable = re.sub(r"[\n\t]", "", line).isprintable()
     if not line.strip() or len(line) > length_max or not is_printable:
         message = _("A command has 1 to {letters} printable characters. Nothing was changed.")
@@ -104,7 +104,7 @@ Subject = Annotated[str, Field(max_length=300), WORD]  # a reference to a row of
 SceneName = Annotated[str, allow_only(("", *SCENES))]
 BranchLetter = Annotated[str, allow_only(BRANCH_LETTERS)]
 TypedLine = Annotated[str, AfterValidator(check_typed_line)]
-ManifestText = Annotated[str, Field(max_length=MANIFEST_LETTERS_MAX)]
+ManifestText = Annotated[str, Field(max_length=MANIFEST_LENGTH_MAX)]
 CommandId = Annotated[str, Field(pattern=f"^{COMMAND_ID_PATTERN}$"), fall_back_to("")]
 
 
@@ -456,7 +456,7 @@ class Read(ReadRequest):
 class Complete(ReadRequest):
     """Ask for completions of the last word of a line. `completions` follows."""
 
-    line: Annotated[str, Field(max_length=LINE_LETTERS_MAX)]
+    line: Annotated[str, Field(max_length=LINE_LENGTH_MAX)]
     do: Literal["complete"] = "complete"
 
 

@@ -29,11 +29,11 @@ from k8sarch.sandbox.limits import (
     MOMENT_ANSWERS_MAX,
     MOMENT_BYTES_MAX,
     MOMENT_JSON_BYTES_MAX,
-    MOMENTS_A_DAY,
-    MOMENTS_A_PERSON,
     MOMENTS_BYTES_MAX,
     MOMENTS_MAX,
-    VISITORS_MOMENTS,
+    MOMENTS_PER_DAY,
+    MOMENTS_PER_PERSON,
+    VISITORS_MOMENTS_SHARE,
 )
 from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.policy import get_policy
@@ -140,18 +140,18 @@ def check_room(owner: str) -> None:
     """Check whether this person may make one more link. Called also before the expensive work. Raises
     NoMoment."""
     theirs = Moment.objects.filter(owner=owner)
-    if theirs.count() >= MOMENTS_A_PERSON:
+    if theirs.count() >= MOMENTS_PER_PERSON:
         raise NoMoment(
             _("You have %(most)d links to moments, the maximum. Delete one on My sandboxes.")
-            % {"most": MOMENTS_A_PERSON}
+            % {"most": MOMENTS_PER_PERSON}
         )
-    if theirs.filter(created_at__gt=timezone.now() - timedelta(days=1)).count() >= MOMENTS_A_DAY:
+    if theirs.filter(created_at__gt=timezone.now() - timedelta(days=1)).count() >= MOMENTS_PER_DAY:
         raise NoMoment(
             _("You made %(most)d links to moments within a day, the maximum. Your earlier links still work.")
-            % {"most": MOMENTS_A_DAY}
+            % {"most": MOMENTS_PER_DAY}
         )
     all_people = Moment.objects.aggregate(count=Count("*"), size=Sum("size", default=0))
-    part = 1 if get_policy().is_member(owner=owner) else VISITORS_MOMENTS
+    part = 1 if get_policy().is_member(owner=owner) else VISITORS_MOMENTS_SHARE
     if all_people["count"] >= part * MOMENTS_MAX or all_people["size"] >= part * MOMENTS_BYTES_MAX:
         raise NoMoment(_("This server cannot store more links to moments. Download the tape instead."))
 

@@ -11,7 +11,7 @@ from uuid import UUID
 from django.db import transaction
 
 from k8sarch.cluster import SpecError, Tape, parse_spec
-from k8sarch.sandbox.limits import EXPORTED_TAPES_LETTERS_MAX
+from k8sarch.sandbox.limits import EXPORTED_TAPES_LENGTH_MAX
 from k8sarch.sandbox.models import BranchRecord, Moment, SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.projection.disclosure import disclosure_of
@@ -57,9 +57,9 @@ def change(record: SandboxRecord, **fields: str) -> None:
 
 def export_data(owner: str) -> dict[str, Any]:
     """Return all stored data about the owner's sandboxes and moments as plain data. A branch is exported as a
-    tape file, which `sandboxes/bring/` can import, until EXPORTED_TAPES_LETTERS_MAX is reached. Later
+    tape file, which `sandboxes/bring/` can import, until EXPORTED_TAPES_LENGTH_MAX is reached. Later
     branches list only their own commands. Anything that would reveal a hidden cause is left out."""
-    sandboxes, room = [], EXPORTED_TAPES_LETTERS_MAX
+    sandboxes, room = [], EXPORTED_TAPES_LENGTH_MAX
     for record in SandboxRecord.objects.filter(owner=owner):
         if refusal := get_policy().export_refusal(record):
             sandboxes.append({"id": record.id, "created": record.created_at, "withheld": refusal})

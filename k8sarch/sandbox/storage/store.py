@@ -14,11 +14,11 @@ from k8sarch.cluster import ClusterSpec, Tape, parse_spec, release
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.limits import (
     BRANCHES_PER_ATTEMPT,
-    LINE_LETTERS_MAX,
-    MANIFESTS_LETTERS_MAX,
+    LINE_LENGTH_MAX,
+    MANIFESTS_TOTAL_LENGTH_MAX,
     MEMBER_ATTEMPTS_MAX,
     MEMBER_COMMANDS_MAX,
-    SANDBOXES_A_PERSON,
+    SANDBOXES_PER_PERSON,
     VISITOR_ATTEMPTS_MAX,
     VISITOR_COMMANDS_MAX,
 )
@@ -56,7 +56,7 @@ STUCK = Prepared(lambda sandbox: StuckStep.objects.filter(sandbox=sandbox))
 
 def describe_sandbox_limit() -> str:
     return _("You have {count} sandboxes, the maximum. Delete one to open another.").format(
-        count=SANDBOXES_A_PERSON
+        count=SANDBOXES_PER_PERSON
     )
 
 
@@ -77,7 +77,7 @@ def _describe_manifest_limit() -> str:
     return _(
         "The long manifests in your clusters can have {count} million characters in total. Nothing was "
         "changed. Start over to continue: this deletes the earlier attempts of this cluster."
-    ).format(count=MANIFESTS_LETTERS_MAX // 1_000_000)
+    ).format(count=MANIFESTS_TOTAL_LENGTH_MAX // 1_000_000)
 
 
 class TooMany(Exception):
@@ -227,7 +227,7 @@ def load_shown_tape(sandbox_id: UUID) -> Tape | None:
 
 
 def create(*, owner: str, kind: str, name: str, spec: ClusterSpec, lesson: str = "") -> SandboxRecord:
-    """Create a sandbox. Raises TooMany if the person already has SANDBOXES_A_PERSON of them."""
+    """Create a sandbox. Raises TooMany if the person already has SANDBOXES_PER_PERSON of them."""
     with transaction.atomic():
         if kind == SandboxRecord.OWN and not has_room(owner):
             raise TooMany(describe_sandbox_limit())
@@ -266,7 +266,8 @@ def create_from_tape(
 def has_room(owner: str | None) -> bool:
     """Whether this person may open one more sandbox."""
     return (
-        SandboxRecord.objects.filter(owner=owner or "-", kind=SandboxRecord.OWN).count() < SANDBOXES_A_PERSON
+        SandboxRecord.objects.filter(owner=owner or "-", kind=SandboxRecord.OWN).count()
+        < SANDBOXES_PER_PERSON
     )
 
 
@@ -317,7 +318,7 @@ def _has_reached_command_limit(record: SandboxRecord) -> bool:
 def _count_manifest_characters(record: SandboxRecord) -> int:
     """Count the characters of all long commands in the owner's clusters."""
     lines = TapeLine.objects.filter(branch__sandbox__owner=record.owner).annotate(letters=Length("line"))
-    return lines.filter(letters__gt=LINE_LETTERS_MAX).aggregate(all=Sum("letters"))["all"] or 0
+    return lines.filter(letters__gt=LINE_LENGTH_MAX).aggregate(all=Sum("letters"))["all"] or 0
 
 
 def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool = False) -> None:
@@ -362,8 +363,8 @@ def _check_limits(record: SandboxRecord, line: str, *, opens_branch: bool) -> No
     if _has_reached_command_limit(record) and not get_policy().export_refusal(record):  # an exam must go on
         raise TooMany(_describe_command_limit(_get_command_limit(record)))
     if (
-        len(line) > LINE_LETTERS_MAX
-        and _count_manifest_characters(record) + len(line) > MANIFESTS_LETTERS_MAX
+        len(line) > LINE_LENGTH_MAX
+        and _count_manifest_characters(record) + len(line) > MANIFESTS_TOTAL_LENGTH_MAX
     ):
         raise TooMany(_describe_manifest_limit())
     if opens_branch and record.branches.filter(attempt=record.attempt).count() >= BRANCHES_PER_ATTEMPT:
@@ -612,7 +613,7 @@ def start_over(sandbox_id: UUID) -> int:
         attempts_kept = VISITOR_ATTEMPTS_MAX if _is_of_visitor(record) else MEMBER_ATTEMPTS_MAX
         if (
             _has_reached_command_limit(record)
-            or _count_manifest_characters(record) > MANIFESTS_LETTERS_MAX // 2
+            or _count_manifest_characters(record) > MANIFESTS_TOTAL_LENGTH_MAX // 2
         ):
             attempts_kept = 0
         BranchRecord.objects.filter(sandbox=record, attempt__lte=record.attempt - attempts_kept).delete()

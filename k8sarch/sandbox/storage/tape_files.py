@@ -18,13 +18,13 @@ from k8sarch.cluster import (
     parse_tape,
 )
 from k8sarch.sandbox.limits import (
-    LINE_LETTERS_MAX,
+    LINE_LENGTH_MAX,
     MANIFEST_LINE_MAX,
     TAPE_FILE_BYTES_MAX,
     TAPE_FILE_INSTANT_MAX,
     TAPE_FILE_LINE_BYTES_MAX,
     TAPE_LINES_MAX,
-    size_problem,
+    find_size_problem,
 )
 
 HEADS = ("cluster", "release", "end", "digest")  # each at most once
@@ -108,7 +108,7 @@ def check(lines: list[str], tape: Tape) -> None:
             _("the tape ends after %(most)s of cluster time, the maximum")
             % {"most": format_instant(TAPE_FILE_INSTANT_MAX)}
         )
-    problem = size_problem(list(tape.spec.objects))
+    problem = find_size_problem(list(tape.spec.objects))
     if problem:
         raise TapeError(_("the list of objects %(problem)s") % {"problem": problem})
     places = [place for place, line in enumerate(lines, start=1) if line.startswith("@")]
@@ -131,10 +131,10 @@ def refusal(at: int, line: str) -> str:
     if isinstance(command, ApiCall | HangUp):
         if command.call >= CALLS_MAX:
             return _("the number of the call is too large")
-        problem = size_problem(getattr(command, "body", None))
+        problem = find_size_problem(getattr(command, "body", None))
         return _("the body of the call %(problem)s") % {"problem": problem} if problem else ""
     has_manifest = isinstance(command, Script) or abbreviate_line(line)[0] != line
-    most = MANIFEST_LINE_MAX if has_manifest else LINE_LETTERS_MAX
+    most = MANIFEST_LINE_MAX if has_manifest else LINE_LENGTH_MAX
     if len(line) > most or not line.isprintable():
         return _("a command can have at most %(most)d printable characters") % {"most": most}
     return ""

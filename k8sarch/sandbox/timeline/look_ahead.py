@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from k8sarch.cluster import Change, Cluster, Tape, WorldSnapshot, cost
 from k8sarch.sandbox.checks import Evidence
-from k8sarch.sandbox.limits import LOOK_AHEAD_MAX, SHARED_FROM, SHOWN_SLOWLY
+from k8sarch.sandbox.limits import LOOK_AHEAD_MAX, SHARED_STRETCH_SNAPSHOT_FROM, SHOWN_SLOWLY
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import COMMAND, Named, stops_in, timed
 from k8sarch.sandbox.timeline.branches import Branch, Snapshots
@@ -139,7 +139,12 @@ class LookAhead:
             found = self._without_turning_point(cluster, projection)
         elif found is not None and self.stretch is None:
             self.copy = None
-        elif found is not None and self.stretch and self.is_shared and found - self.begun >= SHARED_FROM:
+        elif (
+            found is not None
+            and self.stretch
+            and self.is_shared
+            and found - self.begun >= SHARED_STRETCH_SNAPSHOT_FROM
+        ):
             self._finishing = _adding_snapshot(self.stretch.snapshots, self.branch, found - SHOWN_SLOWLY)
         self._candidate = found
 

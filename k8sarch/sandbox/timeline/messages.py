@@ -11,7 +11,7 @@ from typing import Any
 
 from k8sarch.cluster import Cluster
 from k8sarch.explain import components
-from k8sarch.sandbox.limits import MESSAGES_KEPT, MESSAGES_SHOWN, RING_WINDOW
+from k8sarch.sandbox.limits import MESSAGES_KEPT, MESSAGES_REPLAY_WINDOW, MESSAGES_SHOWN
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
 from k8sarch.sandbox.timeline.snapshot_file import restore
@@ -30,7 +30,7 @@ class Ring:
         self.kept: list[Message] = []
         self.counts: dict[tuple[int, str, str], int] = {}
         self.branch = branch
-        begins = max(cluster.now - RING_WINDOW, 0)
+        begins = max(cluster.now - MESSAGES_REPLAY_WINDOW, 0)
         # Start of the replay: a snapshot before the window, or, early in a sandbox's life, one within it.
         self.snapshot: Snapshot | None = branch.snapshots.best(begins) or branch.snapshots.best(cluster.now)
         if self.snapshot is not None and self.snapshot.is_large:  # not worth a copy of the cluster

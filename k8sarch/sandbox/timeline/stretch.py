@@ -13,7 +13,7 @@ from k8sarch.cluster import Change, Cluster
 from k8sarch.sandbox.limits import (
     RESTORE_WORK,
     SAMPLE_SPACING,
-    SAMPLES_OF_A_STRETCH,
+    SAMPLES_PER_STRETCH,
     SNAPSHOT_USUAL_BYTES,
     STRETCH_BYTES_MAX,
     STRETCH_REPLAY_COST_MAX,
@@ -57,7 +57,7 @@ class Stretch:
         self.samples.append(self._sampler(cluster, projection))
         self.size += self.samples[-1].size
         # The longer the stretch, the faster it is played, and the fewer samples it needs.
-        spacing = max(SAMPLE_SPACING, (cluster.now - self.begun) // SAMPLES_OF_A_STRETCH)
+        spacing = max(SAMPLE_SPACING, (cluster.now - self.begun) // SAMPLES_PER_STRETCH)
         self.sample_due = cluster.now + spacing
 
     def take_snapshot(self, cluster: Cluster, projection: Projection) -> None:

@@ -29,16 +29,16 @@ from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.host.lifecycle import ServerFull
 from k8sarch.sandbox.limits import (
-    COMMANDS_A_SECOND,
+    ACKS_BURST,
+    ACKS_PER_SECOND,
     COMMANDS_BURST,
-    READS_A_SECOND,
+    COMMANDS_PER_SECOND,
     READS_BURST,
-    SEEN_A_SECOND,
-    SEEN_BURST,
-    SOCKETS_A_NETWORK,
-    SOCKETS_A_PERSON,
-    SOCKETS_A_SANDBOX,
-    SOCKETS_OF_VISITORS,
+    READS_PER_SECOND,
+    SOCKETS_PER_NETWORK,
+    SOCKETS_PER_PERSON,
+    SOCKETS_PER_SANDBOX,
+    VISITORS_SOCKETS_MAX,
 )
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.reading import answer_to
@@ -114,9 +114,9 @@ class SandboxConsumer(PromptConsumer):
         """Accept the socket, so that the page can be told the reason if it is refused."""
         self.connection = Connection(self.deliver, self.close)
         await self.accept()
-        self.request_bucket = Bucket(COMMANDS_A_SECOND, COMMANDS_BURST)
-        self.read_bucket = Bucket(READS_A_SECOND, READS_BURST)
-        self.acknowledgement_bucket = Bucket(SEEN_A_SECOND, SEEN_BURST)
+        self.request_bucket = Bucket(COMMANDS_PER_SECOND, COMMANDS_BURST)
+        self.read_bucket = Bucket(READS_PER_SECOND, READS_BURST)
+        self.acknowledgement_bucket = Bucket(ACKS_PER_SECOND, ACKS_BURST)
         try:
             self.connection.network = await sync_to_async(visitor_network)(
                 self.scope["user"], self.scope["session"], network_in(self.scope)
@@ -157,8 +157,8 @@ class SandboxConsumer(PromptConsumer):
             return
         all_visitors, same_network = open_sockets.visitors_name(), open_sockets.visitors_name(network)
         if (
-            open_sockets.count(all_visitors) >= SOCKETS_OF_VISITORS
-            or open_sockets.count(same_network) >= SOCKETS_A_NETWORK
+            open_sockets.count(all_visitors) >= VISITORS_SOCKETS_MAX
+            or open_sockets.count(same_network) >= SOCKETS_PER_NETWORK
         ):
             raise LimitReached(_("Too many visitors have a cluster open. Try again later, or join a class."))
         open_sockets.register(self.scope, all_visitors)
@@ -167,17 +167,17 @@ class SandboxConsumer(PromptConsumer):
     def _count_personal_socket(self) -> None:
         """Count the socket among those of its browser session. Raises LimitReached."""
         group = open_sockets.clusters_name(self.scope["session"])
-        if open_sockets.count(group) >= SOCKETS_A_PERSON:
+        if open_sockets.count(group) >= SOCKETS_PER_PERSON:
             message = _(
                 "You have clusters open on {count} pages, the maximum. Close one and reload this page."
             )
-            raise LimitReached(message.format(count=SOCKETS_A_PERSON))
+            raise LimitReached(message.format(count=SOCKETS_PER_PERSON))
         open_sockets.register(self.scope, group)
 
     def _check_viewer_count(self) -> None:
-        if len(host.connections.get_viewers(self.sandbox_id)) >= SOCKETS_A_SANDBOX:
+        if len(host.connections.get_viewers(self.sandbox_id)) >= SOCKETS_PER_SANDBOX:
             message = _("{count} people are already watching this sandbox, the maximum. Try again later.")
-            raise LimitReached(message.format(count=SOCKETS_A_SANDBOX))
+            raise LimitReached(message.format(count=SOCKETS_PER_SANDBOX))
 
     # Receiving
 
@@ -205,7 +205,7 @@ class SandboxConsumer(PromptConsumer):
         bucket = self.acknowledgement_bucket if is_acknowledgement(text) else self.request_bucket
         if not bucket.takes(time.monotonic()):
             message = _("More than {count} messages a second. This one was dropped; wait a moment.")
-            raise RequestError(message.format(count=COMMANDS_A_SECOND))
+            raise RequestError(message.format(count=COMMANDS_PER_SECOND))
 
     async def _parse(self, text: str | None) -> Request:
         """Return the request in a message. All but acknowledgements wait until the account has CPU time."""

@@ -19,7 +19,7 @@ from k8sarch.explain import ClusterView
 from k8sarch.sandbox.engine.core.cpu_shares import Account
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.limits import REFERENCE_LETTERS_MAX
+from k8sarch.sandbox.limits import REFERENCE_LENGTH_MAX
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.ownership import ownership
 from k8sarch.sandbox.protocol.requests import RequestError
@@ -63,7 +63,7 @@ async def graph(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Return the ownership graph of ?of=REFERENCE as SVG for the page; with &file=svg, as a file."""
     record, sandbox = await opened(request, sandbox_id)
     reference = request.GET.get("of", "")
-    if not 0 < len(reference) <= REFERENCE_LETTERS_MAX:
+    if not 0 < len(reference) <= REFERENCE_LENGTH_MAX:
         return HttpResponse(
             _("Name an object, for example ?of=pods/shop/web-1."),
             status=400,

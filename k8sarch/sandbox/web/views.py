@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.limits import SANDBOXES_A_PERSON
+from k8sarch.sandbox.limits import SANDBOXES_PER_PERSON
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.storage import moments, store
@@ -58,7 +58,7 @@ def mine_page(
             "moments": [(moment, moments.token_of(moment)) for moment in moments.of_owner(owner)],
             "kept_days": settings.KEPT_DAYS["moments"],
             "refusal": refusal,
-            "most": SANDBOXES_A_PERSON,
+            "most": SANDBOXES_PER_PERSON,
         },
         status=400 if request.method == "POST" else 200,
     )

@@ -17,7 +17,7 @@ from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
 from k8sarch.sandbox.engine.core.collector import Collector
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
-from k8sarch.sandbox.limits import SNAPSHOTS_PACKED
+from k8sarch.sandbox.limits import SNAPSHOTS_PACKED_PER_SECOND
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile
 from tests.bench.sandbox.server import ROOT, Figure, resident
 
@@ -69,7 +69,7 @@ def print_hours(count: int) -> None:
                 line = COMMANDS[number % len(COMMANDS)]
                 worker.execute(sandbox, command_from(line))
             run_second(worker, sandbox)
-        for _ in range(SNAPSHOTS_PACKED):
+        for _ in range(SNAPSHOTS_PACKED_PER_SECOND):
             snapshot = worker.find_snapshot_to_pack()
             if snapshot is not None:
                 snapshot.world = file.store(snapshot.world)

@@ -16,7 +16,7 @@ from courses.models import Membership
 from k8sarch.gateway.authentication import new_key
 from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.limits import SOCKETS_A_PERSON
+from k8sarch.sandbox.limits import SOCKETS_PER_PERSON
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.site.limits import TRY_AGAIN
@@ -32,7 +32,7 @@ SPEC = {"control_planes": 1, "workers": 2}
 @pytest.fixture(autouse=True)
 def patient_server(monkeypatch):
     """A server that closes no socket because its page is silent."""
-    monkeypatch.setattr("k8sarch.sandbox.engine.delivery.connection.SEEN_WAIT_MAX", float("inf"))
+    monkeypatch.setattr("k8sarch.sandbox.engine.delivery.connection.ACK_TIMEOUT", float("inf"))
 
 
 async def projection(socket: WebsocketCommunicator) -> dict:
@@ -150,14 +150,14 @@ async def test_a_page_is_told_that_its_cluster_was_removed(join, room, choice_le
 async def test_sockets_per_person_are_limited(choice_lesson):
     client = Client()
     await sync_to_async(client.get)("/lessons/first/one-choice/")
-    sockets = [await open_socket("/ws/home/", client) for _number in range(SOCKETS_A_PERSON)]
+    sockets = [await open_socket("/ws/home/", client) for _number in range(SOCKETS_PER_PERSON)]
     for socket in sockets:
         assert (await projection(socket))["rights"] == "drive"
 
     late = await open_socket("/ws/home/", client)
     message = await late.receive_json_from(TIMEOUT)
 
-    assert str(SOCKETS_A_PERSON) in message["message"] and await close_code(late) == 4429
+    assert str(SOCKETS_PER_PERSON) in message["message"] and await close_code(late) == 4429
     await sockets.pop().disconnect()
     again = await open_socket("/ws/home/", client)
     assert (await projection(again))["rights"] == "drive"

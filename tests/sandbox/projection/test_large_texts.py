@@ -11,7 +11,7 @@ from k8sarch.sandbox.engine.core.frames import build_projection, describe_branch
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.delivery.streams import Streams
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.limits import ANSWER_COST_MAX, PRINTED_LETTERS_MAX
+from k8sarch.sandbox.limits import ANSWER_COST_MAX, PRINTED_LENGTH_MAX
 from k8sarch.sandbox.projection.projection import POD_KEY
 from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.protocol.requests import RequestError
@@ -42,7 +42,7 @@ def test_number_beyond_64_bits_is_sent():
 def test_kept_output_is_limited_by_size():
     streams = Streams()
     for _ in range(10):
-        streams.numbered({"kind": "printed", "text": "x" * (PRINTED_LETTERS_MAX // 2)})
+        streams.numbered({"kind": "printed", "text": "x" * (PRINTED_LENGTH_MAX // 2)})
 
     assert len(streams.printed_since(0)) == 2
 

@@ -75,7 +75,7 @@ def test_tape_with_a_long_manifest_can_be_uploaded():
 
 @pytest.mark.django_db
 def test_long_manifests_are_limited_per_person(monkeypatch):
-    monkeypatch.setattr(store, "MANIFESTS_LETTERS_MAX", 7_000)
+    monkeypatch.setattr(store, "MANIFESTS_TOTAL_LENGTH_MAX", 7_000)
     record = store.create(owner="somebody", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec())
     branch = store.load(record.id).branches["A"]
     long = f"{APPLY}{'x' * 3_000}"

@@ -4,11 +4,11 @@ import pytest
 
 from k8sarch.cluster import command_from
 from k8sarch.sandbox.limits import (
-    COMMANDS_A_SECOND,
     COMMANDS_BURST,
+    COMMANDS_PER_SECOND,
     LIFELINES_MAX,
-    LINE_LETTERS_MAX,
-    MANIFEST_LETTERS_MAX,
+    LINE_LENGTH_MAX,
+    MANIFEST_LENGTH_MAX,
     MESSAGE_BYTES_MAX,
 )
 from k8sarch.sandbox.protocol import requests
@@ -88,10 +88,10 @@ def test_invalid_fault_gives_no_command(content):
         ({"do": "go", "at": "41"}, "at is missing or not valid."),
         ({"do": "attend", "level": "all"}, "level must be one of: 'closer', 'map', 'hidden'."),
         ({"do": "approach", "seconds": 3}, "seconds must be one of: 4, 2, 0."),
-        ({"do": "kubectl", "line": " "}, f"A command has 1 to {LINE_LETTERS_MAX} printable characters."),
+        ({"do": "kubectl", "line": " "}, f"A command has 1 to {LINE_LENGTH_MAX} printable characters."),
         (
-            {"do": "apply", "manifest": "a" * (MANIFEST_LETTERS_MAX + 1)},
-            f"manifest has at most {MANIFEST_LETTERS_MAX} characters.",
+            {"do": "apply", "manifest": "a" * (MANIFEST_LENGTH_MAX + 1)},
+            f"manifest has at most {MANIFEST_LENGTH_MAX} characters.",
         ),
     ],
 )
@@ -124,7 +124,7 @@ def test_script_includes_the_lesson_files_that_it_names():
         {"do": "apply", "manifest": None},
         {"do": "kubectl", "line": ""},
         {"do": "kubectl", "line": "get pods\rfault power_off machine=worker-2"},
-        {"do": "kubectl", "line": "x" * (LINE_LETTERS_MAX + 1)},
+        {"do": "kubectl", "line": "x" * (LINE_LENGTH_MAX + 1)},
         {"do": "kubectl"},
         {"do": "pace", "speed": 7},
         {"do": "pace", "speed": True},
@@ -176,7 +176,9 @@ def test_message_at_the_size_limit_is_accepted():
 
 
 def test_token_bucket_allows_a_burst_and_then_the_rate():
-    bucket = Bucket(COMMANDS_A_SECOND, COMMANDS_BURST)
+    bucket = Bucket(COMMANDS_PER_SECOND, COMMANDS_BURST)
 
     assert [bucket.takes(100.0) for _ in range(COMMANDS_BURST + 1)] == [True] * COMMANDS_BURST + [False]
-    assert [bucket.takes(101.0) for _ in range(COMMANDS_A_SECOND + 1)] == [True] * COMMANDS_A_SECOND + [False]
+    assert [bucket.takes(101.0) for _ in range(COMMANDS_PER_SECOND + 1)] == [True] * COMMANDS_PER_SECOND + [
+        False
+    ]

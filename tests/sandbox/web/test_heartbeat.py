@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from k8sarch.sandbox.limits import EARLY_BYTES_MAX, SOCKETS_A_PERSON
+from k8sarch.sandbox.limits import EARLY_BYTES_MAX, SOCKETS_PER_PERSON
 from k8sarch.sandbox.web import heartbeat
 from k8sarch.site.limits import TRY_AGAIN
 from tests.support.communicators import WebsocketCommunicator
@@ -74,7 +74,7 @@ async def test_abandoned_sockets_do_not_count_against_the_limit():
     cookie = await cookie_of("a")
     url = f"/ws/sandboxes/{record.id}/?beat=1&page=p1"
     abandoned = []
-    for _ in range(SOCKETS_A_PERSON + 1):  # the network went each time, and the server has not noticed
+    for _ in range(SOCKETS_PER_PERSON + 1):  # the network went each time, and the server has not noticed
         viewer = Viewer(url, cookie)
         await viewer.socket.connect(timeout=TIMEOUT)
         abandoned.append(viewer)

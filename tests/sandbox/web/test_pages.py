@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 
 from k8sarch.cluster import ClusterSpec
-from k8sarch.sandbox.limits import SANDBOXES_A_PERSON
+from k8sarch.sandbox.limits import SANDBOXES_PER_PERSON
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.web.forms import NewSandboxForm
@@ -66,10 +66,10 @@ def test_invalid_form_shows_an_error(field, value):
 
 def test_sandboxes_are_limited_per_person():
     client = Client()
-    codes = [client.post("/sandboxes/", SANDBOX_FORM).status_code for _ in range(SANDBOXES_A_PERSON + 1)]
+    codes = [client.post("/sandboxes/", SANDBOX_FORM).status_code for _ in range(SANDBOXES_PER_PERSON + 1)]
 
-    assert codes == [302] * SANDBOXES_A_PERSON + [400]
-    assert SandboxRecord.objects.count() == SANDBOXES_A_PERSON
+    assert codes == [302] * SANDBOXES_PER_PERSON + [400]
+    assert SandboxRecord.objects.count() == SANDBOXES_PER_PERSON
     assert Client().post("/sandboxes/", SANDBOX_FORM).status_code == 302
 
 

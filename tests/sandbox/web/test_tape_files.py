@@ -76,12 +76,12 @@ async def test_export_does_not_repeat_large_commands_for_every_branch():
     record = await sync_to_async(store.create)(
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec()
     )
-    await sync_to_async(add_forks)(record, 10, "say " + "x" * (limits.EXPORTED_TAPES_LETTERS_MAX // 2))
+    await sync_to_async(add_forks)(record, 10, "say " + "x" * (limits.EXPORTED_TAPES_LENGTH_MAX // 2))
 
     response = await (await client_of("a")).get("/me/export/")
 
     branches = response.json()["sandboxes"][0]["branches"]
-    assert len(response.content) < 1.1 * limits.EXPORTED_TAPES_LETTERS_MAX
+    assert len(response.content) < 1.1 * limits.EXPORTED_TAPES_LENGTH_MAX
     assert branches[1]["tape"].endswith(f"{CUT}\n")
     assert branches[-1]["continues"] == {"branch": branches[0]["id"], "after_commands": 1}
     assert branches[-1]["own_commands"] == [[2, CUT]]
@@ -312,12 +312,12 @@ async def test_tapes_and_replays_of_other_owners_return_404():
 
 async def test_upload_respects_the_sandbox_limit():
     client = await client_of("a")
-    for _ in range(limits.SANDBOXES_A_PERSON):
+    for _ in range(limits.SANDBOXES_PER_PERSON):
         await client.post("/sandboxes/bring/", upload(HEADER))
     response = await client.post("/sandboxes/bring/", upload(HEADER))
 
     assert response.status_code == 400 and "the maximum" in response.content.decode()
-    assert await SandboxRecord.objects.acount() == limits.SANDBOXES_A_PERSON
+    assert await SandboxRecord.objects.acount() == limits.SANDBOXES_PER_PERSON
 
 
 async def test_upload_requires_post_and_a_csrf_token():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.sandbox.limits import COMMANDS_BURST, LINE_LETTERS_MAX, MESSAGE_BYTES_MAX
+from k8sarch.sandbox.limits import COMMANDS_BURST, LINE_LENGTH_MAX, MESSAGE_BYTES_MAX
 from k8sarch.sandbox.web import consumers
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 
@@ -12,7 +12,7 @@ LINES = {
     "bare": "kubectl",
     "unknown": "kubectl frobnicate",
     "tab": "get\tpods",
-    "long": "get pods " + "x" * LINE_LETTERS_MAX,
+    "long": "get pods " + "x" * LINE_LENGTH_MAX,
     "huge": "get pods " + "x" * MESSAGE_BYTES_MAX,
     "good": "get nodes",
     "quote": "get 'pods",
@@ -20,7 +20,7 @@ LINES = {
 
 
 async def test_every_line_gets_a_response_with_its_id(monkeypatch):
-    monkeypatch.setattr(consumers, "COMMANDS_A_SECOND", 0)  # the allowance is not filled up again
+    monkeypatch.setattr(consumers, "COMMANDS_PER_SECOND", 0)  # the allowance is not filled up again
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.send({"do": "hello"})

@@ -18,7 +18,13 @@ from k8sarch.sandbox.engine.actions import questions
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
 from k8sarch.sandbox.engine.host.host import Host
-from k8sarch.sandbox.limits import LONG_SLICE, MOMENT_ACTS_MAX, MOMENT_ANSWERS_SECONDS, MOMENT_PATIENCE, SLICE
+from k8sarch.sandbox.limits import (
+    LONG_SLICE,
+    MOMENT_ANSWERS_SECONDS,
+    MOMENT_COMMANDS_MAX,
+    MOMENT_QUEUE_TIMEOUT,
+    SLICE,
+)
 from k8sarch.sandbox.models import Moment
 from k8sarch.sandbox.projection.disclosure import Hidden
 from k8sarch.sandbox.protocol.messages import BecauseMessage, encode
@@ -88,7 +94,7 @@ async def _saving_slot(host: Host, network: str) -> AsyncIterator[None]:
     """Wait until no other moment is being saved. Raises NoMoment if that takes too long."""
     async with AsyncExitStack() as slot:
         try:
-            async with asyncio.timeout(MOMENT_PATIENCE):
+            async with asyncio.timeout(MOMENT_QUEUE_TIMEOUT):
                 await slot.enter_async_context(host.moment_queue.acquire(network))
         except TimeoutError:
             message = _("This server is saving other moments. Try again in a minute.")
@@ -170,7 +176,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
         await pauses.pause_if_over()
     acts = sorted({answer["command"] for answer in answered.values() if answer.get("command")})
     caused = {}
-    for number in acts[-MOMENT_ACTS_MAX:]:
+    for number in acts[-MOMENT_COMMANDS_MAX:]:
         caused[f"change/{number}"] = worker.answer_within_budget(
             sandbox, worker.list_consequences, sandbox, f"change/{number}"
         )

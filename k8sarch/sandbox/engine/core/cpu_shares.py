@@ -14,7 +14,14 @@ from contextlib import asynccontextmanager, contextmanager, nullcontext
 from uuid import UUID
 from weakref import WeakValueDictionary
 
-from k8sarch.sandbox.limits import CPU_BURST, CPU_SHARE, LONG_SLICE, PAUSE, VISITORS_CPU_SHARE, Budget
+from k8sarch.sandbox.limits import (
+    CPU_BURST,
+    CPU_SHARE,
+    LONG_SLICE,
+    PAUSE_AFTER_LONG_SLICE,
+    VISITORS_CPU_SHARE,
+    Budget,
+)
 from k8sarch.site.fair_queue import FairQueue
 
 Account = str | UUID  # a network of visitors, or a sandbox of somebody else
@@ -43,7 +50,7 @@ class CpuShares:
         """Count the real time of a step. After a long one, or many in a row, all computing pauses."""
         self._computed += seconds
         if self._computed > LONG_SLICE:
-            self._computed, self._paused_until = 0.0, time.perf_counter() + PAUSE
+            self._computed, self._paused_until = 0.0, time.perf_counter() + PAUSE_AFTER_LONG_SLICE
 
     @contextmanager
     def charging(self, account: Account) -> Iterator[None]:

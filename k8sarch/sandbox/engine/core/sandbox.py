@@ -25,10 +25,10 @@ from k8sarch.sandbox.engine.core.tasks import OpenTask
 from k8sarch.sandbox.limits import (
     ARRIVAL_MAX,
     FRAME_PERIOD,
-    PRINTED_LETTERS_MAX,
+    PRINTED_LENGTH_MAX,
     QUIET_AFTER,
     Budget,
-    reasons_budget,
+    create_questions_budget,
 )
 from k8sarch.sandbox.projection.disclosure import Disclosure, disclosure_of
 from k8sarch.sandbox.projection.projection import Projection
@@ -110,7 +110,7 @@ class Sandbox:
     client_api: ClientApi | None = None  # once a program such as kubectl has connected
     is_revealed: bool = False  # its task was done: a cluster that hides its machines shows them from now on
     is_mute: bool = False  # it stopped, and its viewers know
-    reasons: Budget = field(default_factory=reasons_budget)  # for questions and component views
+    reasons: Budget = field(default_factory=create_questions_budget)  # for questions and component views
     last_turn: int = 0  # the number of its last slice, among those of all sandboxes
     waited: float = 0.0  # real seconds since its last turn
     acted_at: float = float("-inf")  # real clock of the last command, or change of its clock
@@ -262,14 +262,14 @@ class Sandbox:
                 and earlier["more"]
                 and (earlier["line"], earlier["id"]) == (line, request_id)
             ):
-                earlier["text"] = shortened(earlier["text"] + fact.text, PRINTED_LETTERS_MAX)
+                earlier["text"] = shortened(earlier["text"] + fact.text, PRINTED_LENGTH_MAX)
                 return
         notice: PrintedMessage = {
             "kind": "printed",
             "line": line,
             "id": request_id,
             "more": more,
-            "text": shortened(fact.text, PRINTED_LETTERS_MAX),
+            "text": shortened(fact.text, PRINTED_LENGTH_MAX),
             "print": 0,  # the stream numbers it
         }
         if isinstance(fact, TerminalPrinted):

@@ -38,27 +38,27 @@ from k8sarch.sandbox.engine.core.template import Template
 from k8sarch.sandbox.limits import (
     ANSWER_COST_MAX,
     BUSY_KEPT,
-    BUSY_RESTS,
+    BUSY_REST_FACTOR,
+    CATCH_UP_CPU_SECONDS_MAX,
     CATCH_UP_MAX,
-    CATCH_UP_SPENT,
-    CROWD,
+    CROWD_SIZE,
     FAST_FRAME_MAX,
     FRAME_PERIOD,
     GC_THRESHOLDS,
+    HISTORY_REPLAY_PERIOD,
     LONG_SLICE,
-    OLDER_PERIOD,
     QUIET_AFTER,
     QUIET_CHECK_TURNS,
     QUIET_TURN_MAX,
-    RESTS,
+    REST_FACTOR,
     SLICE,
     SNAPSHOTS_BYTES_MAX,
     SNAPSHOTS_DENSE_UP_TO,
     TEMPLATES_CHANGES,
     TEMPLATES_KEPT,
     TICK_BUDGET,
+    TURN_DELAY_FRACTION,
     VISITORS_TICK_SHARE,
-    WAITS_AFTER_COMMAND,
 )
 from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.projection import why
@@ -179,7 +179,7 @@ class Worker:
         """Run up to the change `since`, within limits, because any page can send that number."""
         cluster = sandbox.cluster
         until = cluster.now + CATCH_UP_MAX
-        cpu_limit = time.thread_time() + CATCH_UP_SPENT
+        cpu_limit = time.thread_time() + CATCH_UP_CPU_SECONDS_MAX
         while cluster.world.journal.count < since and cluster.now < until and time.thread_time() < cpu_limit:
             cluster.run(until, events_max=1)
             sandbox.absorb()
@@ -314,7 +314,7 @@ class Worker:
 
     def explain_state(self, sandbox: Sandbox, of: str, history: why.History | None = None) -> BecauseMessage:
         """Explain the state of something at the instant that is shown. Changes that the journal no longer
-        has come from `history`, or are replayed, at most once in OLDER_PERIOD for each sandbox."""
+        has come from `history`, or are replayed, at most once in HISTORY_REPLAY_PERIOD for each sandbox."""
         history = history or partial(self._replay_at_once, sandbox)
         return why.because(sandbox.cluster, sandbox.projection, of, history, hides=sandbox.hides)
 
@@ -325,10 +325,12 @@ class Worker:
         return [change for batch in self.replay(sandbox, first, last) for change in batch]
 
     def reserve_replay(self, sandbox: Sandbox) -> bool:
-        """Whether history may be replayed for this sandbox now. If so, the next time is OLDER_PERIOD
+        """Whether history may be replayed for this sandbox now. If so, the next time is HISTORY_REPLAY_PERIOD
         later."""
         now = time.perf_counter()
-        if now - self.replayed_at.get(sandbox.id, -OLDER_PERIOD) < OLDER_PERIOD or self.is_resting(sandbox):
+        if now - self.replayed_at.get(
+            sandbox.id, -HISTORY_REPLAY_PERIOD
+        ) < HISTORY_REPLAY_PERIOD or self.is_resting(sandbox):
             return False
         self.replayed_at[sandbox.id] = now
         return True
@@ -441,12 +443,12 @@ class Worker:
         if self.is_failing_over:
             self.ticks_per_quiet_turn = QUIET_TURN_MAX
         else:
-            self.ticks_per_quiet_turn = min(QUIET_TURN_MAX, ceil(self.moving_count / CROWD)) or 1
+            self.ticks_per_quiet_turn = min(QUIET_TURN_MAX, ceil(self.moving_count / CROWD_SIZE)) or 1
         turns = []
         for index, sandbox in enumerate(self.sandboxes.values()):
             sandbox.waited += real_seconds
             age = now - sandbox.acted_at
-            is_in_use = age <= QUIET_AFTER and sandbox.waited >= WAITS_AFTER_COMMAND * age
+            is_in_use = age <= QUIET_AFTER and sandbox.waited >= TURN_DELAY_FRACTION * age
             is_due = (index + self.tick_count) % self.ticks_per_quiet_turn == 0
             if (
                 is_due
@@ -591,9 +593,9 @@ class Worker:
             if now - begun > charged_from and (cpu_seconds := time.thread_time() - cpu_begun) > charged_from:
                 self.cpu.charge(account, cpu_seconds)
                 if sandbox is not None and cpu_seconds > LONG_SLICE:
-                    sandbox.rests_until = now + RESTS * cpu_seconds
+                    sandbox.rests_until = now + REST_FACTOR * cpu_seconds
                     if not sandbox.network:
-                        self._busy_rest_until = now + BUSY_RESTS * cpu_seconds
+                        self._busy_rest_until = now + BUSY_REST_FACTOR * cpu_seconds
 
     def run_sandbox_step(
         self,

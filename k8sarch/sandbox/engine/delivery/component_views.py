@@ -7,7 +7,7 @@ from k8sarch.explain import UNTIL, components
 from k8sarch.explain.replies import AbsentView, BytesView, SequenceView
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
-from k8sarch.sandbox.limits import RING_SPEED_MAX
+from k8sarch.sandbox.limits import MESSAGES_SPEED_MAX
 from k8sarch.sandbox.protocol.messages import ComponentViewMessage, encode
 from k8sarch.sandbox.protocol.requests import ComponentView, RequestError
 from k8sarch.sandbox.timeline.messages import Ring
@@ -51,7 +51,7 @@ class ComponentFeed:
     def record_messages(self, sandbox: Sandbox) -> None:
         """Record the cluster's messages if the clock is slow enough."""
         playback, output = sandbox.playback, sandbox.output
-        if playback.speed > RING_SPEED_MAX and not (playback.stands and playback.search is None):
+        if playback.speed > MESSAGES_SPEED_MAX and not (playback.stands and playback.search is None):
             output.messages = None
         elif output.messages is None or output.messages.cluster is not sandbox.cluster:
             output.messages = Ring(sandbox.cluster, sandbox.branch)

@@ -12,7 +12,7 @@ from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
-from k8sarch.sandbox.limits import SEEN_WAIT_MAX, SLOW_ANSWER, UNSEEN_BYTES_MAX, UNSEEN_MAX
+from k8sarch.sandbox.limits import ACK_TIMEOUT, SLOW_ANSWER, UNACKED_BYTES_MAX, UNACKED_MESSAGES_MAX
 from k8sarch.sandbox.protocol.requests import DetailLevel
 
 Send = Callable[[str], Awaitable[None]]
@@ -49,7 +49,7 @@ class Connection:
         self.sent += 1
         self.unseen.append((size, now))
         self.unseen_bytes += size
-        if len(self.unseen) > UNSEEN_MAX or self.unseen_bytes > UNSEEN_BYTES_MAX:
+        if len(self.unseen) > UNACKED_MESSAGES_MAX or self.unseen_bytes > UNACKED_BYTES_MAX:
             self.is_behind = True
 
     def acknowledge(self, count: int) -> bool:
@@ -70,7 +70,7 @@ class Connection:
         """Whether the page has left a message unacknowledged for too long."""
         if self.is_answering or not self.unseen:
             return False
-        return now - max(self.unseen[0][1], self.answered_at) > SEEN_WAIT_MAX
+        return now - max(self.unseen[0][1], self.answered_at) > ACK_TIMEOUT
 
     @contextmanager
     def answering(self) -> Iterator[None]:

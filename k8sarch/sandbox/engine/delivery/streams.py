@@ -23,10 +23,10 @@ from k8sarch.sandbox.limits import (
     HIDDEN_PERIOD,
     KEPT_ROWS_MAX,
     KEPT_SECONDS,
+    MINOR_CHANGE_PERIOD,
     PRINTED_KEPT,
-    PRINTED_LETTERS_MAX,
+    PRINTED_LENGTH_MAX,
     ROUTINE_PERIOD,
-    SOON_PERIOD,
     STILL_PERIOD,
     VISITORS_PERIOD,
 )
@@ -162,8 +162,7 @@ class Streams:
         if not notice.get("more"):
             self.printed.append(kept)
             while (
-                len(self.printed) > 1
-                and sum(len(each["text"]) for each in self.printed) > PRINTED_LETTERS_MAX
+                len(self.printed) > 1 and sum(len(each["text"]) for each in self.printed) > PRINTED_LENGTH_MAX
             ):
                 self.printed.popleft()
         return kept
@@ -263,11 +262,11 @@ def _waiting_time(frame: Frame, quiet: float) -> float:
 def _row_waits(table: str, key: str, fields: Fields | None) -> float:
     """How long (real seconds) a change of a row may wait. Only routine changes wait."""
     if table == "timers" and (fields is None or not fields.get("tied")):
-        return SOON_PERIOD if fields is None or "count" not in fields else ROUTINE_PERIOD
+        return MINOR_CHANGE_PERIOD if fields is None or "count" not in fields else ROUTINE_PERIOD
     if fields is None:
         return 0.0
     if table == "metrics":
-        return SOON_PERIOD if MISFORTUNE & fields.keys() else ROUTINE_PERIOD
+        return MINOR_CHANGE_PERIOD if MISFORTUNE & fields.keys() else ROUTINE_PERIOD
     if table == "traffic" or (table == "nodes" and fields.keys() <= RENEWAL):
         return ROUTINE_PERIOD
     if table == "visitors" and fields.keys() <= SERVED:

@@ -21,9 +21,9 @@ from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.lifecycle import Lifecycle
 from k8sarch.sandbox.limits import (
-    ANSWER_TO_CALL_MAX,
     NETWORK_ALIVE_MAX,
     PLACE_KEPT,
+    QUEUE_JOIN_TIMEOUT,
     QUEUE_MAX,
     VISITORS_ALIVE_MAX,
 )
@@ -109,7 +109,7 @@ class Queue:
         """Call as many sandboxes as there is room for, and return the place to tell each page."""
         for sandbox_id, ticket in list(self.tickets.items()):
             is_gone = ticket.left_at is not None and now - ticket.left_at > PLACE_KEPT
-            is_unresponsive = ticket.called_at is not None and now - ticket.called_at > ANSWER_TO_CALL_MAX
+            is_unresponsive = ticket.called_at is not None and now - ticket.called_at > QUEUE_JOIN_TIMEOUT
             if is_gone or is_unresponsive:
                 del self.tickets[sandbox_id]
         capacity = self.without_called(capacity)

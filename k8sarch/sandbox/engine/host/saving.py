@@ -20,13 +20,13 @@ from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import (
     CHECKPOINT_PERIOD,
     CHECKPOINT_WORK,
-    CHECKPOINTS_A_SECOND,
+    CHECKPOINTS_PER_SECOND,
     CHECKPOINTS_SOONER_FROM,
     CLOCKS_SAVED,
     CLOCKS_WAIT_MAX,
+    DORMANT_SAVE_PERIOD,
     LONG_SLICE,
-    SNAPSHOTS_PACKED,
-    USED_PERIOD,
+    SNAPSHOTS_PACKED_PER_SECOND,
 )
 from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.protocol.requests import RequestError
@@ -143,7 +143,10 @@ class Saver:
         if earlier.keys() != self._were_steady.keys():
             self._changed_at = self._saved_at
         changed_at = max([self._changed_at, *(each.dormant_since for each in moving)])
-        if self._all_saved_at >= max(changed_at, self._saved_at - USED_PERIOD) and not self.is_disk_refusing:
+        if (
+            self._all_saved_at >= max(changed_at, self._saved_at - DORMANT_SAVE_PERIOD)
+            and not self.is_disk_refusing
+        ):
             return
         self._saves += 1
         left = [self.worker.sandboxes.get(name) for name in earlier.keys() - self._were_steady.keys()]
@@ -203,7 +206,7 @@ class Saver:
 
     async def save_checkpoints(self) -> None:
         """Write the most urgent checkpoints, if any are due."""
-        for sandbox in self.due_checkpoints()[:CHECKPOINTS_A_SECOND]:
+        for sandbox in self.due_checkpoints()[:CHECKPOINTS_PER_SECOND]:
             if (
                 self.worker.is_open(sandbox)
                 and sandbox.id in self.checkpoints
@@ -244,7 +247,7 @@ class Saver:
 
     async def _pack_snapshots(self) -> None:
         """Move some old snapshots to the disk. They would take most of the memory of a class."""
-        for _snapshot in range(SNAPSHOTS_PACKED):
+        for _snapshot in range(SNAPSHOTS_PACKED_PER_SECOND):
             snapshot = self.worker.find_snapshot_to_pack()
             if snapshot is None or self.worker.is_failing_over:
                 return

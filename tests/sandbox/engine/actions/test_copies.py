@@ -142,7 +142,7 @@ async def test_oldest_copy_is_deleted_above_the_limit_per_person():
     record = await sandbox_after(until=40)
     made = [
         (await open_copy(record, Position(1, "A", (31 + number) * SECOND))).id
-        for number in range(limits.HELPS_A_PERSON)
+        for number in range(limits.HELP_COPIES_PER_PERSON)
     ]
     other = (await open_copy(record, Position(1, "A", 35 * SECOND), owner="user-2")).id
     remaining = await sync_to_async(list)(
@@ -258,7 +258,7 @@ async def test_forks_fill_branches_then_sandboxes_and_are_then_refused():
     position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
     places = []
-    own = limits.SANDBOXES_A_PERSON - 1  # the learner's sandbox that is copied is one of the learner's own
+    own = limits.SANDBOXES_PER_PERSON - 1  # the learner's sandbox that is copied is one of the learner's own
     for number in range(limits.BRANCHES_MAX - 1 + own):
         await host.execute(copy.id, command_from(f"kubectl scale deployment web --replicas={number} -n shop"))
         places.append(

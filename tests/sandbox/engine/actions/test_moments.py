@@ -232,11 +232,11 @@ async def test_continuing_a_moment_respects_the_sandbox_limit():
     moment = await create_moment()
     client = await client_of("b")
     url = f"/moments/{moments.token_of(moment)}/continue/"
-    responses = [await post_and_wait(client, url) for _ in range(limits.SANDBOXES_A_PERSON + 1)]
+    responses = [await post_and_wait(client, url) for _ in range(limits.SANDBOXES_PER_PERSON + 1)]
 
-    assert [answer.status_code for answer in responses] == [302] * limits.SANDBOXES_A_PERSON + [400]
-    assert f"You have {limits.SANDBOXES_A_PERSON} sandboxes" in responses[-1].content.decode()
-    assert await SandboxRecord.objects.filter(owner="b").acount() == limits.SANDBOXES_A_PERSON
+    assert [answer.status_code for answer in responses] == [302] * limits.SANDBOXES_PER_PERSON + [400]
+    assert f"You have {limits.SANDBOXES_PER_PERSON} sandboxes" in responses[-1].content.decode()
+    assert await SandboxRecord.objects.filter(owner="b").acount() == limits.SANDBOXES_PER_PERSON
 
 
 async def test_stored_answers_are_limited_by_computing_time(monkeypatch):
@@ -259,7 +259,7 @@ async def test_moment_without_a_selection_replays_no_history(all_answers):
 
 async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
     moment = await create_moment()
-    monkeypatch.setattr(engine_moments, "MOMENT_PATIENCE", 0.0)
+    monkeypatch.setattr(engine_moments, "MOMENT_QUEUE_TIMEOUT", 0.0)
 
     async with host.moment_queue.acquire("another network"):
         with pytest.raises(moments.NoMoment, match="other moments"):
@@ -267,8 +267,8 @@ async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
 
 
 async def test_moments_are_limited_per_person_and_per_day(monkeypatch):
-    monkeypatch.setattr(moments, "MOMENTS_A_DAY", 2)
-    monkeypatch.setattr(moments, "MOMENTS_A_PERSON", 3)
+    monkeypatch.setattr(moments, "MOMENTS_PER_DAY", 2)
+    monkeypatch.setattr(moments, "MOMENTS_PER_PERSON", 3)
     moment = await create_moment()
     await engine_moments.keep(host, moment.sandbox, "a", None)
     with pytest.raises(moments.NoMoment, match="within a day"):
@@ -284,7 +284,7 @@ async def test_total_size_of_moments_is_limited(monkeypatch):
     moment = await create_moment()
     assert moment.size > len(moment.shown) + len(moment.prints)
 
-    monkeypatch.setattr(moments, "VISITORS_MOMENTS", 1)
+    monkeypatch.setattr(moments, "VISITORS_MOMENTS_SHARE", 1)
     monkeypatch.setattr(moments, "MOMENTS_BYTES_MAX", moment.size + 1)
     await engine_moments.keep(host, moment.sandbox, "b", None)
     with pytest.raises(moments.NoMoment, match="cannot store more links"):
@@ -382,7 +382,7 @@ async def test_moment_forms_require_a_csrf_token():
 
 async def test_moment_limit_is_checked_before_computing(monkeypatch):
     record = await sandbox_of("a")
-    monkeypatch.setattr(moments, "MOMENTS_A_DAY", 0)
+    monkeypatch.setattr(moments, "MOMENTS_PER_DAY", 0)
     asked = []
     monkeypatch.setattr(moments, "answers", lambda *_: asked.append(1) or ())
 

@@ -30,7 +30,7 @@ TASK = Asked((Part("recorded", {"fact": "CommandGiven", "where": {"line": POWER_
 def no_waiting(monkeypatch):
     monkeypatch.setattr(frames, "STILL_PERIOD", 0)
     monkeypatch.setattr(worker_module, "QUIET_CHECK_TURNS", 0)
-    monkeypatch.setattr(worker_module, "RESTS", 0)
+    monkeypatch.setattr(worker_module, "REST_FACTOR", 0)
 
 
 def until_dormant(worker, sandbox) -> list[dict]:
@@ -100,7 +100,7 @@ def test_scene_of_a_hidden_tab_is_computed_when_the_tab_is_shown():
 
 @pytest.mark.django_db(transaction=True)
 async def test_position_of_a_dormant_sandbox_is_saved_after_a_change_and_now_and_then(monkeypatch):
-    monkeypatch.setattr(saving, "USED_PERIOD", float("inf"))
+    monkeypatch.setattr(saving, "DORMANT_SAVE_PERIOD", float("inf"))
     record, worker = await sandbox_of("a"), host.worker
     _, sandbox = paused(worker, worker.open(record.id, Tape(parse_spec(record.spec)), 0))
     saver = saving.Saver(worker)
@@ -114,7 +114,7 @@ async def test_position_of_a_dormant_sandbox_is_saved_after_a_change_and_now_and
     sandbox.playback.run_until(sandbox.now + seconds(1))
     until_dormant(worker, sandbox)
     assert [await saved(), await saved()] == [sandbox.now, 0]
-    monkeypatch.setattr(saving, "USED_PERIOD", 0)
+    monkeypatch.setattr(saving, "DORMANT_SAVE_PERIOD", 0)
     assert await saved() == sandbox.now
 
 

@@ -13,7 +13,7 @@ from k8sarch.sandbox.engine.core import worker as worker_module
 from k8sarch.sandbox.engine.core.frames import build_projection, list_faults, take_frame
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
-from k8sarch.sandbox.limits import LONG_SLICE, REASONS_BURST, WARM_UP, reasons_budget
+from k8sarch.sandbox.limits import LONG_SLICE, QUESTIONS_CPU_BURST, WARM_UP, create_questions_budget
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.conditions import CONDITIONS
 from k8sarch.sandbox.storage import checkpoints
@@ -450,10 +450,10 @@ def test_template_cache_is_limited_by_size(monkeypatch):
 
 
 def test_budget_for_why_requests_refills():
-    budget = reasons_budget()
+    budget = create_questions_budget()
     budget.has_room(100.0)
 
-    budget.spend(REASONS_BURST)
+    budget.spend(QUESTIONS_CPU_BURST)
     spent, later = budget.has_room(100.0), budget.has_room(100.5)
 
     assert (spent, later) == (False, True)
@@ -475,7 +475,7 @@ def test_idle_sandboxes_take_turns_but_an_active_one_runs_every_tick():
 
 
 def test_turns_become_rarer_after_a_command_under_load(monkeypatch):
-    monkeypatch.setattr(worker_module, "CROWD", 1)
+    monkeypatch.setattr(worker_module, "CROWD_SIZE", 1)
     worker = new_worker()
     sandboxes = [worker.open(UUID(int=number), Tape(TINY), 0) for number in range(10)]
     for sandbox in sandboxes:
@@ -535,7 +535,7 @@ def test_fast_sandboxes_get_frames_and_skipped_ones_run_next():
 
 
 def test_catching_up_to_a_claimed_change_is_limited(monkeypatch):
-    monkeypatch.setattr("k8sarch.sandbox.engine.core.worker.CATCH_UP_SPENT", 0)
+    monkeypatch.setattr("k8sarch.sandbox.engine.core.worker.CATCH_UP_CPU_SECONDS_MAX", 0)
     sandbox = new_worker().open(UUID(int=1), Tape(SPEC), 0, since=10**9)
 
     assert sandbox.cluster.now == WARM_UP

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.limits import SEEN_WAIT_MAX, UNSEEN_BYTES_MAX, UNSEEN_MAX
+from k8sarch.sandbox.limits import ACK_TIMEOUT, UNACKED_BYTES_MAX, UNACKED_MESSAGES_MAX
 from k8sarch.sandbox.protocol.parsing import is_acknowledgement
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.site.limits import TRY_AGAIN
@@ -33,7 +33,7 @@ def new_connection() -> Connection:
 
 def test_connection_is_behind_above_the_message_limit():
     connection = new_connection()
-    for _ in range(UNSEEN_MAX):
+    for _ in range(UNACKED_MESSAGES_MAX):
         connection.count_sent(10, 0.0)
     assert not connection.is_behind
     connection.count_sent(10, 0.0)
@@ -43,7 +43,7 @@ def test_connection_is_behind_above_the_message_limit():
 
 def test_connection_is_behind_above_the_byte_limit():
     connection = new_connection()
-    connection.count_sent(UNSEEN_BYTES_MAX, 0.0)
+    connection.count_sent(UNACKED_BYTES_MAX, 0.0)
     assert not connection.is_behind
     connection.count_sent(1, 0.0)
 
@@ -52,12 +52,12 @@ def test_connection_is_behind_above_the_byte_limit():
 
 def test_connection_catches_up_only_when_all_is_acknowledged():
     connection = new_connection()
-    for _ in range(UNSEEN_MAX + 1):
+    for _ in range(UNACKED_MESSAGES_MAX + 1):
         connection.count_sent(10, 0.0)
 
-    assert not connection.acknowledge(UNSEEN_MAX) and connection.is_behind
-    assert connection.acknowledge(UNSEEN_MAX + 1) and not connection.is_behind
-    assert not connection.acknowledge(UNSEEN_MAX + 1), "a fresh projection comes once"
+    assert not connection.acknowledge(UNACKED_MESSAGES_MAX) and connection.is_behind
+    assert connection.acknowledge(UNACKED_MESSAGES_MAX + 1) and not connection.is_behind
+    assert not connection.acknowledge(UNACKED_MESSAGES_MAX + 1), "a fresh projection comes once"
 
 
 @given(st.lists(st.integers(-3, 40) | st.just(2**52), max_size=30))
@@ -75,12 +75,12 @@ def test_silence_counts_from_the_oldest_unacknowledged_message():
     connection = new_connection()
     assert not connection.is_silent(1e9), "there is nothing to acknowledge yet"
     connection.count_sent(1, 100.0)
-    connection.count_sent(1, 100.0 + SEEN_WAIT_MAX)
+    connection.count_sent(1, 100.0 + ACK_TIMEOUT)
 
-    assert not connection.is_silent(100.0 + SEEN_WAIT_MAX)
-    assert connection.is_silent(100.1 + SEEN_WAIT_MAX)
+    assert not connection.is_silent(100.0 + ACK_TIMEOUT)
+    assert connection.is_silent(100.1 + ACK_TIMEOUT)
     connection.acknowledge(1)
-    assert not connection.is_silent(100.1 + SEEN_WAIT_MAX)
+    assert not connection.is_silent(100.1 + ACK_TIMEOUT)
 
 
 def test_connection_awaiting_a_response_is_not_silent():

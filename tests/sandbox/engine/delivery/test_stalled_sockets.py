@@ -12,7 +12,7 @@ import orjson
 import psutil
 import websockets
 
-from k8sarch.sandbox.limits import UNSEEN_BYTES_MAX
+from k8sarch.sandbox.limits import UNACKED_BYTES_MAX
 from tests.support.servers import Server
 from tests.support.timeouts import TIMEOUT
 
@@ -88,12 +88,12 @@ async def test_sockets_that_never_read_use_bounded_memory(tmp_path: Path):
                 number += 1
             await reader.send(orjson.dumps({"do": "seen", "number": number}).decode())
             grown = process.memory_info().rss - before
-            backlog = await asyncio.to_thread(unread_bytes, stalled[0], UNSEEN_BYTES_MAX // 2)
+            backlog = await asyncio.to_thread(unread_bytes, stalled[0], UNACKED_BYTES_MAX // 2)
         for each in stalled:
             each.close()
     finally:
         server.stop()
 
-    assert backlog > UNSEEN_BYTES_MAX / 2, "it was sent too little to prove anything"
-    assert backlog <= UNSEEN_BYTES_MAX + 64 * 1024, f"{backlog} bytes waited for one that did not read"
+    assert backlog > UNACKED_BYTES_MAX / 2, "it was sent too little to prove anything"
+    assert backlog <= UNACKED_BYTES_MAX + 64 * 1024, f"{backlog} bytes waited for one that did not read"
     assert grown < 40 * 1024 * 1024, f"{grown / 2**20:.0f} MiB for six sockets of at most 1 MiB unseen each"

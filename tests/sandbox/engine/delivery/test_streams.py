@@ -16,8 +16,8 @@ from k8sarch.sandbox.limits import (
     HIDDEN_PERIOD,
     KEPT_ROWS_MAX,
     KEPT_SECONDS,
+    MINOR_CHANGE_PERIOD,
     ROUTINE_PERIOD,
-    SOON_PERIOD,
     VISITORS_PERIOD,
 )
 from k8sarch.sandbox.protocol.messages import encode
@@ -90,7 +90,7 @@ def test_failures_are_sent_sooner_and_urgent_changes_flush_the_batch():
     streams = started()
     streams.add(frame(2, ["metrics", "shop", {"failed": 3}]), 0.1)
     streams.due(0.1)
-    assert levels(streams.due(SOON_PERIOD)) == {MAP}
+    assert levels(streams.due(MINOR_CHANGE_PERIOD)) == {MAP}
     streams.add(frame(3, RENEWAL), 1.1)
     streams.add(frame(4, URGENT), 1.2)
 

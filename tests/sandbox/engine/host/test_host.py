@@ -370,7 +370,7 @@ async def test_clock_runs_after_saving_fails(monkeypatch, caplog, error, logged)
 
 
 async def test_replay_for_why_yields_to_other_tasks_and_is_rate_limited(monkeypatch):
-    monkeypatch.setattr(worker, "OLDER_PERIOD", float("inf"))  # between two such plays
+    monkeypatch.setattr(worker, "HISTORY_REPLAY_PERIOD", float("inf"))  # between two such plays
     record = await sandbox_of("a", SMALL)
     sandbox = await host.open(record.id)
     await host.execute(record.id, command_from("fault power_off machine=worker-2"))

@@ -107,7 +107,7 @@ class TestFullServer:
             assert host.admission.capacity().visitors.total() == 0
 
     async def test_visitor_connections_are_limited_per_network(self, monkeypatch):
-        monkeypatch.setattr(consumers, "SOCKETS_A_NETWORK", 2)
+        monkeypatch.setattr(consumers, "SOCKETS_PER_NETWORK", 2)
         first, second, third, learner = [await page_of(owner) for owner in "abcd"]
         await join_class("d")
 
@@ -194,9 +194,9 @@ def test_unanswered_call_expires():
     queue = waiting("a", "b")
 
     queue.due(Capacity(1), 100.0)
-    queue.due(Capacity(1), 100.0 + limits.ANSWER_TO_CALL_MAX)
+    queue.due(Capacity(1), 100.0 + limits.QUEUE_JOIN_TIMEOUT)
     assert called(queue) == ["a"]
-    queue.due(Capacity(1), 100.1 + limits.ANSWER_TO_CALL_MAX)
+    queue.due(Capacity(1), 100.1 + limits.QUEUE_JOIN_TIMEOUT)
 
     assert called(queue) == list(queue.tickets) == ["b"]
 

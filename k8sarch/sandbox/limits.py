@@ -71,9 +71,8 @@ ROW_LENGTH_MAX = 600  # of a text in a row of the projection; a name has up to 2
 
 # Sockets
 
-UNACKED_MESSAGES_MAX = (
-    256  # unacknowledged messages, after which a page gets a whole projection instead of a backlog
-)
+# Unacknowledged messages, after which a page gets a whole projection instead of a backlog.
+UNACKED_MESSAGES_MAX = 256
 UNACKED_BYTES_MAX = 1024 * 1024
 ACK_TIMEOUT = 30.0  # real seconds that a message may stay unacknowledged until its connection is closed
 # Acknowledgements wait behind a request. If it takes longer than this (real seconds), that time starts again.
@@ -109,9 +108,8 @@ MESSAGES_KEPT = 4_000  # of one cluster, while a view shows messages: 20 to 40 s
 MESSAGES_SHOWN = 1_500  # of those kept; a view is made from them
 MESSAGES_REPLAY_WINDOW = 10_000_000  # microseconds before a view was opened whose messages are replayed
 MESSAGES_SPEED_MAX = 60  # cluster seconds a second; at a higher speed messages are not recorded
-QUESTIONS_CPU_SHARE = (
-    0.1  # real seconds of computing a second for the questions and component views of one sandbox
-)
+# Real seconds of computing a second for the questions and component views of one sandbox.
+QUESTIONS_CPU_SHARE = 0.1
 QUESTIONS_CPU_BURST = 1.0  # real seconds of computing that may be used at once
 LIFELINES_MAX = 8  # programs in one view of messages
 VIEWS_BUDGET = 0.008  # real seconds of a tick's computing for all these views together
@@ -179,9 +177,8 @@ SAMPLE_SPACING = 4_000_000
 SAMPLES_PER_STRETCH = 12
 SCENES_SAMPLED = 6
 RESTORE_WORK = SNAPSHOT_SPACING // 5  # work that takes as long as replacing a cluster by a snapshot
-SHARED_STRETCH_SNAPSHOT_FROM = (
-    20_000_000  # microseconds; a shared stretch of this length gets a snapshot near its end
-)
+# Microseconds; a shared stretch of this length gets a snapshot near its end.
+SHARED_STRETCH_SNAPSHOT_FROM = 20_000_000
 # How far the clock of an incident runs by itself until a part is done. The learner may know a faster repair,
 # and the time counts for a mark.
 INCIDENT_FORECAST_MAX = 60_000_000
@@ -247,9 +244,8 @@ CHECKPOINT_ROUTINE_KEPT = 250
 CHECKPOINTS_BYTES_MAX = 2 * 1024 * 1024 * 1024
 # after a restart: microseconds to run at most, up to the last change that a page has shown
 CATCH_UP_MAX = 600_000_000
-CATCH_UP_CPU_SECONDS_MAX = (
-    0.25  # CPU seconds that catching up may take; not real seconds, as the machine may be busy
-)
+# CPU seconds that catching up may take; not real seconds, as the machine may be busy.
+CATCH_UP_CPU_SECONDS_MAX = 0.25
 
 # What one person can store
 

@@ -32,8 +32,8 @@ and the server its message in `kind`:
 - A *branch* is a line of history. Its name is a letter.
 - A request has at most {MESSAGE_BYTES_MAX // 1024} KiB. Keys that the server does not know are ignored.
 - A page may send {COMMANDS_PER_SECOND} requests a second, after a burst of {COMMANDS_BURST}.
-- The first request is `hello`. A page with more than {UNACKED_MESSAGES_MAX} unacknowledged messages receives nothing
-  until it has acknowledged all of them, and then a new `projection`.
+- The first request is `hello`. A page with more than {UNACKED_MESSAGES_MAX} unacknowledged messages
+  receives nothing until it has acknowledged all of them, and then a new `projection`.
 - Close codes: 4404 (no such sandbox, or no right to see it) and 4429 (too many connections) are final.
   After any other code, such as 4013, the page connects again.
 - The owner of a sandbox has the right `drive`. An instructor who helps in a copy has `travel`. Others have

@@ -361,9 +361,8 @@ class SandboxConsumer(PromptConsumer):
         await self.before_projection(sandbox)
         if self.is_exercise and await sync_to_async(store.find_command_refusal)(self.sandbox_id):
             sandbox.playback.pause(sandbox.now)
-        if self.connection not in host.connections.get_viewers(
-            self.sandbox_id
-        ):  # handed over or deleted meanwhile
+        # handed over or deleted meanwhile
+        if self.connection not in host.connections.get_viewers(self.sandbox_id):
             return
         if not await self._resume_stream(hello):
             await self._send_projection(sandbox, hello.since)

@@ -49,9 +49,8 @@ def busy_hour() -> tuple[Worker, Sandbox]:
             sandbox.playback.target = min(until, sandbox.cluster.now + seconds(5))
             worker.run_slice(sandbox, time.perf_counter() + 1)
         sandbox.absorb()
-        while (
-            snapshot := worker.find_snapshot_to_pack()
-        ) is not None:  # as the host does it beside the frames
+        # as the host does it beside the frames
+        while (snapshot := worker.find_snapshot_to_pack()) is not None:
             snapshot.world = file.store(snapshot.world)
         place += 1
     return worker, sandbox

@@ -477,9 +477,8 @@ class Worker:
         """Return its frame, or its projection after a jump. If the sandbox has stopped, its viewers get one
         last frame."""
         if not sandbox.stopped:
-            period = (
-                QUIET_CHECK_TURNS * self.ticks_per_quiet_turn * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
-            )
+            quiet_period = QUIET_CHECK_TURNS * self.ticks_per_quiet_turn * FRAME_PERIOD
+            period = quiet_period if sandbox.is_quiet(now) else 0.0
             with suppress(RequestError):
                 if sandbox.timeline.has_jumped:
                     return self.change(sandbox, frames.take_projection_after_jump, sandbox)
@@ -604,7 +603,7 @@ class Worker:
         *arguments: Any,
         charged_from: float = LONG_SLICE,
     ) -> Result:
-        """Call `function` as a `run_step` of this sandbox."""
+        """Call `function` as a step of this sandbox; see `run_step`."""
         place = Place(sandbox.id, sandbox.branch.letter, sandbox.timeline.computed.command_count, sandbox.now)
         return self.run_step(
             sandbox.account, place, function, *arguments, charged_from=charged_from, sandbox=sandbox

@@ -9,7 +9,7 @@ import { lineOfError } from './error_lines.js';
 /** @import { Page } from '../state/page.js' */
 
 const WORD = /[\w./-]*$/;
-const LETTERS_MAX = 32_000; // MANIFEST_LETTERS_MAX of the server
+const LETTERS_MAX = 32_000; // MANIFEST_LENGTH_MAX of the server
 
 /** @param {Page} page */
 export const completion = (page) =>

@@ -364,9 +364,8 @@ async def test_instructor_branch_is_flagged_and_gets_no_verdict():
     await travel(source, ToBranch("B"), Live())
     counts["B"] = judge_task(source, always=True) is not None
     await travel(source, Go(80 * SECOND))
-    await host.execute(
-        record.id, command_from(CUT)
-    )  # the learner goes on from there, in a branch of their own
+    # the learner goes on from there, in a branch of their own
+    await host.execute(record.id, command_from(CUT))
     counts["C"] = judge_task(source, always=True) is not None
     await travel(source, ToBranch("A"), Go(50 * SECOND))
     await host.execute(record.id, command_from(HEAL))

@@ -361,14 +361,14 @@ async def test_each_sandbox_gets_its_fault_in_its_own_loop_iteration(outcomes, m
         prepared.append(len(turns))
         return ()
 
-    give = host.worker.execute
+    execute = host.worker.execute
 
-    def spy_give(*arguments):
+    def spy_execute(*arguments):
         given.append(len(turns))
-        return give(*arguments)
+        return execute(*arguments)
 
     monkeypatch.setattr(scheduled_faults, "prepared_of", spy_prepared_of)
-    monkeypatch.setattr(host.worker, "execute", spy_give)
+    monkeypatch.setattr(host.worker, "execute", spy_execute)
     task = asyncio.create_task(others())
     await schedule(records)
     await until(lambda: len(outcomes) == 5)

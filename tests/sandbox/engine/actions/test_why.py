@@ -111,9 +111,8 @@ def test_unknown_reference_is_reported_as_missing(lost, of):
 
 
 def test_replay_of_dropped_changes_is_rate_limited(monkeypatch):
-    monkeypatch.setattr(
-        "k8sarch.sandbox.engine.core.worker.HISTORY_REPLAY_PERIOD", 3600
-    )  # longer than any replay
+    # longer than any replay
+    monkeypatch.setattr("k8sarch.sandbox.engine.core.worker.HISTORY_REPLAY_PERIOD", 3600)
     worker = new_worker()
     sandbox = worker.open(UUID(int=8), Tape(SMALL), WARM_UP)
     line = "fault power_off machine=worker-2"

@@ -196,7 +196,7 @@ def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, TurningPo
     cancels those to come, because then nothing lasts any more."""
     commands = {number: row for number, row in rows.items() if row["event"] == COMMAND}
     repairs = [row["at"] for row in commands.values() if row["line"].startswith("heal ")]
-    points = {}
+    points: dict[str, TurningPointRow] = {}
     for number, row in commands.items():
         for stop in named:
             if stop.event != TIME or not _is_after(row, stop):
@@ -204,8 +204,14 @@ def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, TurningPo
             after = stop.seconds * 1_000_000
             at = row["at"] + after
             if not any(row["at"] < repair <= at for repair in repairs):
-                point = {"at": at, "event": TIME, "of": stop.of, "after": after, "message": stop.message}
-                points[f"{number}.{stop.seconds}"] = point | _picture_of(stop, stop.of)
+                points[f"{number}.{stop.seconds}"] = {
+                    "at": at,
+                    "event": TIME,
+                    "of": stop.of,
+                    "after": after,
+                    "message": stop.message,
+                    **_picture_of(stop, stop.of),
+                }
     return points
 
 

@@ -404,9 +404,8 @@ class SandboxConsumer(PromptConsumer):
             resumed = {"changes": number - since, "from": since}
         streams = host.connections.streams[sandbox.id]
         self.connection.shown = number
-        await self.send_message(
+        projection.update(
             {
-                **projection,
                 "rights": self.right,
                 "resumed": resumed,
                 "sandbox": str(sandbox.id),
@@ -415,6 +414,7 @@ class SandboxConsumer(PromptConsumer):
                 "print": streams.printed_last,
             }
         )
+        await self.send_message(projection)
 
     async def _send_branches(self, sandbox: Sandbox) -> None:
         """Send the list of branches, and the compared one."""

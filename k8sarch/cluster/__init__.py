@@ -1,6 +1,28 @@
 """The simulation: a whole Kubernetes cluster on virtual time. No Django, no I/O, no wall clock.
 
 Other packages import from here, and not from the modules of this package.
+
+The path of `kubectl apply`:
+
+1. The line reaches `Cluster.execute` as a `Kubectl` command.
+2. `kubectl/parser.py` parses it. `kubectl/verbs/apply.py` gets the object, and then creates or patches it.
+3. `client/client.py` sends each request to the server in the kubeconfig (`client/dialing.py`): the only API
+   server, or `outside/load_balancer.py` in front of several. Both sides check certificates (`kernel/tls.py`).
+4. `apiserver/server.py` authenticates, authorizes and routes the request. `apiserver/writes.py` has it
+   admitted (`apiserver/admission/`) and validated (`apiserver/creation.py` or `apiserver/update.py`).
+5. `apiserver/writes.py` sends a transaction with the key and value from `apiserver/storage.py`.
+   `etcd/raft.py` commits it when a majority has it on disk.
+6. `apiserver/etcd_reflector.py` sees the new revision and records `ObjectStored`. kubectl gets its response,
+   and every watcher its event.
+7. `client/informer.py` wakes the controllers. `controllers/deployment.py` creates a ReplicaSet, and
+   `controllers/replicaset.py` its pods.
+8. `scheduler/scheduler.py` binds each pod to a node. There `kubelet/pod_actions.py` starts its containers.
+9. kubectl's output is the fact `TerminalPrinted`. The sandbox sends it to the page as `printed`.
+
+A line with pipes or files is a `Script` (`terminal/script.py`). It runs in the shell of `shell/`, where
+kubectl is one more program. `shell/credit.py` says how much of a script runs in one event. ssh starts another
+shell with the files of a machine (`terminal/session.py`). The page sends each line of a session as
+`ssh cp-1 -S 1 LINE`, so the tape has only ordinary commands.
 """
 
 from .api.conditions import condition_status, find_condition
@@ -17,16 +39,16 @@ from .api.errors import (
     Unauthorized,
     UnsupportedMediaType,
 )
-from .api.json_problems import json_problem
+from .api.json_problems import find_json_error
 from .api.jsonpath import value_at
-from .api.other_versions import OtherVersion, other_version
+from .api.other_versions import OtherVersion, find_other_version
 from .api.resources import KINDS_WITHOUT_EFFECT, RESOURCES
-from .api.taints import tolerated_for
+from .api.taints import toleration_seconds
 from .api.times import EPOCH
-from .api.wall_time import listed_part, moved, moved_body, moved_time
-from .api.yaml_documents import NotYaml, documents_in_yaml
+from .api.wall_time import entries_field, shift_body_timestamps, shift_timestamp, shift_timestamps
+from .api.yaml_documents import NotYaml, parse_yaml_documents
 from .apiserver import transitions
-from .apiserver.discovery import discovered
+from .apiserver.discovery import discovery_document
 from .apiserver.facts import (
     ObjectStored,
     OverloadBegan,
@@ -36,8 +58,8 @@ from .apiserver.facts import (
     RoutineStored,
     StoreLost,
 )
-from .apiserver.health import HEALTH
-from .apiserver.openapi import openapi
+from .apiserver.health import HEALTH_PATHS
+from .apiserver.openapi import openapi_document
 from .apiserver.proxied import PROXY_PATH
 from .client.facts import LeadershipAcquired, LeadershipLost
 from .cluster import Cluster
@@ -118,8 +140,8 @@ from .kernel.facts import (
     TerminalWrote,
 )
 from .kernel.journal import Change, Fact, has_fact
-from .kubectl.parser import in_short
-from .kubelet.admission import requests_of
+from .kubectl.parser import abbreviate_line
+from .kubelet.admission import pod_requests
 from .kubelet.facts import (
     ContainerBackedOff,
     DiskRanShort,
@@ -158,9 +180,9 @@ from .runtime.facts import (
 )
 from .scheduler.facts import BindingFailed, PodScheduledTo, PodsPreempted, PodUnschedulable
 from .snapshot import PackedSnapshot, WorldSnapshot
-from .spec import PAST_MAX, WARM_UP_MAX, ClusterSpec, SpecError, spec_from
-from .tape import Tape, TapeError, tape_from
-from .terminal.remote_lines import READS, unwrap
+from .spec import PAST_MAX, WARM_UP_MAX, ClusterSpec, SpecError, parse_spec
+from .tape import Tape, TapeError, parse_tape
+from .terminal.remote_lines import READ_ONLY_COMMANDS, split_session_line
 from .terminal.terminal import changes_nothing
 from .terminal.typed import needs_shell
 
@@ -172,7 +194,7 @@ __all__ = [
     "LATEST_PATCHES",
     "PROXY_PATH",
     "PAST_MAX",
-    "READS",
+    "READ_ONLY_COMMANDS",
     "WARM_UP_MAX",
     "RESOURCES",
     "AddMachine",
@@ -259,7 +281,7 @@ __all__ = [
     "PodRejected",
     "PodScheduledTo",
     "PodUnschedulable",
-    "HEALTH",
+    "HEALTH_PATHS",
     "KILLED",
     "PodsPreempted",
     "ProbeFailed",
@@ -306,33 +328,33 @@ __all__ = [
     "command_typed",
     "condition_status",
     "cost",
-    "discovered",
-    "documents_in_yaml",
+    "discovery_document",
+    "parse_yaml_documents",
     "find_condition",
     "format_instant",
     "has_fact",
-    "in_short",
-    "json_problem",
-    "listed_part",
+    "abbreviate_line",
+    "find_json_error",
+    "entries_field",
     "machine_of",
     "minutes",
-    "moved",
-    "moved_body",
-    "moved_time",
+    "shift_timestamps",
+    "shift_body_timestamps",
+    "shift_timestamp",
     "ms",
     "needs_shell",
-    "openapi",
-    "other_version",
+    "openapi_document",
+    "find_other_version",
     "load_release",
     "parse_duration",
     "release",
-    "requests_of",
+    "pod_requests",
     "seconds",
-    "spec_from",
-    "tape_from",
-    "tolerated_for",
+    "parse_spec",
+    "parse_tape",
+    "toleration_seconds",
     "transitions",
     "typed_in",
-    "unwrap",
+    "split_session_line",
     "value_at",
 ]

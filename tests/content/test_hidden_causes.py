@@ -22,7 +22,7 @@ from django.utils.html import strip_tags
 from courses import catalogue
 from courses.catalogue.lesson import Lesson, Prose
 from courses.learning import progress
-from k8sarch.cluster import ClusterSpec, command_from, seconds, spec_from
+from k8sarch.cluster import ClusterSpec, command_from, parse_spec, seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
@@ -52,7 +52,7 @@ def refusals_are_no_news(caplog):
 
 
 def spec_of(lesson: Lesson) -> ClusterSpec:
-    return spec_from(dict(catalogue.current().clusters[lesson.cluster]))
+    return parse_spec(dict(catalogue.current().clusters[lesson.cluster]))
 
 
 def hidden_lessons() -> list[Lesson]:
@@ -218,7 +218,7 @@ async def api_text(record: SandboxRecord, client: Client) -> str:
 async def test_no_page_socket_or_export_tells_a_hidden_cause(monkeypatch):
     for limit in ("COMMANDS_BURST", "READS_BURST"):
         monkeypatch.setattr(f"k8sarch.sandbox.web.consumers.{limit}", 10_000)
-    for limit in ("SEEN_WAIT_MAX", "UNSEEN_MAX"):  # this client acknowledges nothing
+    for limit in ("ACK_TIMEOUT", "UNACKED_MESSAGES_MAX"):  # this client acknowledges nothing
         monkeypatch.setattr(f"k8sarch.sandbox.engine.delivery.connection.{limit}", 10_000)
     world = await create_world()
     client, records, leaks = world.clients["learner"], {}, []
@@ -254,8 +254,8 @@ def opened_lesson(number: str) -> tuple[Client, Lesson, SandboxRecord]:
 async def test_export_has_only_own_commands_until_the_task_is_done():
     client, lesson, record = await sync_to_async(opened_lesson)("8.1")
     export = sync_to_async(lambda: client.get("/me/export/").content.decode())
-    await host.act(record.id, command_from("kubectl get pods"))
-    await host.act(record.id, command_from("instructor kubectl get networkpolicies"))
+    await host.execute(record.id, command_from("kubectl get pods"))
+    await host.execute(record.id, command_from("instructor kubectl get networkpolicies"))
 
     hidden = await export()
     (await host.open(record.id)).reveal()

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from k8sarch.cluster import Cluster, CommandError, seconds, spec_from
+from k8sarch.cluster import Cluster, CommandError, parse_spec, seconds
 from k8sarch.explain.script import (
     Execute,
     Mark,
@@ -80,7 +80,7 @@ def test_script_gives_the_same_history_as_a_story_a_lesson_an_exercise_and_a_tou
 
 
 def test_machine_pattern_stands_for_each_match_and_heal_ends_them():
-    runner = Runner(Cluster(spec_from(SPEC)))
+    runner = Runner(Cluster(parse_spec(SPEC)))
 
     runner.play_script(parse_script(["fault isolate machine=worker-*", "heal"]))
 

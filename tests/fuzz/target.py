@@ -15,17 +15,17 @@ from k8sarch.cluster import (
     WorldSnapshot,
     command_from,
     cost,
+    parse_spec,
     seconds,
-    spec_from,
 )
 from k8sarch.cluster.kernel.files import FileFault
 from k8sarch.explain import ClusterView
 from k8sarch.explain.scenes import SCENES
-from k8sarch.sandbox.engine.core.frames import projection_of
+from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.core.template import Template
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
-from k8sarch.sandbox.limits import CLIENT_BODY_BYTES_MAX, CLIENT_NODES_MAX, size_problem
+from k8sarch.sandbox.limits import CLIENT_BODY_BYTES_MAX, CLIENT_NODES_MAX, find_size_problem
 from k8sarch.sandbox.protocol.commands import build_command
 from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.protocol.parsing import parse_request
@@ -64,7 +64,7 @@ class Target:
     def __init__(self) -> None:
         self.worker = Worker()
         self.worker.templates = templates
-        self.sandbox = self.worker.open(UUID(int=1), Tape(spec_from(SPEC)), 0)
+        self.sandbox = self.worker.open(UUID(int=1), Tape(parse_spec(SPEC)), 0)
         self.view = ClusterView(self.cluster)
         self.inputs: list[str] = []
         self.longest = self.costliest = Step("nothing", 0.0, 0)
@@ -102,7 +102,7 @@ class Target:
 
     def call(self, method: str, path: str, body: Any = None, media_type: str = "application/json") -> None:
         """Send a request as a real kubectl does, unless the gateway refuses its size."""
-        if size_problem(body, CLIENT_NODES_MAX) or letters_in(body) > CLIENT_BODY_BYTES_MAX:
+        if find_size_problem(body, CLIENT_NODES_MAX) or letters_in(body) > CLIENT_BODY_BYTES_MAX:
             return
         text = orjson.dumps(body).decode()
         if len(text) <= CLIENT_BODY_BYTES_MAX:
@@ -124,7 +124,7 @@ class Target:
             pass
         with suppress(CommandError):
             command = self.step("reading a command", command_from, line)
-            self.step("a command", self.worker.give, self.sandbox, command, "a")
+            self.step("a command", self.worker.execute, self.sandbox, command, "a")
         self.run(0.1)
 
     def run(self, duration: float) -> None:
@@ -143,8 +143,8 @@ class Target:
 
     def show(self) -> None:
         """Do what the server does for a page that shows the cluster."""
-        sandbox, explain = self.sandbox, self.worker.explain
-        self.step("the projection", lambda: encode(projection_of(sandbox)))
+        sandbox, explain = self.sandbox, self.worker.answer_within_budget
+        self.step("the projection", lambda: encode(build_projection(sandbox)))
         self.step("a snapshot", WorldSnapshot, (self.cluster, sandbox.projection))
         for name in SCENES:
             with suppress(RequestError):
@@ -152,7 +152,7 @@ class Target:
         for key in list(sandbox.projection.tables["pods"])[-2:]:
             with suppress(RequestError):
                 # without older history, which the server replays in many small steps
-                question = self.worker.because, sandbox, f"pods/{key}", lambda *_: []
+                question = self.worker.explain_state, sandbox, f"pods/{key}", lambda *_: []
                 self.step("a question", explain, sandbox, *question)
 
     def close(self) -> None:

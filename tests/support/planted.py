@@ -120,7 +120,7 @@ def watch_event_lost(monkeypatch):
 
 def cache_not_relisted(monkeypatch):
     """A client whose version is too old goes on from the newest, without listing what it missed."""
-    refused = informer.Informer.refused
+    refused = informer.Informer.on_refused
 
     def careless(self, status):
         version = self.version
@@ -128,7 +128,7 @@ def cache_not_relisted(monkeypatch):
         if self.must_list and version:
             self.must_list, self.version = False, str(self.client.component.world.milestones["revision"])
 
-    monkeypatch.setattr(informer.Informer, "refused", careless)
+    monkeypatch.setattr(informer.Informer, "on_refused", careless)
     monkeypatch.setattr(watch_cache, "HISTORY_MAX", 8)  # so that versions become too old soon
 
 
@@ -224,11 +224,11 @@ def stale_endpoint_kept(monkeypatch):
 
 def evicted_at_once(monkeypatch):
     """Taint eviction does not wait for the toleration to end."""
-    tolerated_for = taint_eviction.tolerated_for
+    original = taint_eviction.toleration_seconds
     monkeypatch.setattr(
         taint_eviction,
-        "tolerated_for",
-        lambda tolerations, taints: min(tolerated_for(tolerations, taints) or 0, 30),
+        "toleration_seconds",
+        lambda tolerations, taints: min(original(tolerations, taints) or 0, 30),
     )
 
 

@@ -17,7 +17,7 @@ from courses.classroom.parts import part_response
 from courses.classroom.predictions.boards import lesson_of
 from courses.errors import Refused
 from courses.models import ClassFault, Classroom
-from k8sarch.cluster import spec_from
+from k8sarch.cluster import parse_spec
 from k8sarch.site.htmx import HtmxRequest
 
 PART = ClassFaultPart()
@@ -32,7 +32,7 @@ def class_fault(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     lesson = lesson_of(classroom)
     if lesson is None:
         return part_response(request, classroom, PART, refusal=_("Choose the lesson of the class first."))
-    spec = spec_from(dict(catalogue.current().clusters[lesson.cluster]))
+    spec = parse_spec(dict(catalogue.current().clusters[lesson.cluster]))
     button = next(
         (button for button in fault_buttons(lesson) if button.name == request.POST.get("ready")), None
     )
@@ -90,7 +90,7 @@ def class_fault_form(request: HtmxRequest, classroom: Classroom) -> HttpResponse
     lesson = lesson_of(classroom)
     if lesson is None:
         return part_response(request, classroom, PART, refusal=_("Choose the lesson of the class first."))
-    form = ClassFaultForm(spec=spec_from(dict(catalogue.current().clusters[lesson.cluster])))
+    form = ClassFaultForm(spec=parse_spec(dict(catalogue.current().clusters[lesson.cluster])))
     name = "_class_fault_form" if request.htmx else "class_fault_form"
     return render(request, f"courses/console/{name}.html", {"classroom": classroom, "class_fault_form": form})
 

@@ -54,7 +54,7 @@ Objects = list[tuple[str, str, Document, Causes]]  # each with the plural of its
 
 def is_deletion_of_several(events: tuple[Event, ...]) -> bool:
     """Whether a revision concerns several objects. The API server writes one at a time, with its claims."""
-    return len(events) > 1 and sum(bool(storage.place_of(event.key_value.key)) for event in events) > 1
+    return len(events) > 1 and sum(bool(storage.parse_key(event.key_value.key)) for event in events) > 1
 
 
 class EtcdReflector(Part):
@@ -83,48 +83,54 @@ class EtcdReflector(Part):
         if self.server.cache.is_filled:
             self.follow_from(self.server.cache.revision + 1)
             return
-        reading = Operation(Request(0, "list", ""), "", Resource, NOBODY, (), self.server.world.now)
-        self.server.ask(reading, Range(self.server.next_id(), storage.ROOT, storage.END), self.objects_read)
+        operation = Operation(Request(0, "list", ""), "", Resource, NOBODY, (), self.server.world.now)
+        self.server.ask_etcd(
+            operation, Range(self.server.next_id(), storage.ROOT, storage.END), self.on_range_reply
+        )
 
-    def objects_read(self, operation: Operation, answer: RangeReply) -> None:
+    def on_range_reply(self, operation: Operation, reply: RangeReply) -> None:
         """etcd returned all objects: fill the cache and start to watch."""
-        world, self.era = self.server.world, answer.era
+        world, self.era = self.server.world, reply.era
         objects: Objects = []
-        for key_value in answer.key_values:
-            place = storage.place_of(key_value.key)
-            if place is not None:
-                number = self.change_of(key_value.mod_revision)
+        for key_value in reply.key_values:
+            location = storage.parse_key(key_value.key)
+            if location is not None:
+                number = self.find_change_number(key_value.mod_revision)
                 objects.append(
-                    (*place, self.guarded(storage.decoded(key_value)), (number,) if number else ())
+                    (
+                        *location,
+                        self.freeze_if_guarded(storage.decode(key_value)),
+                        (number,) if number else (),
+                    )
                 )
         if self.era != world.recorded_era and world.recorded_cache is not None:
-            self.record_replacement(answer.revision, objects)
+            self.record_replacement(reply.revision, objects)
         world.recorded_era = self.era
-        self.fill_cache(answer.revision, objects)
+        self.fill_cache(reply.revision, objects)
         server = self.server
         because = server.changed_since(0, server.machine.name, server.address, server.etcd)
-        objects_read = CacheFilled(self.server.address, len(objects), answer.revision)
-        self.filled_by = (self.server.record(objects_read, because),)
+        fact = CacheFilled(self.server.address, len(objects), reply.revision)
+        self.filled_by = (self.server.record(fact, because),)
         server.flow_control.configure()
         # Also watch the revisions that no server has recorded yet, so that a time without any server leaves
         # no gap in the journal.
-        self.follow_from(min(self.server.world.milestones.get("revision", 0), answer.revision) + 1)
+        self.follow_from(min(self.server.world.milestones.get("revision", 0), reply.revision) + 1)
 
     def fill_cache(self, revision: int, objects: Objects) -> None:
         """Fill the cache. What a replacement of etcd's data has changed gets that as its cause."""
         world, cache = self.server.world, self.server.cache
         cache.fill(revision, objects)
-        for plural, key, document, causes in world.replaced:
-            found = cache.objects.get(plural, {}).get(key)
-            if found is None:
+        for plural, key, document, causes in world.replaced_objects:
+            cached = cache.objects.get(plural, {}).get(key)
+            if cached is None:
                 cache.removed(plural, key, revision, document, causes, world.now)
-            elif found.document == document:
-                cache.objects[plural][key] = Cached(found.document, causes)
+            elif cached.document == document:
+                cache.objects[plural][key] = Cached(cached.document, causes)
 
     def record_replacement(self, revision: int, objects: Objects) -> None:
         """etcd has other data than before: record the differences."""
         world = self.server.world
-        world.replaced, world.revisions, world.rounds = [], {}, {}
+        world.replaced_objects, world.revisions, world.commit_details = [], {}, {}
         because = (self.era or world.milestones["data replaced"],)
         before = {
             (plural, key): cached.document
@@ -137,12 +143,12 @@ class EtcdReflector(Part):
             names = metadata.get("namespace"), metadata["name"], metadata.get("uid", "")
             fact = RoutineStored if plural in ("events", "leases") else ObjectStored
             stored = fact(verb, plural, *names, revision, document, "etcd", what, (), (), (), (Remark(what),))
-            world.replaced.append((plural, key, document, (self.server.record(stored, because),)))
+            world.replaced_objects.append((plural, key, document, (self.server.record(stored, because),)))
 
         uids = {(plural, key): document["metadata"].get("uid") for plural, key, document, _ in objects}
-        for place, document in list(before.items()):
-            if uids.get(place, "") != document["metadata"].get("uid"):
-                record("deleted", *place, before.pop(place), "not in the new data of etcd")
+        for location, document in list(before.items()):
+            if uids.get(location, "") != document["metadata"].get("uid"):
+                record("deleted", *location, before.pop(location), "not in the new data of etcd")
         for plural, key, document, _ in objects:
             old = before.get((plural, key))
             if old != document:
@@ -155,10 +161,10 @@ class EtcdReflector(Part):
         watch = Watch(WATCH_ID, storage.ROOT, storage.END, revision, wants_progress=True)
         self.server.send(self.server.etcd, watch, ())
 
-    def watch_started(self, message: WatchCreated) -> None:
+    def on_watch_created(self, message: WatchCreated) -> None:
         """The watch has started. The next read shows whether etcd answers."""
         self.is_following = True
-        self.server.etcd_connected()
+        self.server.on_etcd_connected()
         self.do_housekeeping(None)
         self.server.restoration.start()
 
@@ -193,17 +199,17 @@ class EtcdReflector(Part):
         world, cache, revision = server.world, server.cache, message.revision
         is_new = self.is_recording and world.is_new_milestone("revision", revision)
         because = world.because
-        number = self.change_of(revision)
+        number = self.find_change_number(revision)
         # it is already in the cache and only needs to be recorded
         is_known = revision <= cache.revision
         if not is_new and is_deletion_of_several(message.events):
             number = 0  # etcdctl deleted several objects, and the recorded change names only one
         for event in message.events:
-            place = storage.place_of(event.key_value.key)
-            if place is None:
+            location = storage.parse_key(event.key_value.key)
+            if location is None:
                 continue
-            plural, key = place
-            document = self.document_of(event)
+            plural, key = location
+            document = self.decode_event(event)
             if is_new:
                 number = self.record_revision(plural, revision, event, document, because)
             if is_known:
@@ -220,22 +226,22 @@ class EtcdReflector(Part):
             elif plural in ("clusterroles", "clusterrolebindings"):  # its probes need a right
                 server.machine.health_changed(server.name)
         if is_new:
-            world.rounds.pop(revision, None)
+            world.commit_details.pop(revision, None)
         if not is_known:
             cache.revision = revision
-        for operation in server.writes.done.pop(revision, ()):
+        for operation in server.writes.committed.pop(revision, ()):
             server.writes.finish(operation, (number,) if number else because)
         if server.reads.waiting:
             server.reads.resume_waiting()
 
-    def document_of(self, event: Event) -> Document:
+    def decode_event(self, event: Event) -> Document:
         """The object of an event. For a deletion: its last state, with the revision of the deletion."""
         if event.kind == DELETE:
             assert event.previous is not None, "only what was there can be deleted"
-            return self.guarded(storage.decoded(event.previous, event.key_value.mod_revision))
-        return self.guarded(storage.decoded(event.key_value))
+            return self.freeze_if_guarded(storage.decode(event.previous, event.key_value.mod_revision))
+        return self.freeze_if_guarded(storage.decode(event.key_value))
 
-    def guarded(self, document: Document) -> Document:
+    def freeze_if_guarded(self, document: Document) -> Document:
         """The document, frozen if this world guards its documents."""
         return frozen(document) if self.is_guarded else document
 
@@ -260,7 +266,7 @@ class EtcdReflector(Part):
             # A routine status report has no causes. If it changes the node, a fault has delayed it.
             because = (self.server.world.newest_state_change,)
         metadata = document["metadata"]
-        asked, round_ = self.server.world.rounds.get(revision, ((), ()))
+        asked, round_ = self.server.world.commit_details.get(revision, ((), ()))
         *request, user = asked or ("",)
         handler = self.server.world.process_as(request[1], type(self.server)) if request else None
         writer = storage.writer_of(event.key_value.value) if event is not None else ""
@@ -288,11 +294,11 @@ class EtcdReflector(Part):
         revisions.pop(revision - CHANGES_REMEMBERED, None)
         return number
 
-    def change_of(self, revision: int) -> int:
+    def find_change_number(self, revision: int) -> int:
         """The number of the change that recorded a revision, or 0 when it is no longer kept."""
         return self.server.world.revisions.get(revision, 0) if self.is_recording else 0
 
-    def watch_ended(self, message: WatchCancelled) -> None:
+    def on_watch_cancelled(self, message: WatchCancelled) -> None:
         """The watch ended. If revisions that we have not seen are compacted, read everything again and end
         all watches of our clients."""
         self.lose_etcd()
@@ -309,7 +315,7 @@ class EtcdReflector(Part):
         stored."""
         self.is_following = False
         self.server.machine.health_changed(self.server.name)
-        done, self.server.writes.done = self.server.writes.done, {}
+        done, self.server.writes.committed = self.server.writes.committed, {}
         for operations in done.values():
             for operation in operations:
                 self.server.writes.finish(operation, operation.because)

@@ -438,7 +438,9 @@ class EtcdMember(Component):
             self.serve(message, sender)
         elif not self.knows(sender):
             return
-        elif "data replaced" in self.world.milestones and (panic := raft.contradiction(self.state, message)):
+        elif "data replaced" in self.world.milestones and (
+            panic := raft.find_contradiction(self.state, message)
+        ):
             self.world.because = (self.world.milestones["data replaced"],)
             self.fail(f"panic: {panic}")
         elif kind in FROM_PEERS:
@@ -905,7 +907,7 @@ class EtcdMember(Component):
         """Keep the details of how a revision was written, for the API server that records it: who requested
         it, and which members had it on disk when the leader, which applies it first, counted a majority.
         Members that apply it later add nothing."""
-        rounds, state = self.world.rounds, self.state
+        rounds, state = self.world.commit_details, self.state
         if self.era != self.world.recorded_era:
             return
         if revision not in rounds and revision > self.world.milestones.get("revision", 0):

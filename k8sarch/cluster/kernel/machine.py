@@ -45,10 +45,11 @@ if TYPE_CHECKING:
 
 C = TypeVar("C", bound=Component)
 
-BEGINNING = 1  # the number of a cluster's first change
+FIRST_CHANGE = 1  # the number of a cluster's first change
 START_COST_MAX = 30_000  # for reading the flags and files of a program
 # Changes of these files are facts.
-CONFIGURATION = ("/etc", "/usr", "/opt/cni", "/var/lib/kubelet", "/var/lib/etcd", FORWARDING, HOSTNAME, SWAPS)
+RECORDED_FOLDERS = ("/etc", "/usr", "/opt/cni", "/var/lib/kubelet", "/var/lib/etcd")
+RECORDED_PATHS = (*RECORDED_FOLDERS, FORWARDING, HOSTNAME, SWAPS)
 FILE_CHANGES_MAX = 100
 EXPIRIES_MAX = 20
 MESSAGE_MAX = 400
@@ -82,7 +83,7 @@ class Machine:
         "binaries",
         "invocations",
         "stopped",
-        "waiting",
+        "release_callbacks",
     )
 
     def __init__(self, world: World, name: str, role: str, zone: str) -> None:
@@ -107,7 +108,7 @@ class Machine:
         self.binaries: dict[str, Binary] = {}
         self.invocations: dict[str, Invocation] = {}  # of the running binaries
         self.stopped: dict[str, bool] = {}  # programs that a fault keeps from being restarted
-        self.waiting: dict[str, tuple[Component, Callback, object]] = {}  # see `when_released`
+        self.release_callbacks: dict[str, tuple[Component, Callback, object]] = {}  # see `when_released`
 
     def component(self, name: str, kind: type[C]) -> C:
         """The running process `name`, which is a `kind`. Raises KeyError."""
@@ -119,8 +120,8 @@ class Machine:
             return
         self.power = True
         self.disk.alive = True
-        came_up, is_new = MachineCameUp(self.name, tuple(self.off)), self.starts == 0
-        self.world.state_changed(self.name, came_up, routine=is_new)
+        is_new = self.starts == 0
+        self.world.record_state_change(self.name, MachineCameUp(self.name, tuple(self.off)), routine=is_new)
         for process in self.programs:
             if process not in self.off and process not in self.binaries:
                 self.spawn(process, {}).start()
@@ -135,9 +136,9 @@ class Machine:
         for component in self.components.values():
             component.die()
         self.components.clear()
-        self.invocations, self.stopped, self.waiting = {}, {}, {}
+        self.invocations, self.stopped, self.release_callbacks = {}, {}, {}
         self.disk = self.disk.lose_power()
-        self.world.state_changed(self.name, MachineWentDown(self.name))
+        self.world.record_state_change(self.name, MachineWentDown(self.name))
 
     def switch_off(self, process: str) -> None:
         """Ask the program to terminate, and do not start it with the machine any more."""
@@ -156,8 +157,8 @@ class Machine:
             self.exit(process, KILLED)
         elif self.power and process in self.runs and not self.is_held(process):  # it waits for its restart
             self.stopped[process] = True
-            self.world.state_changed(
-                f"{self.name}/{process}", ProcessStopped(self.name, process, KILLED, True)
+            self.world.record_state_change(
+                f"{self.name}/{process}", ProcessStopped(self.name, process, KILLED, is_held=True)
             )
 
     def start(self, process: str) -> None:
@@ -167,10 +168,10 @@ class Machine:
             return
         if process not in self.binaries:
             component = self.spawn(process, {})
-            self.world.state_changed(component.address, ProcessStarted(self.name, process))
+            self.world.record_state_change(component.address, ProcessStarted(self.name, process))
             component.start()
-        elif process in self.waiting:
-            self.world.run_in(*self.waiting.pop(process))
+        elif process in self.release_callbacks:
+            self.world.run_in(*self.release_callbacks.pop(process))
 
     def is_held(self, process: str) -> bool:
         """Whether a fault keeps the program from being restarted."""
@@ -178,11 +179,11 @@ class Machine:
 
     def when_released(self, process: str, owner: Component, then: Callback, argument: object = None) -> None:
         """Call `then(argument)` in `owner` when a user asks for the program to be started again."""
-        self.waiting[process] = owner, then, argument
+        self.release_callbacks[process] = owner, then, argument
 
-    def process_of(self, binary: str) -> str:
+    def find_program(self, executable_name: str) -> str:
         """Return the program of this machine whose executable has that name, or ""."""
-        return next((name for name, each in self.binaries.items() if each.name == binary), "")
+        return next((name for name, binary in self.binaries.items() if binary.name == executable_name), "")
 
     def execute(self, process: str, invocation: Invocation) -> None:
         """Start a binary. Raises StartError, after the supervisor has got its message."""
@@ -196,12 +197,13 @@ class Machine:
             raise
         self.invocations[process] = invocation
         self.watch_expiry(invocation)
-        component, started = self.spawn(process, settings), ProcessStarted(self.name, process)
+        component = self.spawn(process, settings)
+        started = ProcessStarted(self.name, process)
         if self.runs[process] == 1 and world.now < world.prepared_until:  # explains nothing that follows
-            world.newest_state_change = world.journal.enter(world.now, world.because, started)
-            world.because = (BEGINNING,)
+            world.newest_state_change = world.journal.append(world.now, world.because, started)
+            world.because = (FIRST_CHANGE,)
         else:
-            world.state_changed(component.address, started)
+            world.record_state_change(component.address, started)
         self.log(process, started)
         component.start()
 
@@ -220,6 +222,7 @@ class Machine:
         return settings
 
     def spawn(self, process: str, settings: dict[str, Any]) -> Component:
+        """Create the component of a program. The caller starts it."""
         self.starts += 1
         self.runs[process] = self.runs.get(process, 0) + 1
         program, defaults = self.programs[process]
@@ -246,7 +249,7 @@ class Machine:
             return
         address = component.address
         component.die()
-        self.world.state_changed(
+        self.world.record_state_change(
             address, ProcessStopped(self.name, process, exit_code, self.is_held(process))
         )
         for peer, via in component.connections.items():
@@ -257,10 +260,12 @@ class Machine:
 
     def record_failure(self, process: str, message: str) -> None:
         """Record the error of a program. The changes of the files that it names are among the causes."""
-        world, line = self.world, message.strip().rpartition("\n")[2][:MESSAGE_MAX]
-        named = [number for path, number in self.file_changes.items() if path in line][-1:]
-        because = merge(tuple(named), world.because)
-        world.because = (world.journal.enter(world.now, because, ProcessFailed(self.name, process, line)),)
+        world = self.world
+        last_line = message.strip().rpartition("\n")[2][:MESSAGE_MAX]
+        edits = tuple(number for path, number in self.file_changes.items() if path in last_line)
+        because = merge(edits[-1:], world.because)
+        failure = world.journal.append(world.now, because, ProcessFailed(self.name, process, last_line))
+        world.because = (failure,)
 
     def log(self, process: str, fact: Fact | Notice) -> None:
         """Add the lines for a fact to the log of a running binary, if it has any."""
@@ -286,7 +291,7 @@ class Machine:
         component = self.components.get(process)
         if component is not None and component.alive == RUNNING:
             component.alive = FROZEN
-            self.world.state_changed(component.address, ProcessFrozen(self.name, process))
+            self.world.record_state_change(component.address, ProcessFrozen(self.name, process))
             self.health_changed(process)
 
     def thaw(self, process: str) -> None:
@@ -295,11 +300,11 @@ class Machine:
         if component is None or component.alive != FROZEN:
             return
         component.alive = RUNNING
-        self.world.state_changed(component.address, ProcessThawed(self.name, process))
+        self.world.record_state_change(component.address, ProcessThawed(self.name, process))
         self.health_changed(process)
         backlog, component.backlog = component.backlog, []
         for function, argument, because in backlog:
-            self.world.enter(0, component, function, argument, because)
+            self.world.schedule(0, component, function, argument, because)
 
     def tls(self, process: str, role: str) -> TLSFiles | None:
         """Return the certificates with which a running binary acts in a role; see `Invocation`."""
@@ -307,21 +312,22 @@ class Machine:
         return invocation.tls.get(role) if invocation else None
 
     @property
-    def has_expired(self) -> bool:
+    def has_expired_certificate(self) -> bool:
         """Whether a server on the machine presents a certificate that has expired."""
-        in_use = (files for each in self.invocations.values() for files in each.tls.values())
+        in_use = (files for invocation in self.invocations.values() for files in invocation.tls.values())
         return any(files.certificate.end <= self.world.now for files in in_use)
 
     def watch_expiry(self, invocation: Invocation) -> None:
         """Arrange for a fact when the certificates of a process expire."""
-        for end in invocation.expiries():
+        for end in invocation.certificate_expiries():
             if end > self.world.now and end not in self.expiries and len(self.expiries) < EXPIRIES_MAX:
                 self.expiries[end] = 0
-                self.world.enter(end - self.world.now, self.world, self.record_expiry, end, ())
+                self.world.schedule(end - self.world.now, self.world, self.record_expiry, end, ())
 
     def record_expiry(self, end: Instant) -> None:
-        if any(end in each.expiries() for each in self.invocations.values()):
-            self.world.state_changed(self.name, CertificatesExpired(self.name))
+        """Record that certificates have expired at `end`, if a process still uses one of them."""
+        if any(end in invocation.certificate_expiries() for invocation in self.invocations.values()):
+            self.world.record_state_change(self.name, CertificatesExpired(self.name))
             self.expiries[end] = self.world.newest_state_change
 
     def reload_certificates(self) -> None:
@@ -335,63 +341,64 @@ class Machine:
     def cut_cable(self) -> None:
         """Disconnect the machine from the network. Its processes keep running."""
         if self.world.links.cut(self.name):
-            self.world.state_changed(self.name, CableCut(self.name))
+            self.world.record_state_change(self.name, CableCut(self.name))
 
     def join_cable(self) -> None:
         """Reconnect the machine to the network."""
         if self.world.links.join(self.name):
-            self.world.state_changed(self.name, CableJoined(self.name))
+            self.world.record_state_change(self.name, CableJoined(self.name))
             self.world.retransmit()
 
     def slow_cable(self, extra: Duration) -> None:
         """Add `extra` latency to every message from and to the machine."""
         self.world.links.slow(self.name, extra)
-        self.world.state_changed(self.name, LinkSlowed(self.name, extra))
+        self.world.record_state_change(self.name, LinkSlowed(self.name, extra))
 
     def restore_cable(self) -> None:
         """Remove the extra latency."""
         if self.world.links.restore(self.name):
-            self.world.state_changed(self.name, LinkRestored(self.name))
+            self.world.record_state_change(self.name, LinkRestored(self.name))
 
     def set_impaired(self, impairment: str, is_impaired: bool) -> None:
         """Begin or end an impairment. It outlasts a restart of the machine."""
         if is_impaired == (impairment in self.impairments):
             return
         world = self.world
-        fact = (MachineImpaired if is_impaired else MachineRepaired)(self.name, impairment)
+        fact_class = MachineImpaired if is_impaired else MachineRepaired
+        fact = fact_class(self.name, impairment)
         is_silencing = impairment in SILENCING and not world.is_down(self.name)
-        world.state_changed(self.name if is_silencing else f"impairments of {self.name}", fact)
+        world.record_state_change(self.name if is_silencing else f"impairments of {self.name}", fact)
         if is_impaired:
             self.impairments[impairment] = world.newest_state_change
         else:
             del self.impairments[impairment]
-        self.clock_skew = sum(SKEWS.get(each, 0) for each in self.impairments)
+        self.clock_skew = sum(SKEWS.get(name, 0) for name in self.impairments)
         if impairment == PACKET_LOSS:
             rng = Rng(world.seed, f"packets of {self.name} at {world.now}")
             world.links.set_lossy(self.name, rng if is_impaired else None)
 
     def impaired_by(self, *impairments: str) -> tuple[int, ...]:
-        """The changes with which those of these impairments began that the machine has now."""
-        return tuple(self.impairments[each] for each in impairments if each in self.impairments)
+        """Return the change that began each of these impairments, for those that the machine has now."""
+        return tuple(self.impairments[name] for name in impairments if name in self.impairments)
 
     # Files
 
     @property
     def root(self) -> Volume:
         """The volume that holds `files`."""
-        return self.files.places[-1].volume
+        return self.files.mounts[-1].volume
 
     def install(self, tree: dict[str, str | None]) -> None:
         """Put files on a new machine. `tree`: absolute path → content, or None for a directory."""
         root = self.root
         root.capacity = SPACE_MAX  # it also holds all hostPath volumes
         root.contents.update((intern(path[1:]), text) for path, text in tree.items())
-        root.size = root.given = sum(len(text or "") for text in root.contents.values())
+        root.size = root.image_bytes = sum(len(text or "") for text in root.contents.values())
 
     def note_file(self, name: str) -> None:
         """Report a change after the present event, which may write the same file again."""
         if not self.changed_files:
-            self.world.enter(0, self.world, self.report_files, None, self.world.because)
+            self.world.schedule(0, self.world, self.report_files, None, self.world.because)
         self.changed_files[f"/{name}"] = None
 
     def report_files(self, _: None) -> None:
@@ -399,14 +406,15 @@ class Machine:
         world, because = self.world, self.world.because
         paths, self.changed_files = self.changed_files, {}
         self.reload_certificates()
-        for count, path in enumerate(paths):
+        for index, path in enumerate(paths):
             world.because = because
-            if path.startswith(CONFIGURATION) and count < FILE_CHANGES_MAX:
-                number = world.journal.enter(
+            if path.startswith(RECORDED_PATHS) and index < FILE_CHANGES_MAX:
+                number = world.journal.append(
                     world.now, because, FileChanged(self.name, path, self.files.exists(path))
                 )
                 self.file_changes.pop(path, None)
-                self.file_changes[path], world.because = number, (number,)
+                self.file_changes[path] = number
+                world.because = (number,)
                 if len(self.file_changes) > FILE_CHANGES_MAX:
                     del self.file_changes[next(iter(self.file_changes))]
             for component in list(self.components.values()):
@@ -414,4 +422,5 @@ class Machine:
 
     def last_file_change(self, path: str) -> int:
         """Return the number of the last change of a file or of a folder above it, or 0."""
-        return max((number for each, number in self.file_changes.items() if is_within(path, each)), default=0)
+        numbers = (number for changed, number in self.file_changes.items() if is_within(path, changed))
+        return max(numbers, default=0)

@@ -14,7 +14,7 @@ from ..kernel.machine import Machine
 from .shop import shop_objects
 
 BEGINS = seconds(3)
-PATIENCE = seconds(1)
+RETRY_DELAY = seconds(1)
 DONE = ("AlreadyExists",)
 
 # the kinds that the `objects` of a spec can have
@@ -45,7 +45,7 @@ class Installer(Component):
             self.after(BEGINS, self.open, because=())
 
     def receive(self, message: object, sender: str) -> None:
-        assert self.client.takes(message, sender), f"{self.address} cannot be sent {message!r}"
+        assert self.client.handle(message, sender), f"{self.address} cannot be sent {message!r}"
 
     def open(self, _: None) -> None:
         """Record the command and create the first object."""
@@ -68,4 +68,4 @@ class Installer(Component):
             del self.waiting[0]
             self.create_next(because)
         else:
-            self.after(PATIENCE, self.create_next, because, because=because)
+            self.after(RETRY_DELAY, self.create_next, because, because=because)

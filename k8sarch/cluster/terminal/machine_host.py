@@ -15,12 +15,12 @@ from ..api.resources.service import API_ADDRESS
 from ..apiserver.direct_reads import DirectRead, next_server
 from ..apiserver.health import answer_health, is_health_path
 from ..apiserver.server import APIServer
-from ..client.dialing import BALANCER, PORT, look_up
+from ..client.dialing import BALANCER, PORT, look_up_host
 from ..cni.address_plan import node_address
 from ..cni.connections import REFUSED, TIMED_OUT
 from ..etcd.member import EtcdMember
-from ..etcd.urls import ANY, LOOPBACK
 from ..installation.downloads import download
+from ..kernel.addresses import ANY_ADDRESS, LOOPBACK
 from ..kernel.clock import days
 from ..kernel.component import FROZEN, Component
 from ..kernel.cost import charge
@@ -74,7 +74,7 @@ class MachineHost(Host):
         """Send an HTTP request to a component, a Service, a pod or the internet."""
         charge(REQUEST_COST + len(request.content) // 10)
         world, host, port = self.machine.world, request.host, request.port
-        host = host if host in world.machines else look_up(self.machine, host)
+        host = host if host in world.machines else look_up_host(self.machine, host)
         if text := download(f"https://{request.host}{request.path}"):
             return HttpResponse(200, text)
         if PUBLIC.search(host[:253]):
@@ -111,7 +111,7 @@ class MachineHost(Host):
                 continue
             if not self.reaches(machine, process):
                 return HttpResponse(error=TIMED_OUT)
-            if not any(each in ((ANY, port), (address, port)) for each in sockets_of(invocation)):
+            if not any(each in ((ANY_ADDRESS, port), (address, port)) for each in sockets_of(invocation)):
                 return HttpResponse(error=REFUSED)
             return self.ask_component(machine.components[process], request)
         return None
@@ -126,7 +126,7 @@ class MachineHost(Host):
         if balancer.alive == FROZEN:
             return NO_ANSWER
         server = next_server(world, BALANCER)
-        if server and not world.has_other_port(server.address, PORT):
+        if server and server.machine.invocations[server.name].main_port == PORT:
             return self.ask_component(server, request)
         return HttpResponse(error=EMPTY)
 
@@ -140,7 +140,7 @@ class MachineHost(Host):
             answer = DirectRead(component, request.path, lambda *_: None).send(
                 request.token, request.method, 0
             )
-            assert answer is not None, "a request without patience is answered at once"
+            assert answer is not None, "a request without a timeout is answered at once"
             return HttpResponse(*answer)
         if request.port == KUBELET_PORT:
             return HttpResponse(401, "Unauthorized")

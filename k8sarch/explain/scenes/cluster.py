@@ -116,7 +116,9 @@ def _build_toleration_rows(view: ClusterView) -> dict[str, TolerationRow]:
 def _find_effects_of_last_command(cluster: Cluster, *, hides: bool) -> list[Change]:
     """Return the changes caused by the last command that changed an object or a machine."""
     spec = cluster.spec
-    if not (cluster.given or spec.past or spec.rounds or spec.accidents):  # nobody has given a command
+    if not (
+        cluster.command_count or spec.past or spec.rounds or spec.accidents
+    ):  # nobody has given a command
         return []
     later_changes: list[Change] = []
     write_causes: set[int] = set()

@@ -114,7 +114,11 @@ def build_tables(cluster: Cluster, focus: str, *, hides: bool) -> EtcdTables:
 
 def answers_etcdctl(member: EtcdMember) -> bool:
     machine = member.machine
-    return member.alive == RUNNING and not machine.has_expired and machine.name not in member.world.links.cuts
+    return (
+        member.alive == RUNNING
+        and not machine.has_expired_certificate
+        and machine.name not in member.world.links.cuts
+    )
 
 
 def find_reachable_members(member: EtcdMember, members: Members) -> list[str]:

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ByInstructor, CommandError, Tape, command_from, spec_from
+from k8sarch.cluster import ByInstructor, CommandError, Tape, command_from, parse_spec
 from k8sarch.sandbox.engine.core.frames import summarize_sandbox
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
@@ -38,12 +38,12 @@ def load_position(sandbox_id: UUID) -> Position | None:
     record = load_record(sandbox_id)
     if record is None:
         return None
-    return Position(record.attempt, record.branch, record.position or spec_from(record.spec).arrival)
+    return Position(record.attempt, record.branch, record.position or parse_spec(record.spec).arrival)
 
 
 def load_tape(sandbox: UUID, position: Position) -> Tape:
     """Return the tape of a sandbox up to a position. Raises RequestError if it was deleted."""
-    tape = store.tape_of(sandbox, position.attempt, position.branch)
+    tape = store.load_tape(sandbox, position.attempt, position.branch)
     if tape is None:
         raise RequestError(_("This cluster no longer exists."))
     return tape.cut(position.at)
@@ -90,7 +90,7 @@ def load_summaries(owners: list[str]) -> dict[str, dict[str, Any]]:
     attempt, branch, control_planes, workers, success, ready, desired, at}. `is_open` says whether a page
     shows it. This reads only the database, which has the position; `add_live_state` adds the rest."""
     summaries = {}
-    for owner, record in store.owners_sandboxes(owners).items():
+    for owner, record in store.load_latest_sandboxes(owners).items():
         summaries[owner] = {
             "sandbox_id": record.id,
             "name": record.name,

@@ -65,15 +65,15 @@ from k8sarch.cluster import (
     RouteChanged,
     RulesSynced,
     TerminalPrinted,
+    abbreviate_line,
     condition_status,
-    in_short,
     machine_of,
     seconds,
     typed_in,
 )
 from k8sarch.explain import STATIC_PODS, component_of, events, without_header
 from k8sarch.explain.events import Event
-from k8sarch.sandbox.limits import LINE_LETTERS_MAX
+from k8sarch.sandbox.limits import LINE_LENGTH_MAX
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.rows import Row, shortened
@@ -196,7 +196,7 @@ def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, TurningPo
     cancels those to come, because then nothing lasts any more."""
     commands = {number: row for number, row in rows.items() if row["event"] == COMMAND}
     repairs = [row["at"] for row in commands.values() if row["line"].startswith("heal ")]
-    points = {}
+    points: dict[str, TurningPointRow] = {}
     for number, row in commands.items():
         for stop in named:
             if stop.event != TIME or not _is_after(row, stop):
@@ -204,8 +204,14 @@ def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, TurningPo
             after = stop.seconds * 1_000_000
             at = row["at"] + after
             if not any(row["at"] < repair <= at for repair in repairs):
-                point = {"at": at, "event": TIME, "of": stop.of, "after": after, "message": stop.message}
-                points[f"{number}.{stop.seconds}"] = point | _picture_of(stop, stop.of)
+                points[f"{number}.{stop.seconds}"] = {
+                    "at": at,
+                    "event": TIME,
+                    "of": stop.of,
+                    "after": after,
+                    "message": stop.message,
+                    **_picture_of(stop, stop.of),
+                }
     return points
 
 
@@ -294,7 +300,7 @@ class TurningPoints:
                 self.command, self.is_refused = change.number, False
                 self.before = {name: getattr(self, name) for name in ("seen", "begun", "is_failing", "line")}
                 self.seen, self.begun, self.is_failing = set(), change.at, False
-                self.line = shortened(in_short(typed_in(fact.line) or fact.line)[0], LINE_LETTERS_MAX)
+                self.line = shortened(abbreviate_line(typed_in(fact.line) or fact.line)[0], LINE_LENGTH_MAX)
                 self.add(change, COMMAND, Point("", f"{fact.describes}."))
             return
         self.now = change.at

@@ -10,8 +10,8 @@ from uuid import UUID
 
 from django.db import transaction
 
-from k8sarch.cluster import SpecError, Tape, spec_from
-from k8sarch.sandbox.limits import EXPORTED_TAPES_LETTERS_MAX
+from k8sarch.cluster import SpecError, Tape, parse_spec
+from k8sarch.sandbox.limits import EXPORTED_TAPES_LENGTH_MAX
 from k8sarch.sandbox.models import BranchRecord, Moment, SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.projection.disclosure import disclosure_of
@@ -57,9 +57,9 @@ def change(record: SandboxRecord, **fields: str) -> None:
 
 def export_data(owner: str) -> dict[str, Any]:
     """Return all stored data about the owner's sandboxes and moments as plain data. A branch is exported as a
-    tape file, which `sandboxes/bring/` can import, until EXPORTED_TAPES_LETTERS_MAX is reached. Later
+    tape file, which `sandboxes/bring/` can import, until EXPORTED_TAPES_LENGTH_MAX is reached. Later
     branches list only their own commands. Anything that would reveal a hidden cause is left out."""
-    sandboxes, room = [], EXPORTED_TAPES_LETTERS_MAX
+    sandboxes, room = [], EXPORTED_TAPES_LENGTH_MAX
     for record in SandboxRecord.objects.filter(owner=owner):
         if refusal := get_policy().export_refusal(record):
             sandboxes.append({"id": record.id, "created": record.created_at, "withheld": refusal})
@@ -121,7 +121,7 @@ def _sandbox_data(record: SandboxRecord, room: int) -> dict[str, Any]:
 def _tape_text(spec: dict[str, Any], lines: tuple[tuple[int, str], ...], release: str, end: int) -> str:
     """Return the tape as text, or only its commands if this release cannot build its machines."""
     try:
-        return Tape(spec_from(spec), lines, release, end).text()
+        return Tape(parse_spec(spec), lines, release, end).text()
     except SpecError:
         return "\n".join(f"@{at} {line}" for at, line in lines)
 

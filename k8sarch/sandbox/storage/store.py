@@ -10,15 +10,15 @@ from django.db.models.functions import Length
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ClusterSpec, Tape, release, spec_from
+from k8sarch.cluster import ClusterSpec, Tape, parse_spec, release
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.limits import (
     BRANCHES_PER_ATTEMPT,
-    LINE_LETTERS_MAX,
-    MANIFESTS_LETTERS_MAX,
+    LINE_LENGTH_MAX,
+    MANIFESTS_TOTAL_LENGTH_MAX,
     MEMBER_ATTEMPTS_MAX,
     MEMBER_COMMANDS_MAX,
-    SANDBOXES_A_PERSON,
+    SANDBOXES_PER_PERSON,
     VISITOR_ATTEMPTS_MAX,
     VISITOR_COMMANDS_MAX,
 )
@@ -54,9 +54,9 @@ COMMAND_COUNT = Prepared(
 STUCK = Prepared(lambda sandbox: StuckStep.objects.filter(sandbox=sandbox))
 
 
-def sandbox_limit_text() -> str:
+def describe_sandbox_limit() -> str:
     return _("You have {count} sandboxes, the maximum. Delete one to open another.").format(
-        count=SANDBOXES_A_PERSON
+        count=SANDBOXES_PER_PERSON
     )
 
 
@@ -77,7 +77,7 @@ def _describe_manifest_limit() -> str:
     return _(
         "The long manifests in your clusters can have {count} million characters in total. Nothing was "
         "changed. Start over to continue: this deletes the earlier attempts of this cluster."
-    ).format(count=MANIFESTS_LETTERS_MAX // 1_000_000)
+    ).format(count=MANIFESTS_TOTAL_LENGTH_MAX // 1_000_000)
 
 
 class TooMany(Exception):
@@ -123,7 +123,7 @@ def load(sandbox_id: UUID) -> SavedSandbox | None:
     record = RECORD.first(id=sandbox_id)
     if record is None:
         return None
-    spec = spec_from(record.spec)
+    spec = parse_spec(record.spec)
     branches = {
         row.letter: _build_branch(row, Tape(spec, lines, record.release))
         for row, lines in _load_histories(record, record.attempt)
@@ -198,7 +198,7 @@ def _load_histories(record: SandboxRecord, attempt: int) -> list[History]:
     return list(by_id.values())
 
 
-def tape_of(sandbox_id: UUID, attempt: int, letter: str) -> Tape | None:
+def load_tape(sandbox_id: UUID, attempt: int, letter: str) -> Tape | None:
     """Return the tape of a branch, or None if there is no such branch. This also finds dropped branches: the
     last one with that letter. Raises SpecError if this release cannot build its machines."""
     record = SandboxRecord.objects.filter(id=sandbox_id).first()
@@ -208,10 +208,10 @@ def tape_of(sandbox_id: UUID, attempt: int, letter: str) -> Tape | None:
     if not histories:
         return None
     _row, lines = next((history for history in histories if not history.row.dropped), histories[-1])
-    return Tape(spec_from(record.spec), lines, record.release)
+    return Tape(parse_spec(record.spec), lines, record.release)
 
 
-def shown_tape(sandbox_id: UUID) -> Tape | None:
+def load_shown_tape(sandbox_id: UUID) -> Tape | None:
     """Return the whole tape of the branch that is shown, with its end. Raises SpecError."""
     record = RECORD.first(id=sandbox_id)
     if record is None:
@@ -219,7 +219,7 @@ def shown_tape(sandbox_id: UUID) -> Tape | None:
     histories = [history for history in _load_histories(record, record.attempt) if not history.row.dropped]
     row, lines = next((history for history in histories if history.row.letter == record.branch), histories[0])
     last_command_at = lines[-1][0] if lines else 0
-    spec = spec_from(record.spec)
+    spec = parse_spec(record.spec)
     return Tape(spec, lines, record.release, end=max(spec.arrival, row.end, last_command_at))
 
 
@@ -227,10 +227,10 @@ def shown_tape(sandbox_id: UUID) -> Tape | None:
 
 
 def create(*, owner: str, kind: str, name: str, spec: ClusterSpec, lesson: str = "") -> SandboxRecord:
-    """Create a sandbox. Raises TooMany if the person already has SANDBOXES_A_PERSON of them."""
+    """Create a sandbox. Raises TooMany if the person already has SANDBOXES_PER_PERSON of them."""
     with transaction.atomic():
         if kind == SandboxRecord.OWN and not has_room(owner):
-            raise TooMany(sandbox_limit_text())
+            raise TooMany(describe_sandbox_limit())
         record = SandboxRecord.objects.create(
             owner=owner, kind=kind, lesson=lesson, name=name, spec=spec.plain(), release=release()
         )
@@ -238,7 +238,7 @@ def create(*, owner: str, kind: str, name: str, spec: ClusterSpec, lesson: str =
         return record
 
 
-def create_played(
+def create_from_tape(
     *,
     owner: str,
     name: str,
@@ -254,7 +254,7 @@ def create_played(
     with transaction.atomic():
         record = create(owner=owner, kind=kind, lesson=lesson, name=name, spec=tape.spec)
         _save_fields(record, position=position, paused=True, is_revealed=is_revealed)
-        branch = branch_of(record, record.branch)
+        branch = load_branch(record, record.branch)
         _save_fields(branch, end=max(position, end))
         TapeLine.objects.bulk_create(
             TapeLine(branch=branch, index=index, at=at, line=line)
@@ -266,7 +266,8 @@ def create_played(
 def has_room(owner: str | None) -> bool:
     """Whether this person may open one more sandbox."""
     return (
-        SandboxRecord.objects.filter(owner=owner or "-", kind=SandboxRecord.OWN).count() < SANDBOXES_A_PERSON
+        SandboxRecord.objects.filter(owner=owner or "-", kind=SandboxRecord.OWN).count()
+        < SANDBOXES_PER_PERSON
     )
 
 
@@ -286,7 +287,7 @@ def get_or_create(*, owner: str, kind: str, name: str, spec: ClusterSpec, lesson
     return record
 
 
-def branch_of(record: SandboxRecord, letter: str) -> BranchRecord:
+def load_branch(record: SandboxRecord, letter: str) -> BranchRecord:
     """Return the branch with that letter in the current attempt. Raises DoesNotExist."""
     branch = BRANCH.first(sandbox=record.id, attempt=record.attempt, letter=letter)
     if branch is None:
@@ -317,7 +318,7 @@ def _has_reached_command_limit(record: SandboxRecord) -> bool:
 def _count_manifest_characters(record: SandboxRecord) -> int:
     """Count the characters of all long commands in the owner's clusters."""
     lines = TapeLine.objects.filter(branch__sandbox__owner=record.owner).annotate(letters=Length("line"))
-    return lines.filter(letters__gt=LINE_LETTERS_MAX).aggregate(all=Sum("letters"))["all"] or 0
+    return lines.filter(letters__gt=LINE_LENGTH_MAX).aggregate(all=Sum("letters"))["all"] or 0
 
 
 def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool = False) -> None:
@@ -334,11 +335,11 @@ def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool
                 sandbox=record,
                 attempt=record.attempt,
                 letter=branch.letter,
-                parent=branch_of(record, branch.parent),
+                parent=load_branch(record, branch.parent),
                 forked_at=branch.forked_at,
                 shared=branch.own_from,
             )
-        row = branch_of(record, branch.letter)
+        row = load_branch(record, branch.letter)
         TapeLine.objects.create(branch=row, index=len(branch.tape.lines), at=at, line=line)
         branch_values = {"end": max(row.end, at), "digest": "", "id": row.id}
         _update_rows(BranchRecord, ("end", "digest"), ("id",), [branch_values])
@@ -362,8 +363,8 @@ def _check_limits(record: SandboxRecord, line: str, *, opens_branch: bool) -> No
     if _has_reached_command_limit(record) and not get_policy().export_refusal(record):  # an exam must go on
         raise TooMany(_describe_command_limit(_get_command_limit(record)))
     if (
-        len(line) > LINE_LETTERS_MAX
-        and _count_manifest_characters(record) + len(line) > MANIFESTS_LETTERS_MAX
+        len(line) > LINE_LENGTH_MAX
+        and _count_manifest_characters(record) + len(line) > MANIFESTS_TOTAL_LENGTH_MAX
     ):
         raise TooMany(_describe_manifest_limit())
     if opens_branch and record.branches.filter(attempt=record.attempt).count() >= BRANCHES_PER_ATTEMPT:
@@ -405,7 +406,7 @@ def has_gone_past(place: StepPlace) -> bool:
     record = SandboxRecord.objects.filter(id=place.sandbox_id).first()
     if record is None:
         return True
-    tape = tape_of(record.id, record.attempt, place.branch)
+    tape = load_tape(record.id, record.attempt, place.branch)
     return tape is None or record.position > place.at or len(tape.lines) > place.commands
 
 
@@ -457,7 +458,7 @@ def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, *, replaces_paren
 # Positions and clocks
 
 
-class End(NamedTuple):
+class BranchEnd(NamedTuple):
     """The end of a branch. `digest` can be empty, and `bands` are None if they are unchanged."""
 
     at: int
@@ -467,7 +468,7 @@ class End(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class SandboxPosition:
     """The position of a sandbox, its clock, and the ends of its branches by letter."""
 
     attempt: int
@@ -475,11 +476,11 @@ class Place:
     position: int
     speed: float
     is_paused: bool
-    ends: dict[str, End]
+    ends: dict[str, BranchEnd]
     is_revealed: bool = False
 
 
-def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None:
+def save_positions(places: dict[UUID, SandboxPosition], *, are_used: bool = True) -> None:
     """Save the positions and clocks of sandboxes. With `are_used`, also mark them as used now. This runs
     often, so it uses two prepared statements. Rows of sandboxes that were deleted or restarted meanwhile
     do not match."""
@@ -557,11 +558,11 @@ def _update_rows(
 def drop_branch(sandbox_id: UUID, letter: str) -> None:
     """Drop a branch. Commands that its forks share with it stay."""
     with transaction.atomic():
-        row = branch_of(SandboxRecord.objects.get(id=sandbox_id), letter)
+        row = load_branch(SandboxRecord.objects.get(id=sandbox_id), letter)
         _save_fields(row, dropped=True)
 
 
-def remember_pace(sandbox_id: UUID, speed: float, *, paused: bool) -> None:
+def save_pace(sandbox_id: UUID, speed: float, *, paused: bool) -> None:
     """Save the speed and the pause of a sandbox."""
     row = {"speed": speed, "paused": paused, "undone": "", "id": sandbox_id}
     values = ("speed", "paused") if paused else ("speed", "paused", "undone")
@@ -595,7 +596,7 @@ def _set_held(owners: list[str], lessons: list[str], **clock: bool | float) -> l
         return ids
 
 
-def held_clocks(owners: list[str]) -> list[tuple[str, str]]:
+def list_held_clocks(owners: list[str]) -> list[tuple[str, str]]:
     """Return (owner, lesson) for each of these people's sandboxes whose clock an instructor holds."""
     rows = SandboxRecord.objects.filter(owner__in=owners, held=True)
     return list(rows.values_list("owner", "lesson").order_by("owner", "lesson"))
@@ -612,7 +613,7 @@ def start_over(sandbox_id: UUID) -> int:
         attempts_kept = VISITOR_ATTEMPTS_MAX if _is_of_visitor(record) else MEMBER_ATTEMPTS_MAX
         if (
             _has_reached_command_limit(record)
-            or _count_manifest_characters(record) > MANIFESTS_LETTERS_MAX // 2
+            or _count_manifest_characters(record) > MANIFESTS_TOTAL_LENGTH_MAX // 2
         ):
             attempts_kept = 0
         BranchRecord.objects.filter(sandbox=record, attempt__lte=record.attempt - attempts_kept).delete()
@@ -647,36 +648,36 @@ def delete_all(sandbox_ids: list[UUID]) -> None:
 # Queries
 
 
-def of_owner(owner: str | None) -> list[SandboxRecord]:
+def list_own_sandboxes(owner: str | None) -> list[SandboxRecord]:
     """Return the sandboxes that a person opened, newest first."""
     if not owner:
         return []
     return list(SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.OWN).order_by("-created_at"))
 
 
-def owner_of(sandbox_id: UUID) -> str:
+def load_owner(sandbox_id: UUID) -> str:
     """Return the owner of a sandbox; "" if it does not exist."""
     return SandboxRecord.objects.filter(id=sandbox_id).values_list("owner", flat=True).first() or ""
 
 
-def kind_of(sandbox_id: UUID) -> str:
+def load_kind(sandbox_id: UUID) -> str:
     """Return the kind of a sandbox; "" if it does not exist."""
     return SandboxRecord.objects.filter(id=sandbox_id).values_list("kind", flat=True).first() or ""
 
 
-def command_refusal(sandbox_id: UUID) -> str:
+def find_command_refusal(sandbox_id: UUID) -> str:
     """Return why the sandbox takes no more commands, or ""."""
     record = RECORD.first(id=sandbox_id)
     return get_policy().command_refusal(record) if record else ""
 
 
-def export_refusal(sandbox_id: UUID) -> str:
+def find_export_refusal(sandbox_id: UUID) -> str:
     """Return why the history of the sandbox may not leave the server, or ""."""
     record = RECORD.first(id=sandbox_id)
     return get_policy().export_refusal(record) if record else ""
 
 
-def owners_sandboxes(owners: list[str]) -> dict[str, Any]:
+def load_latest_sandboxes(owners: list[str]) -> dict[str, Any]:
     """Map each owner to the sandbox that they used last: {id, name, lesson, attempt, branch, position}. Loads
     no more, because a wall reads a hundred of them every second. If two are open at once, a lesson's sandbox
     wins."""

@@ -161,7 +161,7 @@ class Branch:
 
     def fork(self, letter: str, cluster: Cluster) -> "Branch":
         """Return a new branch that starts at the position of `cluster`, which is in this branch's past."""
-        given = cluster.given
+        given = cluster.command_count
         return Branch(
             letter=letter,
             tape=Tape(self.tape.spec, self.tape.lines[:given], self.tape.release),
@@ -180,7 +180,7 @@ class Branch:
         for change in cluster.take_changes():
             projection.fold(change)
         self.head = (cluster, projection)
-        self.end, self.digest, self.bands = cluster.now, cluster.digest, projection.whole_bands()
+        self.end, self.digest, self.bands = cluster.now, cluster.digest, projection.collect_bands()
         self.note_digest(cluster)
         self.is_saved = False
 

@@ -39,7 +39,7 @@ class Checkpoint:
 def take_checkpoint(cluster: Cluster, projection: Projection, tape: Tape) -> Checkpoint:
     """Take a checkpoint of a cluster that plays `tape`. The projection must have all its changes."""
     world = take_snapshot(cluster, projection)
-    return Checkpoint(world, cluster.world.journal.recent(), _hash_tape(tape, cluster.given))
+    return Checkpoint(world, cluster.world.journal.recent(), _hash_tape(tape, cluster.command_count))
 
 
 def restore_checkpoint(packed: bytes, tape: Tape, position: int) -> Restored | None:
@@ -58,8 +58,10 @@ def restore_checkpoint(packed: bytes, tape: Tape, position: int) -> Restored | N
         return None
     if not _has_current_layout(projection):
         return None
-    is_on_the_way = cluster.now <= position and tape_hash == _hash_tape(tape, cluster.given)
-    misses_command = any(at < cluster.now for at, _line in tape.lines[cluster.given : cluster.given + 1])
+    is_on_the_way = cluster.now <= position and tape_hash == _hash_tape(tape, cluster.command_count)
+    misses_command = any(
+        at < cluster.now for at, _line in tape.lines[cluster.command_count : cluster.command_count + 1]
+    )
     if misses_command or not is_on_the_way:
         return None
     cluster.world.journal.recall(recent)

@@ -29,16 +29,16 @@ from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.host.lifecycle import ServerFull
 from k8sarch.sandbox.limits import (
-    COMMANDS_A_SECOND,
+    ACKS_BURST,
+    ACKS_PER_SECOND,
     COMMANDS_BURST,
-    READS_A_SECOND,
+    COMMANDS_PER_SECOND,
     READS_BURST,
-    SEEN_A_SECOND,
-    SEEN_BURST,
-    SOCKETS_A_NETWORK,
-    SOCKETS_A_PERSON,
-    SOCKETS_A_SANDBOX,
-    SOCKETS_OF_VISITORS,
+    READS_PER_SECOND,
+    SOCKETS_PER_NETWORK,
+    SOCKETS_PER_PERSON,
+    SOCKETS_PER_SANDBOX,
+    VISITORS_SOCKETS_MAX,
 )
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.reading import answer_to
@@ -114,9 +114,9 @@ class SandboxConsumer(PromptConsumer):
         """Accept the socket, so that the page can be told the reason if it is refused."""
         self.connection = Connection(self.deliver, self.close)
         await self.accept()
-        self.request_bucket = Bucket(COMMANDS_A_SECOND, COMMANDS_BURST)
-        self.read_bucket = Bucket(READS_A_SECOND, READS_BURST)
-        self.acknowledgement_bucket = Bucket(SEEN_A_SECOND, SEEN_BURST)
+        self.request_bucket = Bucket(COMMANDS_PER_SECOND, COMMANDS_BURST)
+        self.read_bucket = Bucket(READS_PER_SECOND, READS_BURST)
+        self.acknowledgement_bucket = Bucket(ACKS_PER_SECOND, ACKS_BURST)
         try:
             self.connection.network = await sync_to_async(visitor_network)(
                 self.scope["user"], self.scope["session"], network_in(self.scope)
@@ -138,14 +138,14 @@ class SandboxConsumer(PromptConsumer):
         """Return the sandbox of this socket, and what its viewer may do. Raises RequestError."""
         sandbox_id = self.scope["url_route"]["kwargs"]["sandbox_id"]
         viewer = known_owner(self.scope["session"])
-        owner = await sync_to_async(store.owner_of)(sandbox_id)
+        owner = await sync_to_async(store.load_owner)(sandbox_id)
         # registered before the check, so that losing the right at any time closes the socket
         if owner != viewer:
             open_sockets.register(self.scope, open_sockets.watching_name(owner))
         right = await sync_to_async(right_to)(sandbox_id, viewer, self.scope["user"])
         if right is None:
             raise RequestError(_("This sandbox does not exist, or you do not have access to it."))
-        kind = await sync_to_async(store.kind_of)(sandbox_id)
+        kind = await sync_to_async(store.load_kind)(sandbox_id)
         self.is_copy = kind == SandboxRecord.HELP
         self.is_exercise = kind == SandboxRecord.EXERCISE
         return sandbox_id, right
@@ -157,8 +157,8 @@ class SandboxConsumer(PromptConsumer):
             return
         all_visitors, same_network = open_sockets.visitors_name(), open_sockets.visitors_name(network)
         if (
-            open_sockets.count(all_visitors) >= SOCKETS_OF_VISITORS
-            or open_sockets.count(same_network) >= SOCKETS_A_NETWORK
+            open_sockets.count(all_visitors) >= VISITORS_SOCKETS_MAX
+            or open_sockets.count(same_network) >= SOCKETS_PER_NETWORK
         ):
             raise LimitReached(_("Too many visitors have a cluster open. Try again later, or join a class."))
         open_sockets.register(self.scope, all_visitors)
@@ -167,17 +167,17 @@ class SandboxConsumer(PromptConsumer):
     def _count_personal_socket(self) -> None:
         """Count the socket among those of its browser session. Raises LimitReached."""
         group = open_sockets.clusters_name(self.scope["session"])
-        if open_sockets.count(group) >= SOCKETS_A_PERSON:
+        if open_sockets.count(group) >= SOCKETS_PER_PERSON:
             message = _(
                 "You have clusters open on {count} pages, the maximum. Close one and reload this page."
             )
-            raise LimitReached(message.format(count=SOCKETS_A_PERSON))
+            raise LimitReached(message.format(count=SOCKETS_PER_PERSON))
         open_sockets.register(self.scope, group)
 
     def _check_viewer_count(self) -> None:
-        if len(host.connections.of(self.sandbox_id)) >= SOCKETS_A_SANDBOX:
+        if len(host.connections.get_viewers(self.sandbox_id)) >= SOCKETS_PER_SANDBOX:
             message = _("{count} people are already watching this sandbox, the maximum. Try again later.")
-            raise LimitReached(message.format(count=SOCKETS_A_SANDBOX))
+            raise LimitReached(message.format(count=SOCKETS_PER_SANDBOX))
 
     # Receiving
 
@@ -205,7 +205,7 @@ class SandboxConsumer(PromptConsumer):
         bucket = self.acknowledgement_bucket if is_acknowledgement(text) else self.request_bucket
         if not bucket.takes(time.monotonic()):
             message = _("More than {count} messages a second. This one was dropped; wait a moment.")
-            raise RequestError(message.format(count=COMMANDS_A_SECOND))
+            raise RequestError(message.format(count=COMMANDS_PER_SECOND))
 
     async def _parse(self, text: str | None) -> Request:
         """Return the request in a message. All but acknowledgements wait until the account has CPU time."""
@@ -219,7 +219,7 @@ class SandboxConsumer(PromptConsumer):
     def _run_step(self, function: Callable[..., Result], *arguments: Any) -> Result:
         """Call a function that reads the page's input, at the cost of its account. Raises StepFailed."""
         place = Place(self.sandbox_id, FIRST, commands=0, at=0)  # no command is to blame
-        return host.worker.step(self._account, place, function, *arguments, charged_from=0.0)
+        return host.worker.run_step(self._account, place, function, *arguments, charged_from=0.0)
 
     @property
     def _account(self) -> Account:
@@ -245,13 +245,13 @@ class SandboxConsumer(PromptConsumer):
 
     async def _check_exam(self, request: Request) -> None:
         """Raise RequestError after the end of an exam, and for a command that would fail its task unseen."""
-        if refusal := await sync_to_async(store.command_refusal)(self.sandbox_id):
+        if refusal := await sync_to_async(store.find_command_refusal)(self.sandbox_id):
             raise RequestError(refusal)
         if isinstance(request, requests.CommandRequest | requests.AddWorker):
             sandbox = await host.open(self.sandbox_id)
             await sandbox.wait_for_arrival()
             is_before_task = sandbox.now < sandbox.tape.spec.arrival
-            if is_before_task and await sync_to_async(store.export_refusal)(self.sandbox_id):
+            if is_before_task and await sync_to_async(store.find_export_refusal)(self.sandbox_id):
                 raise RequestError(_("This is before the task began. Return to the present first."))
 
     async def handle(self, request: Request) -> None:
@@ -264,7 +264,7 @@ class SandboxConsumer(PromptConsumer):
                 if has_caught_up:
                     await self._resynchronize()
             case requests.Attend(level):
-                await host.attend(self.sandbox_id, self.connection, level)
+                await host.set_detail_level(self.sandbox_id, self.connection, level)
             case requests.RunLine() | requests.Apply():
                 await self.execute(self._build_command(request), request.id)
             case requests.CommandRequest():
@@ -275,7 +275,7 @@ class SandboxConsumer(PromptConsumer):
             case requests.StartOver():
                 await host.start_over(self.sandbox_id)
             case requests.PlaybackRequest():
-                await host.pace(self.sandbox_id, request)
+                await host.change_playback(self.sandbox_id, request)
             case requests.TravelRequest():
                 await host.travel(self.sandbox_id, request)
             case requests.Undo(at):
@@ -300,7 +300,7 @@ class SandboxConsumer(PromptConsumer):
         the fork sees who gave it."""
         if self.is_copy:
             command = ByInstructor(command)
-        await host.act(self.sandbox_id, command, request_id)
+        await host.execute(self.sandbox_id, command, request_id)
 
     def _build_command(self, request: requests.CommandRequest) -> Command:
         """Return the command of a request. Raises RequestError."""
@@ -319,7 +319,9 @@ class SandboxConsumer(PromptConsumer):
         if not self.read_bucket.takes(time.monotonic()):
             raise RequestError(_("This page asks faster than the server can answer. Wait a moment."))
         sandbox = await host.open(self.sandbox_id)
-        await self.send_message(host.worker.explain(sandbox, _answer_read_request, sandbox, request))
+        await self.send_message(
+            host.worker.answer_within_budget(sandbox, _answer_read_request, sandbox, request)
+        )
 
     async def _keep_moment(self, request: requests.KeepMoment) -> None:
         """Save the instant that is shown as a moment, and send its link. Raises RequestError."""
@@ -357,9 +359,10 @@ class SandboxConsumer(PromptConsumer):
             return
         self.has_joined = True
         await self.before_projection(sandbox)
-        if self.is_exercise and await sync_to_async(store.command_refusal)(self.sandbox_id):
+        if self.is_exercise and await sync_to_async(store.find_command_refusal)(self.sandbox_id):
             sandbox.playback.pause(sandbox.now)
-        if self.connection not in host.connections.of(self.sandbox_id):  # handed over or deleted meanwhile
+        # handed over or deleted meanwhile
+        if self.connection not in host.connections.get_viewers(self.sandbox_id):
             return
         if not await self._resume_stream(hello):
             await self._send_projection(sandbox, hello.since)
@@ -394,16 +397,15 @@ class SandboxConsumer(PromptConsumer):
 
     async def _send_projection(self, sandbox: Sandbox, since: int | None) -> None:
         """Send the whole projection. `since` is the number of the last change that the page has shown."""
-        projection = host.worker.projection(sandbox)
+        projection = host.worker.build_projection(sandbox)
         number = projection["number"]
         resumed: Resumed | None = None
         if since is not None and since <= number:
             resumed = {"changes": number - since, "from": since}
         streams = host.connections.streams[sandbox.id]
         self.connection.shown = number
-        await self.send_message(
+        projection.update(
             {
-                **projection,
                 "rights": self.right,
                 "resumed": resumed,
                 "sandbox": str(sandbox.id),
@@ -412,6 +414,7 @@ class SandboxConsumer(PromptConsumer):
                 "print": streams.printed_last,
             }
         )
+        await self.send_message(projection)
 
     async def _send_branches(self, sandbox: Sandbox) -> None:
         """Send the list of branches, and the compared one."""

@@ -12,9 +12,9 @@ from k8sarch.cluster import (
     TapeError,
     command_from,
     format_instant,
+    parse_spec,
+    parse_tape,
     release,
-    spec_from,
-    tape_from,
 )
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.host.host import host
@@ -44,9 +44,9 @@ async def test_downloaded_tape_uploads_to_an_identical_sandbox():
         spec=SMALL,
     )
     sandbox = await host.open(record.id)
-    await host.act(record.id, command_from(CUT))
-    await host.act(record.id, command_from("kubectl scale deployment web --replicas=5 -n shop"))
-    host.worker.run_folding(sandbox, 90_000_000)
+    await host.execute(record.id, command_from(CUT))
+    await host.execute(record.id, command_from("kubectl scale deployment web --replicas=5 -n shop"))
+    host.worker.run_until(sandbox, 90_000_000)
     client = await client_of("a")
     file = (await client.get(f"/sandboxes/{record.id}/tape/")).content
     response = await post_and_wait(client, "/sandboxes/bring/", upload(file))
@@ -76,19 +76,19 @@ async def test_export_does_not_repeat_large_commands_for_every_branch():
     record = await sync_to_async(store.create)(
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec()
     )
-    await sync_to_async(add_forks)(record, 10, "say " + "x" * (limits.EXPORTED_TAPES_LETTERS_MAX // 2))
+    await sync_to_async(add_forks)(record, 10, "say " + "x" * (limits.EXPORTED_TAPES_LENGTH_MAX // 2))
 
     response = await (await client_of("a")).get("/me/export/")
 
     branches = response.json()["sandboxes"][0]["branches"]
-    assert len(response.content) < 1.1 * limits.EXPORTED_TAPES_LETTERS_MAX
+    assert len(response.content) < 1.1 * limits.EXPORTED_TAPES_LENGTH_MAX
     assert branches[1]["tape"].endswith(f"{CUT}\n")
     assert branches[-1]["continues"] == {"branch": branches[0]["id"], "after_commands": 1}
     assert branches[-1]["own_commands"] == [[2, CUT]]
 
 
 def record_spec(record: SandboxRecord) -> ClusterSpec:
-    return spec_from(record.spec)
+    return parse_spec(record.spec)
 
 
 async def test_upload_reports_another_release_and_a_different_digest():
@@ -107,7 +107,7 @@ async def test_commands_may_contain_unicode_line_breaks():
     line = f"api 1 POST /api/v1/namespaces/default/configmaps application/json {body}"
     tape = Tape(ClusterSpec(), ((1_000_000, line),), "ab", 2_000_000, "c" * 32)
 
-    assert tape_from(tape.text()) == tape == tape_of(tape.text().encode())
+    assert parse_tape(tape.text()) == tape == tape_of(tape.text().encode())
     assert tape_of(tape.text().replace("\n", "\r\n").encode()) == tape
 
 
@@ -312,12 +312,12 @@ async def test_tapes_and_replays_of_other_owners_return_404():
 
 async def test_upload_respects_the_sandbox_limit():
     client = await client_of("a")
-    for _ in range(limits.SANDBOXES_A_PERSON):
+    for _ in range(limits.SANDBOXES_PER_PERSON):
         await client.post("/sandboxes/bring/", upload(HEADER))
     response = await client.post("/sandboxes/bring/", upload(HEADER))
 
     assert response.status_code == 400 and "the maximum" in response.content.decode()
-    assert await SandboxRecord.objects.acount() == limits.SANDBOXES_A_PERSON
+    assert await SandboxRecord.objects.acount() == limits.SANDBOXES_PER_PERSON
 
 
 async def test_upload_requires_post_and_a_csrf_token():

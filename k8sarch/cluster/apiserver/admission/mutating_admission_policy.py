@@ -14,9 +14,9 @@ from ...api.patches import json_patched
 from ...kernel.cost import budget
 from ..managed_fields import merge, shape_for
 from .attempt import Attempt, Objects
-from .bound_policies import bound_policies, scopes
-from .mutation import accepted
-from .request_matching import Broken, computed, shown
+from .bound_policies import bound_policies, variable_scopes
+from .mutation import apply_mutation
+from .request_matching import ExpressionError, evaluate, to_matched_version
 
 VERBS = ("create", "update")
 RESOURCES = ("*/*",)
@@ -29,17 +29,22 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
         key, before = f"policy {binding['metadata']['name']}", attempt.document
         if attempt.is_repeated and key not in attempt.reinvoked:
             continue
-        evaluation, matched = Evaluation(), matched._replace(document=before)
+        evaluation = Evaluation()
+        matched = matched._replace(document=before)
         try:
             with budget(COST_MAX):
-                for names in scopes(policy["spec"], binding["spec"], matched, objects, evaluation):
+                for variables in variable_scopes(
+                    policy["spec"], binding["spec"], matched, objects, evaluation
+                ):
                     for mutation in policy["spec"].get("mutations") or ():
-                        matched = matched._replace(document=mutated(matched, mutation, names, evaluation))
-                        names["object"] = shown(matched)
-        except (Broken, StatusError) as error:
+                        matched = matched._replace(
+                            document=evaluate_mutation(matched, mutation, variables, evaluation)
+                        )
+                        variables["object"] = to_matched_version(matched)
+        except (ExpressionError, StatusError) as error:
             if policy["spec"].get("failurePolicy") != "Ignore":
-                named = f"'{policy['metadata']['name']}' with binding '{binding['metadata']['name']}'"
-                why = f"policy {named} denied request: {error}"
+                subject = f"'{policy['metadata']['name']}' with binding '{binding['metadata']['name']}'"
+                why = f"policy {subject} denied request: {error}"
                 raise DeniedByPolicy(attempt.kind.qualified(), attempt.name, why, "Invalid") from error
         attempt.record_call(key, policy["spec"], matched.document != before)
         if matched.document != before:
@@ -47,15 +52,17 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     return attempt.document
 
 
-def mutated(attempt: Attempt, mutation: Document, names: dict[str, Any], evaluation: Evaluation) -> Document:
-    """The object after one mutation. Raises Broken and StatusError."""
-    document = shown(attempt)
+def evaluate_mutation(
+    attempt: Attempt, mutation: Document, variables: dict[str, Any], evaluation: Evaluation
+) -> Document:
+    """The object after one mutation. Raises ExpressionError and StatusError."""
+    document = to_matched_version(attempt)
     if mutation.get("patchType") == "JSONPatch":
-        operations = computed(mutation["jsonPatch"]["expression"], names, evaluation)
+        operations = evaluate(mutation["jsonPatch"]["expression"], variables, evaluation)
         new = json_patched(document["kind"], document, operations)
     else:
-        part = computed(mutation["applyConfiguration"]["expression"], names, evaluation)
-        if not isinstance(part, dict):
-            raise Broken("type mismatch: the expression must evaluate to an Object")
-        new = merge(shape_for(attempt.kind), document, part)
-    return accepted(attempt, new)
+        partial_object = evaluate(mutation["applyConfiguration"]["expression"], variables, evaluation)
+        if not isinstance(partial_object, dict):
+            raise ExpressionError("type mismatch: the expression must evaluate to an Object")
+        new = merge(shape_for(attempt.kind), document, partial_object)
+    return apply_mutation(attempt, new)

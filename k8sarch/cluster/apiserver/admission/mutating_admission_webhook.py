@@ -13,9 +13,9 @@ from ...api.document import Document
 from ...api.errors import InternalError, StatusError
 from ...api.patches import json_patched
 from .attempt import Attempt, Objects
-from .mutation import accepted
-from .request_matching import matching, shown
-from .webhooks import ask, webhooks_in
+from .mutation import apply_mutation
+from .request_matching import match_attempt, to_matched_version
+from .webhooks import call_webhook, list_webhooks
 
 VERBS = ("create", "update", "delete", "connect")
 RESOURCES = ("*/*",)
@@ -23,26 +23,28 @@ RESOURCES = ("*/*",)
 
 def admit(attempt: Attempt, objects: Objects) -> Document:
     """Ask one webhook after the other, each about the object that the previous one returned."""
-    for key, webhook in webhooks_in(objects, "mutatingwebhookconfigurations"):
+    for key, webhook in list_webhooks(objects, "mutatingwebhookconfigurations"):
         if attempt.is_repeated and key not in attempt.reinvoked:
             continue
-        matched = matching(attempt, objects, webhook, "rules")
-        response = matched and ask(key, webhook, matched, objects, may_patch=True)
+        matched = match_attempt(attempt, objects, webhook, "rules")
+        response = matched and call_webhook(key, webhook, matched, objects, may_patch=True)
         if not matched or not response:
             continue
-        document = patched(matched, response)
+        document = apply_webhook_patch(matched, response)
         attempt.record_call(key, webhook, document != attempt.document)
         if document != attempt.document:
             attempt = attempt._replace(document=document)
     return attempt.document
 
 
-def patched(attempt: Attempt, response: Document) -> Document:
+def apply_webhook_patch(attempt: Attempt, response: Document) -> Document:
     """The object with the patch of a webhook. Raises InternalError if it cannot be applied."""
     if not response.get("patch") or attempt.verb in ("delete", "connect"):
         return attempt.document
     try:
         operations = orjson.loads(b64decode(response["patch"]))
-        return accepted(attempt, json_patched(attempt.document["kind"], shown(attempt), operations))
+        return apply_mutation(
+            attempt, json_patched(attempt.document["kind"], to_matched_version(attempt), operations)
+        )
     except (StatusError, ValueError, TypeError) as error:
         raise InternalError(str(error)) from error

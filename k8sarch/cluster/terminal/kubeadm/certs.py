@@ -15,7 +15,7 @@ from ...kernel.clock import Duration, Instant, days, minutes, parse_duration, se
 from ...kernel.facts import CertificatesRenewed
 from ...kernel.files import FileFault, Files
 from ...kernel.machine import Machine
-from ...kernel.tls import Certificate, TLSError, moment, parse_certificates, read_file
+from ...kernel.tls import Certificate, TLSError, parse_certificates, read_file, to_datetime
 from ...kubectl.printers import aligned
 from ...shell.call import Call
 from ..host import host_of
@@ -133,7 +133,7 @@ def renew(machine: Machine, names: list[str]) -> Iterator[str]:
     with suppress(TLSError):
         present = filter(None, (read_certificate(files, name) for name in CERTIFICATES))
         if is_renewed and all(now < each.end for each in present):
-            machine.world.state_changed(machine.name, CertificatesRenewed(machine.name))
+            machine.world.record_state_change(machine.name, CertificatesRenewed(machine.name))
 
 
 def write_pair(files: Files, name: str, certificate: str, key: str) -> None:
@@ -153,7 +153,7 @@ def preface(machine: Machine, command: str) -> str:
     except TLSError:
         return ""
     lines = [f"Reading configuration from the {CONFIG}...", f"Use {UPLOAD} to re-upload it."]
-    if error or machine.has_expired or "api-server" not in machine.components:
+    if error or machine.has_expired_certificate or "api-server" not in machine.components:
         lines.append("Error reading configuration from the Cluster. Falling back to default configuration")
     return "".join(f"[{command}] {line}\n" for line in lines) + "\n"
 
@@ -173,7 +173,10 @@ def row(machine: Machine, name: str, authority: str) -> list[str]:
     found = read_certificate(machine.files, name)
     if found is None:
         return [f"!MISSING! {name}", "", "", "", ""]
-    date, left = f"{moment(found.end):%b %d, %Y %H:%M} UTC", short_duration(found.end - clock_of(machine))
+    date, left = (
+        f"{to_datetime(found.end):%b %d, %Y %H:%M} UTC",
+        short_duration(found.end - clock_of(machine)),
+    )
     return [name, date, left, authority, "yes" if is_external(machine.files, authority) else "no"]
 
 

@@ -6,7 +6,7 @@ from itertools import islice
 from typing import Literal, NamedTuple, TypedDict
 
 from k8sarch.cluster.api.document import Document
-from k8sarch.cluster.apiserver.storage import FOLDERS, decoded
+from k8sarch.cluster.apiserver.storage import FOLDERS, decode
 from k8sarch.cluster.kubelet.pod_actions import ContainerWorker
 from k8sarch.cluster.runtime.containers import Process
 from k8sarch.explain.scenes.node.subject import Subject
@@ -85,7 +85,7 @@ def read_data(subject: Subject, kind: str, name: str) -> Document:
     """Return the field `data` of a stored ConfigMap or Secret."""
     store, namespace = ClusterView(subject.cluster).store(), subject.pod["metadata"]["namespace"]
     entry = store.get(f"{FOLDERS[f'{kind.lower()}s']}{namespace}/{name}") if store else None
-    return {} if entry is None else decoded(entry).get("data") or {}
+    return {} if entry is None else decode(entry).get("data") or {}
 
 
 def list_variables(subject: Subject, container: ContainerWorker, process: Process) -> Iterator[ReceivedValue]:

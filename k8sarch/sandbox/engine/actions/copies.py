@@ -13,12 +13,12 @@ from asgiref.sync import sync_to_async
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import Tape, release, spec_from
+from k8sarch.cluster import Tape, parse_spec, release
 from k8sarch.sandbox.engine.core.frames import describe_branches
 from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.engine.jobs.pool import Destination, Job, jobs
 from k8sarch.sandbox.engine.jobs.replays import Replay, replay_to_checkpoint
-from k8sarch.sandbox.limits import HELPS_A_PERSON, SANDBOXES_A_PERSON
+from k8sarch.sandbox.limits import HELP_COPIES_PER_PERSON, SANDBOXES_PER_PERSON
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import received_branches
@@ -43,7 +43,7 @@ async def pack_nearest_snapshot(
     if sandbox is None:
         return b""
     async with host.worker.cpu.computing(sandbox.account):
-        nearest = host.worker.nearest(sandbox_id, attempt, branch, at)
+        nearest = host.worker.restore_nearest_snapshot(sandbox_id, attempt, branch, at)
         checkpoint = take_checkpoint(*nearest, tape) if nearest else None
     return await asyncio.to_thread(checkpoint.pack) if checkpoint else b""
 
@@ -70,10 +70,10 @@ def start_copy(
     def save(replay: Replay) -> tuple[list[UUID], str]:
         with transaction.atomic():
             copies = SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.HELP).order_by("-used_at")
-            deleted = [record.id for record in copies[HELPS_A_PERSON - 1 :]]
+            deleted = [record.id for record in copies[HELP_COPIES_PER_PERSON - 1 :]]
             for sandbox_id in deleted:
                 store.delete(sandbox_id)
-            record = store.create_played(
+            record = store.create_from_tape(
                 owner=owner,
                 kind=SandboxRecord.HELP,
                 name=name,
@@ -118,7 +118,7 @@ async def fork_of(host: Host, sandbox_id: UUID, at: int) -> Fork:
             return Fork(branch.tape.lines, at, branch.end, branch.digest, branch.bands)
         await host.settle(sandbox)
         cluster = sandbox.cluster
-        return Fork(branch.tape.lines, at, cluster.now, cluster.digest, sandbox.projection.whole_bands())
+        return Fork(branch.tape.lines, at, cluster.now, cluster.digest, sandbox.projection.collect_bands())
 
 
 async def send_branch(host: Host, *, source: UUID, attempt: int, branch: str, fork: Fork, name: str) -> Sent:
@@ -160,9 +160,9 @@ def _own_sandbox(source: UUID, fork: Fork, name: str) -> Sent:
     """Save the fork as a new sandbox of the owner, at the instant to open it at. Raises CannotSend."""
     record = SandboxRecord.objects.get(id=source)
     at = received_branches.shown_first(fork, min(fork.at, fork.end))
-    tape = Tape(spec_from(record.spec), fork.lines, release())
+    tape = Tape(parse_spec(record.spec), fork.lines, release())
     try:
-        made = store.create_played(
+        made = store.create_from_tape(
             owner=record.owner,
             name=name,
             tape=tape,
@@ -175,6 +175,6 @@ def _own_sandbox(source: UUID, fork: Fork, name: str) -> Sent:
             _(
                 "The learner's cluster has no room for another branch, and the learner has {count} "
                 "sandboxes, the maximum. Ask the learner to delete a branch, then send it again."
-            ).format(count=SANDBOXES_A_PERSON)
+            ).format(count=SANDBOXES_PER_PERSON)
         ) from error
     return Sent(made.id, made.branch, at)

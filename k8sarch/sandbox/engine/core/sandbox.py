@@ -16,7 +16,7 @@ from k8sarch.cluster import (
     Tape,
     TerminalPrinted,
     TerminalWrote,
-    in_short,
+    abbreviate_line,
 )
 from k8sarch.explain import is_known
 from k8sarch.sandbox.engine.core.cpu_shares import Account
@@ -25,10 +25,10 @@ from k8sarch.sandbox.engine.core.tasks import OpenTask
 from k8sarch.sandbox.limits import (
     ARRIVAL_MAX,
     FRAME_PERIOD,
-    PRINTED_LETTERS_MAX,
+    PRINTED_LENGTH_MAX,
     QUIET_AFTER,
     Budget,
-    reasons_budget,
+    create_questions_budget,
 )
 from k8sarch.sandbox.projection.disclosure import Disclosure, disclosure_of
 from k8sarch.sandbox.projection.projection import Projection
@@ -110,7 +110,7 @@ class Sandbox:
     client_api: ClientApi | None = None  # once a program such as kubectl has connected
     is_revealed: bool = False  # its task was done: a cluster that hides its machines shows them from now on
     is_mute: bool = False  # it stopped, and its viewers know
-    reasons: Budget = field(default_factory=reasons_budget)  # for questions and component views
+    reasons: Budget = field(default_factory=create_questions_budget)  # for questions and component views
     last_turn: int = 0  # the number of its last slice, among those of all sandboxes
     waited: float = 0.0  # real seconds since its last turn
     acted_at: float = float("-inf")  # real clock of the last command, or change of its clock
@@ -232,7 +232,7 @@ class Sandbox:
         for change in self.cluster.take_changes():
             self.projection.fold(change)
             if condition is not None and not is_met and not (hides and not is_known(change)):
-                is_met = condition(self.projection.seen(hides), change)
+                is_met = condition(self.projection.get_visible(hides), change)
             self.note(change)
         return is_met
 
@@ -255,21 +255,21 @@ class Sandbox:
         if not asked and not self.disclosure.shows_output(self.tape.spec, fact.line):
             return
         request_id = waiting.get(asked, "") if more else waiting.pop(asked, "")
-        line = in_short(fact.line)[0]
+        line = abbreviate_line(fact.line)[0]
         for earlier in self.output.notices if more else ():
             if (
                 earlier["kind"] == "printed"
                 and earlier["more"]
                 and (earlier["line"], earlier["id"]) == (line, request_id)
             ):
-                earlier["text"] = shortened(earlier["text"] + fact.text, PRINTED_LETTERS_MAX)
+                earlier["text"] = shortened(earlier["text"] + fact.text, PRINTED_LENGTH_MAX)
                 return
         notice: PrintedMessage = {
             "kind": "printed",
             "line": line,
             "id": request_id,
             "more": more,
-            "text": shortened(fact.text, PRINTED_LETTERS_MAX),
+            "text": shortened(fact.text, PRINTED_LENGTH_MAX),
             "print": 0,  # the stream numbers it
         }
         if isinstance(fact, TerminalPrinted):

@@ -7,7 +7,7 @@ from k8sarch.explain import UNTIL, components
 from k8sarch.explain.replies import AbsentView, BytesView, SequenceView
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
-from k8sarch.sandbox.limits import RING_SPEED_MAX
+from k8sarch.sandbox.limits import MESSAGES_SPEED_MAX
 from k8sarch.sandbox.protocol.messages import ComponentViewMessage, encode
 from k8sarch.sandbox.protocol.requests import ComponentView, RequestError
 from k8sarch.sandbox.timeline.messages import Ring
@@ -30,7 +30,7 @@ class ComponentFeed:
         """Compute the view again, and return its text if it is different."""
         request = self.request
         try:
-            view = worker.explain(sandbox, view_of, sandbox, request)
+            view = worker.answer_within_budget(sandbox, view_of, sandbox, request)
         except RequestError as error:
             view = absent(request.of, str(error))
         if view == self.view:
@@ -51,7 +51,7 @@ class ComponentFeed:
     def record_messages(self, sandbox: Sandbox) -> None:
         """Record the cluster's messages if the clock is slow enough."""
         playback, output = sandbox.playback, sandbox.output
-        if playback.speed > RING_SPEED_MAX and not (playback.stands and playback.search is None):
+        if playback.speed > MESSAGES_SPEED_MAX and not (playback.stands and playback.search is None):
             output.messages = None
         elif output.messages is None or output.messages.cluster is not sandbox.cluster:
             output.messages = Ring(sandbox.cluster, sandbox.branch)
@@ -73,7 +73,7 @@ def view_of(sandbox: Sandbox, request: ComponentView) -> View:
             view = components.bytes_of(cluster, request.of, messages)
     except components.UnknownPlace as error:  # the machine does not exist in this branch, or not yet
         view = absent(request.of, str(error))
-    return _with_pod_names(view, sandbox.projection.called)
+    return _with_pod_names(view, sandbox.projection.insert_pod_names)
 
 
 def absent(of: str, why: str) -> AbsentView:

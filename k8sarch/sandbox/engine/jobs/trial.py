@@ -8,7 +8,7 @@ from itertools import pairwise
 from typing import Any
 from uuid import UUID
 
-from k8sarch.cluster import Solved, Tape, spec_from
+from k8sarch.cluster import Solved, Tape, parse_spec
 from k8sarch.explain.script import Execute, Runner, Wait, parse_script
 from k8sarch.sandbox.checks import Evidence, Incident, IncidentMark
 from k8sarch.sandbox.checks.accidents import right_cause
@@ -16,7 +16,7 @@ from k8sarch.sandbox.checks.evidence import DONE
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.checks.incidents import Baseline, judge
-from k8sarch.sandbox.engine.core.frames import verdict_of
+from k8sarch.sandbox.engine.core.frames import judge_task
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.projection.turning_points import COMMAND, told
@@ -35,7 +35,7 @@ class Trial:
     ) -> None:
         worker = Worker()
         worker.templates = templates
-        sandbox = self.sandbox = worker.open(UUID(int=1), Tape(spec_from(dict(spec))), 0)
+        sandbox = self.sandbox = worker.open(UUID(int=1), Tape(parse_spec(dict(spec))), 0)
         if asked is not None:
             worker.watch_task(sandbox, asked)
         self.runner = Runner(
@@ -76,7 +76,7 @@ class Trial:
     @property
     def verdict(self) -> Verdict:
         """What the sandbox reports about the task; see OpenTask.look."""
-        verdict = verdict_of(self.sandbox, always=True)
+        verdict = judge_task(self.sandbox, always=True)
         assert verdict is not None, "a trial is no instructor's branch"
         return verdict
 

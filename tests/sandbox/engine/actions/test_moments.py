@@ -110,7 +110,7 @@ async def test_moment_is_unchanged_after_its_sandbox_is_deleted():
     moment = await create_moment()
     before = moments.shown_of(moment)
     sandbox = host.worker.sandboxes[moment.sandbox]
-    host.worker.run_folding(sandbox, 40_000_000)
+    host.worker.run_until(sandbox, 40_000_000)
     await sync_to_async(store.delete)(moment.sandbox)
     await host.lifecycle.close_deleted(moment.sandbox)
 
@@ -126,7 +126,7 @@ async def test_moment_records_the_shown_instant_and_branch():
     while sandbox.timeline.seek is not None:
         host.worker.tick(0.05)
     past = await engine_moments.keep(host, moment.sandbox, "a", "nodes/worker-2")
-    await host.act(moment.sandbox, command_from("heal power_off machine=worker-2"))
+    await host.execute(moment.sandbox, command_from("heal power_off machine=worker-2"))
     fork = await engine_moments.keep(host, moment.sandbox, "a", None)
     walk = moments.shown_of(past)["because"]
     chain = [walk["links"][place] for place in walk["answers"]["nodes/worker-2"]["links"]]
@@ -223,7 +223,7 @@ async def test_continuing_a_moment_opens_an_independent_paused_sandbox():
     assert (sandbox.cluster.now, sandbox.cluster.digest) == (moment.at, moment.digest)
     assert sandbox.projection.tables == host.worker.sandboxes[moment.sandbox].projection.tables
     assert sandbox.tape.lines == ((30_000_000, CUT),) and sandbox.playback.is_paused
-    await host.act(record.id, command_from("heal power_off machine=worker-2"))
+    await host.execute(record.id, command_from("heal power_off machine=worker-2"))
     assert len(host.worker.sandboxes[moment.sandbox].tape.lines) == 1
 
 
@@ -232,11 +232,11 @@ async def test_continuing_a_moment_respects_the_sandbox_limit():
     moment = await create_moment()
     client = await client_of("b")
     url = f"/moments/{moments.token_of(moment)}/continue/"
-    responses = [await post_and_wait(client, url) for _ in range(limits.SANDBOXES_A_PERSON + 1)]
+    responses = [await post_and_wait(client, url) for _ in range(limits.SANDBOXES_PER_PERSON + 1)]
 
-    assert [answer.status_code for answer in responses] == [302] * limits.SANDBOXES_A_PERSON + [400]
-    assert f"You have {limits.SANDBOXES_A_PERSON} sandboxes" in responses[-1].content.decode()
-    assert await SandboxRecord.objects.filter(owner="b").acount() == limits.SANDBOXES_A_PERSON
+    assert [answer.status_code for answer in responses] == [302] * limits.SANDBOXES_PER_PERSON + [400]
+    assert f"You have {limits.SANDBOXES_PER_PERSON} sandboxes" in responses[-1].content.decode()
+    assert await SandboxRecord.objects.filter(owner="b").acount() == limits.SANDBOXES_PER_PERSON
 
 
 async def test_stored_answers_are_limited_by_computing_time(monkeypatch):
@@ -254,12 +254,12 @@ async def test_moment_without_a_selection_replays_no_history(all_answers):
 
     await engine_moments.keep(host, moment.sandbox, "a", None)
 
-    assert moment.sandbox not in host.worker.replayed
+    assert moment.sandbox not in host.worker.replayed_at
 
 
 async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
     moment = await create_moment()
-    monkeypatch.setattr(engine_moments, "MOMENT_PATIENCE", 0.0)
+    monkeypatch.setattr(engine_moments, "MOMENT_QUEUE_TIMEOUT", 0.0)
 
     async with host.moment_queue.acquire("another network"):
         with pytest.raises(moments.NoMoment, match="other moments"):
@@ -267,8 +267,8 @@ async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
 
 
 async def test_moments_are_limited_per_person_and_per_day(monkeypatch):
-    monkeypatch.setattr(moments, "MOMENTS_A_DAY", 2)
-    monkeypatch.setattr(moments, "MOMENTS_A_PERSON", 3)
+    monkeypatch.setattr(moments, "MOMENTS_PER_DAY", 2)
+    monkeypatch.setattr(moments, "MOMENTS_PER_PERSON", 3)
     moment = await create_moment()
     await engine_moments.keep(host, moment.sandbox, "a", None)
     with pytest.raises(moments.NoMoment, match="within a day"):
@@ -284,7 +284,7 @@ async def test_total_size_of_moments_is_limited(monkeypatch):
     moment = await create_moment()
     assert moment.size > len(moment.shown) + len(moment.prints)
 
-    monkeypatch.setattr(moments, "VISITORS_MOMENTS", 1)
+    monkeypatch.setattr(moments, "VISITORS_MOMENTS_SHARE", 1)
     monkeypatch.setattr(moments, "MOMENTS_BYTES_MAX", moment.size + 1)
     await engine_moments.keep(host, moment.sandbox, "b", None)
     with pytest.raises(moments.NoMoment, match="cannot store more links"):
@@ -310,7 +310,7 @@ async def test_moment_with_an_oversized_tape_is_refused(monkeypatch):
     monkeypatch.setattr(moments, "MOMENT_BYTES_MAX", len(moment.shown) * 2)
     line = "kubectl annotate node worker-1 a=" + "x" * 1900
     for _ in range(len(moment.shown) // 900):
-        await host.act(moment.sandbox, command_from(line))
+        await host.execute(moment.sandbox, command_from(line))
 
     with pytest.raises(moments.NoMoment, match="download the tape"):
         await engine_moments.keep(host, moment.sandbox, "a", None)
@@ -382,7 +382,7 @@ async def test_moment_forms_require_a_csrf_token():
 
 async def test_moment_limit_is_checked_before_computing(monkeypatch):
     record = await sandbox_of("a")
-    monkeypatch.setattr(moments, "MOMENTS_A_DAY", 0)
+    monkeypatch.setattr(moments, "MOMENTS_PER_DAY", 0)
     asked = []
     monkeypatch.setattr(moments, "answers", lambda *_: asked.append(1) or ())
 

@@ -5,7 +5,7 @@ import time
 
 import pytest
 
-from k8sarch.cluster import Tape, seconds, spec_from
+from k8sarch.cluster import Tape, parse_spec, seconds
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.actions import clocks
 from k8sarch.sandbox.engine.core import frames
@@ -30,7 +30,7 @@ TASK = Asked((Part("recorded", {"fact": "CommandGiven", "where": {"line": POWER_
 def no_waiting(monkeypatch):
     monkeypatch.setattr(frames, "STILL_PERIOD", 0)
     monkeypatch.setattr(worker_module, "QUIET_CHECK_TURNS", 0)
-    monkeypatch.setattr(worker_module, "RESTS", 0)
+    monkeypatch.setattr(worker_module, "REST_FACTOR", 0)
 
 
 def until_dormant(worker, sandbox) -> list[dict]:
@@ -62,7 +62,7 @@ def test_dormant_sandbox_is_not_judged_but_sends_every_change():
         "search": lambda: sandbox.playback.run_until(sandbox.now + seconds(1)),
         "hold": lambda: sandbox.playback.hold(sandbox.now, is_halted=True, speed=None),
         "notice": lambda: sandbox.output.notices.append(frames.describe_branches(sandbox)),
-        "seek": lambda: worker.go(sandbox, sandbox.now - 1),
+        "seek": lambda: worker.seek(sandbox, sandbox.now - 1),
     }
     for name, change in changes.items():
         change()
@@ -100,9 +100,9 @@ def test_scene_of_a_hidden_tab_is_computed_when_the_tab_is_shown():
 
 @pytest.mark.django_db(transaction=True)
 async def test_position_of_a_dormant_sandbox_is_saved_after_a_change_and_now_and_then(monkeypatch):
-    monkeypatch.setattr(saving, "USED_PERIOD", float("inf"))
+    monkeypatch.setattr(saving, "DORMANT_SAVE_PERIOD", float("inf"))
     record, worker = await sandbox_of("a"), host.worker
-    _, sandbox = paused(worker, worker.open(record.id, Tape(spec_from(record.spec)), 0))
+    _, sandbox = paused(worker, worker.open(record.id, Tape(parse_spec(record.spec)), 0))
     saver = saving.Saver(worker)
 
     async def saved() -> int:
@@ -114,7 +114,7 @@ async def test_position_of_a_dormant_sandbox_is_saved_after_a_change_and_now_and
     sandbox.playback.run_until(sandbox.now + seconds(1))
     until_dormant(worker, sandbox)
     assert [await saved(), await saved()] == [sandbox.now, 0]
-    monkeypatch.setattr(saving, "USED_PERIOD", 0)
+    monkeypatch.setattr(saving, "DORMANT_SAVE_PERIOD", 0)
     assert await saved() == sandbox.now
 
 

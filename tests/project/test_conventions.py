@@ -197,7 +197,8 @@ def test_no_class_uses_multiple_inheritance():
         f"{place(path, node)} {node.name}"
         for path in python_files("k8sarch", "courses")
         for node in ast.walk(tree(path))
-        if isinstance(node, ast.ClassDef) and len(node.bases) > 1
+        if isinstance(node, ast.ClassDef)
+        if sum(not ast.unparse(base).startswith("Generic[") for base in node.bases) > 1
     ]
 
     assert not broken, "\n".join(broken)

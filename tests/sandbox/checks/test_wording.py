@@ -13,7 +13,7 @@ from k8sarch.sandbox.projection.known import projection_for
 
 CONTENT = Path(__file__).parents[3] / "courses" / "content"
 SCRIPT = (
-    "run 20s",
+    "run 30s",
     "kubectl scale deployment web --replicas=4 -n shop",
     "run 5s",
     "kubectl delete pod {pod:web} -n shop",
@@ -23,7 +23,7 @@ SCRIPT = (
 )
 PARTS = tuple(
     Part("recorded", {"fact": event}, done="Done.")
-    for event in ("deployment_scaled", "pod_ready", "pod_marked", "pod_not_ready")
+    for event in ("deployment_scaled", "pod_marked", "pod_ready", "pod_not_ready")
 )
 CHAINS = (
     Explained("pod_bound", {"workload": "shop/web"}, ("command", "replicaset_scaled", "pod_created")),

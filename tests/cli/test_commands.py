@@ -80,10 +80,10 @@ def test_port_in_use_suggests_another():
 
 
 def test_secret_key_is_created_once_and_private(tmp_path):
-    first = site_settings.kept_secret(tmp_path / "secret-key")
+    first = site_settings.load_or_create_secret(tmp_path / "secret-key")
 
     assert len(first) > 50
-    assert site_settings.kept_secret(tmp_path / "secret-key") == first
+    assert site_settings.load_or_create_secret(tmp_path / "secret-key") == first
     assert stat.S_IMODE((tmp_path / "secret-key").stat().st_mode) == 0o600
     assert [path.name for path in tmp_path.iterdir()] == ["secret-key"]
 

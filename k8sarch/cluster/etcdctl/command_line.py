@@ -64,7 +64,7 @@ class CommandLine:
 
     def formatted(self, titles: str, rows: Sequence[Sequence[object]], document: object) -> str:
         """Return the rows or the document, as --write-out says."""
-        texts = [[str(each).lower() if isinstance(each, bool) else str(each) for each in row] for row in rows]
+        texts = [[str(cell).lower() if isinstance(cell, bool) else str(cell) for cell in row] for row in rows]
         if self.get("write-out") == "json":
             return to_json(document)
         if self.get("write-out") == "fields":
@@ -94,7 +94,9 @@ def without_empty(document: dict[str, object]) -> dict[str, object]:
 
 
 def field_lines(fields: dict[str, object]) -> str:
-    texts = (f"[{' '.join(each)}]" if isinstance(each, list) else to_json(each) for each in fields.values())
+    texts = (
+        f"[{' '.join(value)}]" if isinstance(value, list) else to_json(value) for value in fields.values()
+    )
     return "".join(f'"{name}" : {text}\n' for name, text in zip(fields, texts, strict=True))
 
 

@@ -154,11 +154,16 @@ def list_members(etcd: Connection, _: list[str]) -> None:
     is_local = etcd.line.get("consistency") == "s"
     reply = etcd.ask(Status if is_local else lambda number: MemberChange(number, "list"))
     rows, documents = [], []
-    for each in sorted(reply.members, key=lambda each: each.id):
-        state, url = "started" if each.name else "unstarted", client_url(each)
-        rows.append((f"{each.id:x}", state, each.name, each.peer_url, url, each.is_learner))
-        document = {"ID": each.id, "name": each.name, "peerURLs": [each.peer_url], "clientURLs": url.split()}
-        documents.append(without_empty(document | {"isLearner": each.is_learner}))
+    for member in sorted(reply.members, key=lambda member: member.id):
+        state, url = "started" if member.name else "unstarted", client_url(member)
+        rows.append((f"{member.id:x}", state, member.name, member.peer_url, url, member.is_learner))
+        document = {
+            "ID": member.id,
+            "name": member.name,
+            "peerURLs": [member.peer_url],
+            "clientURLs": url.split(),
+        }
+        documents.append(without_empty(document | {"isLearner": member.is_learner}))
     whole = {"header": {"cluster_id": reply.cluster_id}, "members": documents}
     etcd.print(etcd.line.formatted("ID,STATUS,NAME,PEER ADDRS,CLIENT ADDRS,IS LEARNER", rows, whole))
 
@@ -171,7 +176,7 @@ def add_member(etcd: Connection, words: list[str]) -> None:
         raise ToolError(str(error) if url else "member peer urls not provided") from None
     action, role = ("add-learner", " as learner") if etcd.line.get("learner") else ("add", "")
     reply = etcd.ask(lambda number: MemberChange(number, action, url))
-    cluster = ",".join(f"{each.name or name}={each.peer_url}" for each in reply.members)
+    cluster = ",".join(f"{member.name or name}={member.peer_url}" for member in reply.members)
     etcd.print(f"Member {reply.members[-1].id:16x} added{role} to cluster {reply.cluster_id:16x}\n")
     etcd.print(f'ETCD_NAME="{name}"\nETCD_INITIAL_CLUSTER="{cluster}"')
     etcd.print(f'ETCD_INITIAL_ADVERTISE_PEER_URLS="{url}"\nETCD_INITIAL_CLUSTER_STATE="existing"')
@@ -221,12 +226,12 @@ def took(exchange: Exchange) -> str:
 def health(etcd: Connection, _: list[str]) -> None:
     """A member is healthy if it answers a read, for which it needs a majority, and if there is no alarm."""
     reads = etcd.ask_all(endpoints(etcd), lambda number: Range(number, "health"))
-    statuses = etcd.ask_all([each.endpoint for each in reads if not each.error], Status)
-    alarmed = [each.endpoint for each in statuses if each.reply and each.reply.alarms]
+    statuses = etcd.ask_all([exchange.endpoint for exchange in reads if not exchange.error], Status)
+    alarmed = [exchange.endpoint for exchange in statuses if exchange.reply and exchange.reply.alarms]
     rows = []
-    for each in reads:
-        error = "Active Alarm(s): NOSPACE " if each.endpoint in alarmed else each.error
-        rows.append((each.endpoint, not error, took(each), error))
+    for exchange in reads:
+        error = "Active Alarm(s): NOSPACE " if exchange.endpoint in alarmed else exchange.error
+        rows.append((exchange.endpoint, not error, took(exchange), error))
     if etcd.line.get("write-out") not in ("", "simple"):
         documents = [dict(zip(("endpoint", "health", "took", "error"), row, strict=True)) for row in rows]
         etcd.print(etcd.line.formatted("ENDPOINT,HEALTH,TOOK,ERROR", rows, documents))
@@ -241,29 +246,39 @@ def health(etcd: Connection, _: list[str]) -> None:
 
 
 def member_id(status: StatusReply, address: str) -> int:
-    return next((each.id for each in status.members if each.address == address), 0)
+    return next((member.id for member in status.members if member.address == address), 0)
 
 
 def alarm_texts(status: StatusReply, addresses: tuple[str, ...]) -> list[str]:
-    return [f"memberID:{member_id(status, each)} alarm:NOSPACE" for each in addresses]
+    return [f"memberID:{member_id(status, address)} alarm:NOSPACE" for address in addresses]
 
 
 def status(etcd: Connection, _: list[str]) -> int:
     exchanges = etcd.ask_all(endpoints(etcd), Status)
     rows, documents, lines = [], [], []
-    for each in exchanges:
-        if each.error:
-            etcd.print(f"Failed to get the status of endpoint {each.endpoint} ({each.error})", 2)
+    for exchange in exchanges:
+        if exchange.error:
+            etcd.print(f"Failed to get the status of endpoint {exchange.endpoint} ({exchange.error})", 2)
             continue
-        reply: StatusReply = each.reply
-        own, storage = member_id(reply, each.address), f"{reply.version.rpartition('.')[0]}.0"
+        reply: StatusReply = exchange.reply
+        own, storage = member_id(reply, exchange.address), f"{reply.version.rpartition('.')[0]}.0"
         is_learner = any(member.id == own and member.is_learner for member in reply.members)
         errors = ([] if reply.leader else ["etcdserver: no leader"]) + alarm_texts(reply, reply.alarms)
         size, in_use, quota = map(bytes_for_people, (reply.size, reply.in_use, reply.quota))
         space = size, in_use, f"{100 - reply.in_use * 100 // max(reply.size, 1)}%", quota
         raft = reply.role == "leader", is_learner, reply.term, reply.commit, reply.applied
         rows.append(
-            (each.endpoint, f"{own:x}", reply.version, storage, *space, *raft, ", ".join(errors), "", False)
+            (
+                exchange.endpoint,
+                f"{own:x}",
+                reply.version,
+                storage,
+                *space,
+                *raft,
+                ", ".join(errors),
+                "",
+                False,
+            )
         )
         header = {
             "ClusterID": reply.cluster_id,
@@ -283,11 +298,11 @@ def status(etcd: Connection, _: list[str]) -> int:
             "RaftAppliedIndex": reply.applied,
             "Errors": errors,
         }
-        lines.append(field_lines({**header, **fields, "Endpoint": each.endpoint}))
+        lines.append(field_lines({**header, **fields, "Endpoint": exchange.endpoint}))
         head = dict(zip(("cluster_id", "member_id", "revision", "raft_term"), header.values(), strict=True))
         body = without_empty({name[:2].lower() + name[2:]: value for name, value in fields.items()})
         documents.append(
-            {"Endpoint": each.endpoint, "Status": {"header": head, **body, "raftTerm": reply.term}}
+            {"Endpoint": exchange.endpoint, "Status": {"header": head, **body, "raftTerm": reply.term}}
         )
     is_fields = etcd.line.get("write-out") == "fields"
     etcd.print("\n".join(lines) if is_fields else etcd.line.formatted(STATUS_TITLES, rows, documents))
@@ -312,14 +327,13 @@ def compact(etcd: Connection, words: list[str]) -> None:
 
 def defragment(etcd: Connection, _: list[str]) -> int:
     exchanges = [etcd.ask_all([endpoint], Defragment)[0] for endpoint in endpoints(etcd)]
-    for each in exchanges:
-        if each.error:
-            etcd.print(
-                f"Failed to defragment etcd member[{each.endpoint}]. took {took(each)}. ({each.error})", 2
-            )
+    for exchange in exchanges:
+        if exchange.error:
+            failure = f"Failed to defragment etcd member[{exchange.endpoint}]. took {took(exchange)}."
+            etcd.print(f"{failure} ({exchange.error})", 2)
         else:
-            etcd.print(f"Finished defragmenting etcd member[{each.endpoint}]. took {took(each)}")
-    return int(any(each.error for each in exchanges))
+            etcd.print(f"Finished defragmenting etcd member[{exchange.endpoint}]. took {took(exchange)}")
+    return int(any(exchange.error for exchange in exchanges))
 
 
 def save(etcd: Connection, words: list[str]) -> None:

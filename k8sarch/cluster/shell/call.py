@@ -249,29 +249,29 @@ class Call:
 
         Files that cannot be read are reported and omitted.
         """
-        found: list[tuple[str, str]] = []
+        inputs: list[tuple[str, str]] = []
         letters = 0
         for name in names or ["-"]:
-            letters += len(found[-1][1]) if found else 0
+            letters += len(inputs[-1][1]) if inputs else 0
             if letters > INPUTS_MAX:
                 self.print_error(f"{name}: Cannot allocate memory")
                 self.task.has_failed = True
                 break
             if name == "-":
-                found.append(("-", self.read()))
+                inputs.append(("-", self.read()))
                 continue
             path = self.path(name)
             if path in ("/dev/urandom", "/dev/random", "/dev/zero"):
-                found.append((name, self.device(name)))
+                inputs.append((name, self.device(name)))
             elif self.files.is_file(path):
-                found.append((name, self.files.read(path)))
+                inputs.append((name, self.files.read(path)))
             else:
                 is_folder = self.files.is_directory(path)
                 is_quoted = self.host.is_busybox and self.name in ("cat", "tail") and not is_folder
                 what = f"can't open '{name}'" if is_quoted else name
                 self.print_error(f"{what}: {'Is a directory' if is_folder else 'No such file or directory'}")
                 self.task.has_failed = True
-        return found
+        return inputs
 
 
 def count_of(text: str, default: int) -> int:

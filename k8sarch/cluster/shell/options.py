@@ -6,6 +6,7 @@ of GNU. Long options cannot be abbreviated. A program that refuses an option doe
 
 import re
 from collections.abc import Callable
+from dataclasses import dataclass
 from typing import NamedTuple, NoReturn, TypeVar
 
 from ..kernel.cost import charge
@@ -191,7 +192,8 @@ class Parser:
         raise OptionError(text, self.dialect.status)
 
 
-class DeclaredProgram(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class DeclaredProgram:
     """A program that finds its parsed arguments in `call.options` and `call.operands`."""
 
     run: Program
@@ -233,7 +235,10 @@ class Programs(dict[str, Program]):
 
         def add(function: ProgramT) -> ProgramT:
             for name, syntax in syntaxes.items():
-                self[name] = DeclaredProgram(function, syntax) if syntax else function
+                if syntax is None:
+                    self[name] = function
+                else:
+                    self[name] = DeclaredProgram(function, syntax)
             return function
 
         return add

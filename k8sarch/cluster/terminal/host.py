@@ -97,7 +97,7 @@ class Host:
 
     def ask_local_port(self, request: HttpRequest) -> Later | None:
         """Send a request to `kubectl port-forward` or `kubectl proxy`, if one listens on its port."""
-        verb = next((each for each in self.terminal.running if request.port in each.ports), None)
+        verb = next((verb for verb in self.terminal.running if request.port in verb.ports), None)
         if verb is None:
             return None
         asked = LocalRequest(request, Later(), self.terminal, self.script.go_on, self.terminal.world.now)

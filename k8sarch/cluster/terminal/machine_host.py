@@ -61,7 +61,7 @@ class MachineHost(Host):
         """The tools that are installed."""
         missing = [name for name in PACKAGED if f"usr/bin/{name}" not in self.machine.root.contents]
         return (
-            {name: each for name, each in ON_MACHINES.items() if name not in missing}
+            {name: program for name, program in ON_MACHINES.items() if name not in missing}
             if missing
             else ON_MACHINES
         )
@@ -111,7 +111,7 @@ class MachineHost(Host):
                 continue
             if not self.reaches(machine, process):
                 return HttpResponse(error=TIMED_OUT)
-            if not any(each in ((ANY, port), (address, port)) for each in sockets_of(invocation)):
+            if not any(bound in ((ANY, port), (address, port)) for bound in sockets_of(invocation)):
                 return HttpResponse(error=REFUSED)
             return self.ask_component(machine.components[process], request)
         return None

@@ -69,7 +69,7 @@ def end_jobs(call: Call) -> int:
     for word in call.operands:
         charge(20 + 3 * len(call.options))
         word = jobs.get(word, word)
-        owner = next((each for each in script.terminal.scripts if each.has_process(word)), script)
+        owner = next((other for other in script.terminal.scripts if other.has_process(word)), script)
         status = kill_named(call, owner.tasks, word) or status
         script.terminal.drop(owner)
         script.terminal.after(0, owner.go_on)
@@ -88,7 +88,7 @@ def list_jobs(call: Call) -> int:
     """jobs"""
     script = cast("Workstation", call.host).script
     for number, process in script.running_jobs().items():
-        owner = next(each for each in script.terminal.scripts if each.has_process(str(process)))
+        owner = next(other for other in script.terminal.scripts if other.has_process(str(process)))
         charge(10)
         call.print(f"[{number}]   Running                 {owner.line}\n")
     return 0
@@ -192,8 +192,8 @@ class Script:
             self.text += text
             if not text or len(self.text) > PRINTED_MAX:
                 break
-        if sum(each.memory for each in self.terminal.scripts) > MEMORY_MAX:
-            max(self.terminal.scripts, key=lambda each: each.memory).kill()
+        if sum(script.memory for script in self.terminal.scripts) > MEMORY_MAX:
+            max(self.terminal.scripts, key=lambda script: script.memory).kill()
             if self not in self.terminal.scripts:
                 return
         self.terminal.drop(self)
@@ -258,7 +258,7 @@ class Script:
         """Return the jobs in the background of all lines: number → process."""
         jobs, scripts = self.shell.jobs, self.terminal.scripts
         for number, process in list(jobs.items()):
-            if not any(each.has_process(str(process)) for each in scripts):
+            if not any(script.has_process(str(process)) for script in scripts):
                 del jobs[number]
         return jobs
 

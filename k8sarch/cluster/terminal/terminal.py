@@ -214,9 +214,9 @@ class Terminal(Component):
 
     def interrupt(self, line: str) -> None:
         """End what runs for this line, as Ctrl-C does."""
-        for script in [each for each in self.scripts if each.line == line]:
+        for script in [script for script in self.scripts if script.line == line]:
             script.interrupt()
-        for verb in [each for each in self.running if each.run is None and each.arguments.line == line]:
+        for verb in [verb for verb in self.running if verb.run is None and verb.arguments.line == line]:
             verb.hang_up()
             self.ended(verb, f"{joined(verb.printed)}^C", INTERRUPTED)
 

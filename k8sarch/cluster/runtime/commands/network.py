@@ -165,7 +165,7 @@ def ping(call: Call) -> Outcome:
     dialect=IP,
 )
 @NETWORK.register("ifconfig", "-a", lacks="-sv", dialect=IFCONFIG)
-def interfaces(call: Call) -> int:
+def print_interfaces(call: Call) -> int:
     """ip and ifconfig"""
     subject = next(iter(call.operands), "")
     if call.name == "ip" and not "address".startswith(subject) and not "link".startswith(subject):

@@ -1,4 +1,4 @@
-"""Interpreters and clients of databases, as far as manifests use them."""
+"""The programs of particular images, such as servers and interpreters, as far as manifests use them."""
 
 import re
 from decimal import Decimal
@@ -18,7 +18,7 @@ from ..nginx import IMAGES, MAIN_FILE, ConfigError, load_config
 from ..versions import describe
 from .container import get_container
 from .servers import in_background, serve
-from .sql import POSTGRESQL, refused
+from .sql import POSTGRESQL, refuse
 
 ENTRYPOINT = "docker-entrypoint.sh"
 MISSING_SCRIPT = {  # interpreter → its error and exit code
@@ -151,15 +151,15 @@ def perl(call: Call) -> Outcome:
     if call.memory is None and digits:
         return Pause(seconds(3))
     if digits:
-        call.print(pi(min(int(digits[1]), PI_DIGITS_MAX)) + "\n")
+        call.print(compute_pi(min(int(digits[1]), PI_DIGITS_MAX)) + "\n")
     elif text:
         call.print(text[2].replace("\\n", "\n"))
     else:
-        return interpreter(call)
+        return run_interpreter(call)
     return 0
 
 
-def pi(digits: int) -> str:
+def compute_pi(digits: int) -> str:
     """Return pi with this many digits, by Machin's formula."""
     charge(digits * digits // 600)
     scale = 10 ** (digits + 10)
@@ -178,19 +178,19 @@ def pi(digits: int) -> str:
 
 
 @PROGRAMS.register_unparsed("go irb java jshell node npm php ruby")
-def interpreter(call: Call) -> Outcome:
+def run_interpreter(call: Call) -> Outcome:
     """node, ruby, java, php and others. Without arguments they read an empty input, and end."""
     script, image = next(iter(call.arguments), "-"), get_container(call).image
     has_no_application = image.is_known and image.starts is None
     is_missing = has_no_application and "." in script[1:] and not call.files.exists(call.path(script))
     if is_missing and call.name in MISSING_SCRIPT and not script.startswith("-"):
         text, status = MISSING_SCRIPT[call.name]
-        return refused(call, text.format(call.path(script) if call.name == "node" else script), status)
+        return refuse(call, text.format(call.path(script) if call.name == "node" else script), status)
     if call.name == "node" and call.arguments[:1] in (["-e"], ["--eval"]):
         script = " ".join(call.arguments[1:])
         if call.memory is None:
             charge(script.count("console.log(") * len(script) // 40)
-            call.print("".join(f"{found[1]}\n" for found in PRINTED.findall(script)))
+            call.print("".join(f"{match[1]}\n" for match in PRINTED.findall(script)))
             if PRINTED.sub("", script).strip("; \n"):
                 call.print_error(f"{MARK} Of a script, only console.log of a constant text is simulated.")
         return serve_on(call, 0) if STAYS.search(script) else 0
@@ -262,7 +262,7 @@ def cache(call: Call) -> Outcome:
     lacks="-EehiOpSsUuVw accum-time-toggle filter idle-toggle list-fields pid scale secure-mode width",
     status=0,
 )
-def processes(call: Call) -> int:
+def list_processes(call: Call) -> int:
     """ps and top"""
     if get_container(call).process.config.shares_processes:
         call.print_error("a shared process namespace is not simulated; these are of this container only")

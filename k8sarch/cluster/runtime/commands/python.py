@@ -182,8 +182,8 @@ class Interpreter:
                 return -self.value(operand)
             case ast.BoolOp(operator, values):
                 result = None
-                for each in values:
-                    result = self.value(each)
+                for child in values:
+                    result = self.value(child)
                     if bool(result) != isinstance(operator, ast.And):
                         break
                 return result
@@ -205,7 +205,7 @@ class Interpreter:
                 return self.script.arguments
             case ast.Call(function, arguments):
                 return self.called(
-                    name_of(function), function, [self.value(each) for each in arguments], node
+                    name_of(function), function, [self.value(child) for child in arguments], node
                 )
         raise Unknown
 
@@ -216,7 +216,9 @@ class Interpreter:
         first = values[0] if values else None
         match name:
             case "print":
-                end = next((self.value(each.value) for each in node.keywords if each.arg == "end"), "\n")
+                end = next(
+                    (self.value(keyword.value) for keyword in node.keywords if keyword.arg == "end"), "\n"
+                )
                 self.print(" ".join(map(text_of, values))[:TEXT_MAX] + text_of(end))
                 return None
             case "exit" | "sys.exit" | "quit" | "os._exit":

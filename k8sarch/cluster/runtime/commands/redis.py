@@ -74,10 +74,10 @@ def redis_client(call: Call) -> int:
         return 1
     commands = [words] if words else [line.split() for line in lines_of(call.read()) if line.strip()]
     files = server[0]
-    before = data_in(files)
+    before = load_data(files)
     data = dict(before)
     lifetimes = Lifetimes(data, call.tasks.now)
-    answers = [lifetimes.answer(command) or answered(server, data, command) for command in commands]
+    answers = [lifetimes.answer(command) or execute(server, data, command) for command in commands]
     lifetimes.store()
     if data != before:
         try:
@@ -136,7 +136,7 @@ class Lifetimes:
             self.data[EXPIRES] = entries
 
 
-def data_in(files: Files) -> dict[str, Any]:
+def load_data(files: Files) -> dict[str, Any]:
     """Return the strings and lists in the snapshot file by key. A damaged file has none."""
     text = files.content(DATA) or "{}"
     charge(len(text) // 15)
@@ -145,8 +145,8 @@ def data_in(files: Files) -> dict[str, Any]:
     except orjson.JSONDecodeError:
         return {}
     values = data.values() if isinstance(data, dict) else [None]
-    texts = (each for value in values for each in (value if isinstance(value, list) else [value]))
-    return data if all(isinstance(each, str) for each in texts) else {}
+    texts = (text for value in values for text in (value if isinstance(value, list) else [value]))
+    return data if all(isinstance(text, str) for text in texts) else {}
 
 
 def save(files: Files, data: dict[str, Any]) -> None:
@@ -157,7 +157,7 @@ def save(files: Files, data: dict[str, Any]) -> None:
     files.write(DATA, orjson.dumps(data).decode())
 
 
-def answered(server: tuple[Files, ContainerConfig], data: dict[str, Any], words: list[str]) -> str:
+def execute(server: tuple[Files, ContainerConfig], data: dict[str, Any], words: list[str]) -> str:
     """Run one command. Returns the answer as redis-cli prints it without a terminal."""
     charge(5 + len(words))
     files, config = server
@@ -167,16 +167,16 @@ def answered(server: tuple[Files, ContainerConfig], data: dict[str, Any], words:
     if name == "PING":
         return arguments[0] if arguments else "PONG"
     if name == "CONFIG":
-        found = {**SETTINGS, **settings_of(files, config)}
+        settings = {**SETTINGS, **read_settings(files, config)}
         if arguments[0].upper() == "GET":
-            return "\n".join(f"{key}\n{found[key]}" for key in found if key == arguments[1].lower())
+            return "\n".join(f"{key}\n{settings[key]}" for key in settings if key == arguments[1].lower())
         return "ERR CONFIG SET is not simulated; change the configuration file\n"
-    answer = changed(data, name, arguments)
+    answer = apply_command(data, name, arguments)
     charge_bytes(len(answer))
     return answer
 
 
-def changed(data: dict[str, Any], name: str, arguments: list[str]) -> str:
+def apply_command(data: dict[str, Any], name: str, arguments: list[str]) -> str:
     """Apply a command to the data. Returns the answer."""
     key = arguments[0] if arguments else ""
     value = data.get(key)
@@ -190,11 +190,11 @@ def changed(data: dict[str, Any], name: str, arguments: list[str]) -> str:
             data[key] = items
         if name != "LRANGE":
             return str(len(items))
-        first, last = (int(each) if re.fullmatch(r"-?\d{1,9}", each) else 0 for each in arguments[1:3])
-        return "\n".join(items[slice(*range_of(first, last, len(items)))])
+        first, last = (int(word) if re.fullmatch(r"-?\d{1,9}", word) else 0 for word in arguments[1:3])
+        return "\n".join(items[slice(*slice_bounds(first, last, len(items)))])
     if name in ("INCR", "DECR", "INCRBY"):
         by = arguments[1] if name == "INCRBY" else "1" if name == "INCR" else "-1"
-        if not all(re.fullmatch(r"-?\d{1,18}", each) for each in (value or "0", by)):
+        if not all(re.fullmatch(r"-?\d{1,18}", word) for word in (value or "0", by)):
             return "ERR value is not an integer or out of range\n"
         data[key] = str(int(value or 0) + int(by))
         return data[key]
@@ -210,13 +210,13 @@ def changed(data: dict[str, Any], name: str, arguments: list[str]) -> str:
             data[key] = f"{value or ''}{arguments[1]}"
             return str(len(data[key]))
         case "DEL":
-            return str(sum(data.pop(each, None) is not None for each in arguments))
+            return str(sum(data.pop(word, None) is not None for word in arguments))
         case "EXISTS":
-            return str(sum(each in data for each in arguments))
+            return str(sum(word in data for word in arguments))
         case "TYPE":
             return "none" if value is None else "list" if isinstance(value, list) else "string"
         case "KEYS":
-            return "\n".join(each for each in data if matches(key, each))
+            return "\n".join(word for word in data if matches(key, word))
         case "DBSIZE":
             return str(len(data))
         case "FLUSHALL" | "FLUSHDB":
@@ -229,13 +229,13 @@ def changed(data: dict[str, Any], name: str, arguments: list[str]) -> str:
     return f"ERR unknown command '{name.lower()}', or one that is not simulated\n"
 
 
-def range_of(first: int, last: int, length: int) -> tuple[int, int]:
+def slice_bounds(first: int, last: int, length: int) -> tuple[int, int]:
     """Return the slice for a range of Redis, which includes its end. Negative numbers count from the end."""
-    first, last = (max(each + length, -1) if each < 0 else each for each in (first, last))
+    first, last = (max(index + length, -1) if index < 0 else index for index in (first, last))
     return max(first, 0), last + 1
 
 
-def settings_of(files: Files, config: ContainerConfig) -> dict[str, str]:
+def read_settings(files: Files, config: ContainerConfig) -> dict[str, str]:
     """Return the settings of a server: those in its arguments, and those in its configuration file when it
     started."""
     words = [*config.command, *config.args]
@@ -252,10 +252,10 @@ def settings_of(files: Files, config: ContainerConfig) -> dict[str, str]:
     charge(len(text) // 20 + 3 * text.count("\n"))
     lines = [line.partition(" ")[::2] for line in lines_of(text) if line[:1] not in ("", "#")]
     lines += [(word[2:], value) for word, value in pairwise(words) if word[:2] == "--"]
-    return {name.lower(): in_bytes(value.strip()) for name, value in lines}
+    return {name.lower(): normalize_setting(value.strip()) for name, value in lines}
 
 
-def in_bytes(value: str) -> str:
+def normalize_setting(value: str) -> str:
     """Return a value of the configuration without quotes, and sizes in bytes: "2097152" for "2mb"."""
     size = re.fullmatch(r"(\d{1,9})([kmg]b?)", value.lower())
     if size:

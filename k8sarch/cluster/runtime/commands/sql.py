@@ -41,7 +41,7 @@ def mysql(call: Call) -> int:
     )
     if isinstance(server, str):
         problem = f"ERROR 2003 (HY000): Can't connect to MySQL server on '{host}:{port or 3306}' ({server})"
-        return refused(call, problem, 1)
+        return refuse(call, problem, 1)
     env, given = (
         dict(server[1].env),
         options.get("password") or call.task.environment().get("MYSQL_PWD") or "",
@@ -50,12 +50,12 @@ def mysql(call: Call) -> int:
     known = next((env[name] for name in names if name in env), "")
     if given != known:
         word = "YES" if given else "NO"
-        return refused(
+        return refuse(
             call,
             f"ERROR 1045 (28000): Access denied for user '{user}'@'{call.host.ip}' (using password: {word})",
             1,
         )
-    for query in queries(call, options.get("execute")):
+    for query in read_queries(call, options.get("execute")):
         if query.lower() == "show databases":
             own = [env[name] for name in ("MYSQL_DATABASE", "MARIADB_DATABASE") if name in env]
             databases = ("information_schema", "mysql", "performance_schema", "sys", *own)
@@ -86,13 +86,13 @@ def psql(call: Call) -> int:
     )
     if isinstance(server, str):
         where = f'server at "{host or "localhost"}", port {port or 5432}'
-        return refused(call, f"psql: error: connection to {where} failed: {server}", 2)
+        return refuse(call, f"psql: error: connection to {where} failed: {server}", 2)
     known = dict(server[1].env).get("POSTGRES_PASSWORD", "")
     is_trusted = host in ("", "localhost") or host.startswith("127.")
     if not is_trusted and call.task.environment().get("PGPASSWORD", "") != known:
         user = options.get("username") or "root"
-        return refused(call, f'psql: error: FATAL:  password authentication failed for user "{user}"', 2)
-    for query in queries(call, options.get("command")):
+        return refuse(call, f'psql: error: FATAL:  password authentication failed for user "{user}"', 2)
+    for query in read_queries(call, options.get("command")):
         if constant := CONSTANT.match(query):
             text = constant[1].strip("'")
             call.print(f" ?column? \n----------\n {text:>8}\n(1 row)\n\n")
@@ -101,7 +101,7 @@ def psql(call: Call) -> int:
     return 0
 
 
-def queries(call: Call, text: str | None) -> list[str]:
+def read_queries(call: Call, text: str | None) -> list[str]:
     """The queries in an option, or else in the input."""
     text = call.read() if text is None else text
     charge(3 * text.count(";") + len(text) // 20)
@@ -113,7 +113,7 @@ def skip(call: Call, query: str) -> None:
     call.tasks.write(call.task, 2, f"{MARK} This database has no tables, so it ignores: {query[:80]}\n")
 
 
-def refused(call: Call, text: str, status: int) -> int:
+def refuse(call: Call, text: str, status: int) -> int:
     """Print an error as it is."""
     call.tasks.write(call.task, 2, f"{text}\n")
     return status

@@ -99,8 +99,8 @@ def number_of(value: Value) -> float:
     """Return a number, or the one with which a text begins."""
     if not isinstance(value, str):
         return value
-    found = NUMBER.match(value[:100])
-    return float(found[0]) if found else 0.0
+    match = NUMBER.match(value[:100])
+    return float(match[0]) if match else 0.0
 
 
 def whole_of(value: Value) -> int:
@@ -138,18 +138,18 @@ def formatted(template: str, values: list[Value]) -> str:
     parts: list[str] = []
     at, unused = 0, values[::-1]
     charge(5 * template.count("%"))
-    for found in FORMAT.finditer(template):
-        flags, kind = found.groups()
+    for directive in FORMAT.finditer(template):
+        flags, kind = directive.groups()
         value = unused.pop() if unused and kind != "%" else ""
         if kind in "s%":
             text = "%" if kind == "%" else f"%{flags}s" % text_of(value)
         elif kind == "c":
             text = value[:1] if isinstance(value, str) else chr(whole_of(value) % 256)
         else:
-            text = found[0] % (whole_of(value) if kind in "diouxX" else number_of(value))
+            text = directive[0] % (whole_of(value) if kind in "diouxX" else number_of(value))
         charge_bytes(len(text))
-        parts += (template[at : found.start()], text)
-        at = found.end()
+        parts += (template[at : directive.start()], text)
+        at = directive.end()
     return concatenated([*parts, template[at:]])
 
 
@@ -227,10 +227,10 @@ class Interpreter:
     def delete(self, array: str, key: str | None = None) -> None:
         """Remove an element of an array, or all of them."""
         elements = self.state.arrays.get(array, {})
-        for each in list(elements) if key is None else [key]:
+        for index in list(elements) if key is None else [key]:
             charge(1)
-            if each in elements:
-                self.state.size -= TEXT_BYTES + len(each) + len(text_of(elements.pop(each)))
+            if index in elements:
+                self.state.size -= TEXT_BYTES + len(index) + len(text_of(elements.pop(index)))
 
     def locate(self, place: Node) -> tuple[str, str] | int:
         """Return the array and key of a variable or element, or the number of a field."""
@@ -284,10 +284,10 @@ class Interpreter:
         charge(1 + len(text) // 50)
         if len(separator) > 1:
             parts, at = [], 0
-            while (found := search(self.pattern(separator), text, at)) and found[1] > found[0]:
+            while (spans := search(self.pattern(separator), text, at)) and spans[1] > spans[0]:
                 charge(1)
-                parts.append(text[at : found[0]])
-                at = found[1]
+                parts.append(text[at : spans[0]])
+                at = spans[1]
             parts.append(text[at:])
         else:
             parts = text.split(None if separator == " " else separator) if separator else list(text)
@@ -431,12 +431,12 @@ class Interpreter:
             case "index":
                 return float(text.find(self.text(rest[0])) + 1)
             case "substr":
-                start, *length = (whole_of(self.evaluate(each)) for each in rest)
+                start, *length = (whole_of(self.evaluate(argument)) for argument in rest)
                 return text[max(start - 1, 0) : max(start - 1 + length[0], 0) if length else None]
             case "match":
-                found = search(self.pattern(self.source(rest[0])), text) or {0: -1, 1: -2}
-                self.store("", "RLENGTH", float(found[1] - found[0]))
-                return self.put(("", "RSTART"), float(found[0] + 1))
+                spans = search(self.pattern(self.source(rest[0])), text) or {0: -1, 1: -2}
+                self.store("", "RLENGTH", float(spans[1] - spans[0]))
+                return self.put(("", "RSTART"), float(spans[0] + 1))
             case "split":
                 if rest[0][0] != "variable":
                     raise AwkFault("split needs an array")
@@ -446,7 +446,7 @@ class Interpreter:
                     charge(2)
                     self.store(rest[0][1], str(number), Input(part))
                 return float(len(parts))
-        return formatted(text, [self.evaluate(each) for each in rest])
+        return formatted(text, [self.evaluate(argument) for argument in rest])
 
 
 def calculated(sign: str, left: Value, right: Value) -> float:

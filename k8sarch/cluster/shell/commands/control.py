@@ -149,7 +149,7 @@ def fail(call: Call) -> int:
     return 1
 
 
-def number_in(call: Call, default: int) -> int:
+def read_number(call: Call, default: int) -> int:
     """Return the first argument as a number."""
     text = call.arguments[0] if call.arguments else ""
     if not text:
@@ -162,13 +162,13 @@ def number_in(call: Call, default: int) -> int:
 @CONTROL.register_unparsed("exit")
 def leave_shell(call: Call) -> int:
     """exit"""
-    raise Exit(number_in(call, call.task.status) & 255)
+    raise Exit(read_number(call, call.task.status) & 255)
 
 
 @CONTROL.register_unparsed("return")
 def leave_function(call: Call) -> int:
     """return"""
-    status = number_in(call, call.task.status)
+    status = read_number(call, call.task.status)
     frame = call.task.frames[-1]
     while frame.blocks:
         call.tasks.leave(call.task, frame.blocks.pop())
@@ -179,7 +179,7 @@ def leave_function(call: Call) -> int:
 @CONTROL.register_unparsed("break continue")
 def leave_loop(call: Call) -> int:
     """break and continue"""
-    frame, count = call.task.frames[-1], max(number_in(call, 1), 1)
+    frame, count = call.task.frames[-1], max(read_number(call, 1), 1)
     loops = [place for place, block in enumerate(frame.blocks) if block.again]
     if not loops:
         return 0
@@ -253,7 +253,7 @@ def set_options(call: Call) -> int:
 @CONTROL.register_unparsed("shift")
 def shift(call: Call) -> int:
     """shift"""
-    count = number_in(call, 1)
+    count = read_number(call, 1)
     if count > len(call.task.arguments):
         return call.print_error("can't shift that many", 1)
     del call.task.arguments[:count]

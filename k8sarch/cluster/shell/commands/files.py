@@ -68,25 +68,27 @@ def list_files(call: Call) -> int:
         if call.files.is_directory(path) and "d" not in options:
             folders.append(name)
         elif call.files.exists(path):
-            call.print(row(call, path, name, options))
+            call.print(format_entry(call, path, name, options))
         else:
             status = call.print_error(f"{name}: No such file or directory", 1 if call.host.is_busybox else 2)
     for place, name in enumerate(folders):
         path = call.path(name)
-        found = call.files.names(path)
+        entries = call.files.names(path)
         if "a" not in options and "A" not in options:
-            found = [each for each in found if not each.startswith(".")]
+            entries = [entry for entry in entries if not entry.startswith(".")]
         elif "a" in options:
-            found = [".", "..", *found]
+            entries = [".", "..", *entries]
         if len(names) > 1:
             call.print(("\n" if place else "") + f"{name}:\n")
         if "l" in options:
-            call.print(f"total {4 * len(found)}\n")
-        call.print("".join(row(call, posixpath.join(path, each), each, options) for each in found))
+            call.print(f"total {4 * len(entries)}\n")
+        call.print(
+            "".join(format_entry(call, posixpath.join(path, entry), entry, options) for entry in entries)
+        )
     return status
 
 
-def row(call: Call, path: str, name: str, options: dict[str, str]) -> str:
+def format_entry(call: Call, path: str, name: str, options: dict[str, str]) -> str:
     """Return one line of ls."""
     charge(2)
     if "p" in options and call.files.is_directory(path):
@@ -247,7 +249,7 @@ def find(call: Call) -> Outcome:
     options, _ = FIND.parse(call, arguments)
     deletes = "delete" in options
     prints = "print" in options or not (deletes or action)
-    found = []
+    matching = []
     status = 0
     for root in roots or ["."]:
         if not call.files.exists(call.path(root)):
@@ -261,7 +263,7 @@ def find(call: Call) -> Outcome:
             path = call.path(name)
             is_folder = call.files.is_directory(path)
             if is_found(call, name, is_folder, arguments):
-                found.append(name)
+                matching.append(name)
                 if prints:
                     call.print(name + "\n")
                 if deletes and not is_folder:
@@ -269,14 +271,14 @@ def find(call: Call) -> Outcome:
             if is_folder and depth < count_of(options.get("maxdepth", ""), DEPTH_MAX):
                 names = call.files.names(path)[::-1]
                 charge(len(names) * len(name) // 100)
-                stack += [(f"{name.rstrip('/')}/{each}", depth + 1) for each in names]
-    if not (action and found):
+                stack += [(f"{name.rstrip('/')}/{entry}", depth + 1) for entry in names]
+    if not (action and matching):
         return status
     line = " ".join(action)
-    if len(found) * len(line) + line.count("{}") * sum(map(len, found)) > LETTERS_MAX:
+    if len(matching) * len(line) + line.count("{}") * sum(map(len, matching)) > LETTERS_MAX:
         return call.print_error("argument line too long")
-    charge(len(found) * (4 + 2 * len(action)))
-    return all_of(call, [[word.replace("{}", name) for word in action] for name in found])
+    charge(len(matching) * (4 + 2 * len(action)))
+    return all_of(call, [[word.replace("{}", name) for word in action] for name in matching])
 
 
 def is_found(call: Call, name: str, is_folder: bool, expression: list[str]) -> bool:
@@ -359,14 +361,14 @@ def read_link(call: Call) -> int:
 
 
 @FILES.register("pwd", "-L|--logical -P|--physical")
-def work_folder(call: Call) -> int:
+def print_folder(call: Call) -> int:
     """pwd"""
     call.print(call.task.folder + "\n")
     return 0
 
 
 @FILES.register("mktemp", "-d|--directory -q|--quiet -t", lacks="-pu dry-run suffix tmpdir")
-def temporary(call: Call) -> int:
+def make_temporary(call: Call) -> int:
     """mktemp"""
     options = call.options
     name = f"/tmp/tmp.{call.tasks.count:06d}"
@@ -378,7 +380,7 @@ def temporary(call: Call) -> int:
     return 0
 
 
-def bytes_of(text: str) -> int | None:
+def parse_size(text: str) -> int | None:
     """Parse a size such as 512, 4K, 10M or 2GiB; None if it is invalid."""
     digits = text.rstrip("iBkKMGT")
     unit = UNITS.get(text[len(digits) :].removesuffix("B").removesuffix("i").upper())
@@ -389,7 +391,7 @@ def bytes_of(text: str) -> int | None:
 def write_zeros(call: Call) -> Outcome:
     """dd: writes zeros"""
     values = dict(argument.partition("=")[::2] for argument in call.operands)
-    size, count = bytes_of(values.get("bs", "512")), values.get("count", "1")
+    size, count = parse_size(values.get("bs", "512")), values.get("count", "1")
     if size is None or not count.isdecimal() or len(count) > 12:
         return call.print_error("invalid number")
     if not values.get("if", "/dev/").startswith("/dev/"):
@@ -421,7 +423,7 @@ def write_zeros(call: Call) -> Outcome:
 def allocate_file(call: Call) -> int:
     """fallocate"""
     options, names = call.options, call.operands
-    size = bytes_of(options.get("l", ""))
+    size = parse_size(options.get("l", ""))
     if size is None or not names:
         return call.print_error("no length argument specified" if size is None else "no filename specified")
     if size > call.host.free_disk():
@@ -434,7 +436,7 @@ def allocate_file(call: Call) -> int:
 def truncate(call: Call) -> int:
     """truncate: only makes files shorter"""
     options, names = call.options, call.operands
-    size = bytes_of(options.get("s", ""))
+    size = parse_size(options.get("s", ""))
     if size is None or not names:
         return call.print_error("you must specify '--size'" if size is None else "missing file operand")
     for path in map(call.path, names):
@@ -449,7 +451,7 @@ def truncate(call: Call) -> int:
     "-P|--portability -h|--human-readable -k",
     lacks="-aBHilTtvx all block-size exclude-type inodes local no-sync output print-type si sync total type",
 )
-def free_space(call: Call) -> int:
+def print_free_space(call: Call) -> int:
     """df: the disk of the machine"""
     free = max(call.host.free_disk(), 0)
     sizes = [FULL_DISK, FULL_DISK - free, free]
@@ -468,26 +470,26 @@ def free_space(call: Call) -> int:
     lacks="-0BbcDHLlmPStX apparent-size block-size bytes count-links dereference exclude files0-from inodes "
     "no-dereference null separate-dirs si threshold time total",
 )
-def used_space(call: Call) -> int:
+def print_used_space(call: Call) -> int:
     """du"""
     options, names = call.options, call.operands
     status = 0
     for name in names or ["."]:
         if call.files.exists(call.path(name)):
-            blocks_of(call, name, options)
+            count_blocks(call, name, options)
         else:
             status = call.print_error(f"{name}: No such file or directory")
     return status
 
 
-def blocks_of(call: Call, name: str, options: dict[str, str], depth: int = 0) -> int:
+def count_blocks(call: Call, name: str, options: dict[str, str], depth: int = 0) -> int:
     """Return the space of a file or a tree, in blocks of 4 KiB. Print it, and that of the folders in it."""
     path, blocks = call.path(name), 1
     is_folder = call.files.is_directory(path)
     if is_folder:
         blocks += sum(
-            blocks_of(call, f"{name.rstrip('/')}/{each}", options, depth + 1)
-            for each in call.files.names(path)
+            count_blocks(call, f"{name.rstrip('/')}/{entry}", options, depth + 1)
+            for entry in call.files.names(path)
         )
     else:
         blocks = -(-call.files.size(path) // 4_096)
@@ -565,7 +567,7 @@ def packed(files: Files, path: str, name: str) -> str:
     member = TarInfo(name)
     if files.is_directory(path):
         member.type = DIRTYPE
-        inner = [(posixpath.join(path, each), posixpath.join(name, each)) for each in files.names(path)]
+        inner = [(posixpath.join(path, entry), posixpath.join(name, entry)) for entry in files.names(path)]
         return member.tobuf().decode("latin-1") + "".join(packed(files, *pair) for pair in inner)
     content = files.read(path).encode(errors="replace")
     member.size = len(content)
@@ -575,13 +577,13 @@ def packed(files: Files, path: str, name: str) -> str:
 
 def unpacked(archive: str) -> list[tuple[str, str | None]]:
     """Return the names and contents in an archive. The content of a directory is None. Raises HeaderError."""
-    content, found, at = archive.encode(errors="replace"), [], 0
+    content, members, at = archive.encode(errors="replace"), [], 0
     while content[at : at + 1] not in (b"", b"\0"):
         charge(MEMBER_COST)
         member = TarInfo.frombuf(content[at : at + 512], "utf-8", "replace")
         at += 512
         if member.isdir() or member.isreg():
             text = content[at : at + member.size].decode(errors="replace")
-            found.append((member.name, None if member.isdir() else text))
+            members.append((member.name, None if member.isdir() else text))
         at += (max(member.size, 0) + 511) // 512 * 512
-    return found
+    return members

@@ -75,13 +75,13 @@ EMPTY = "Empty reply from server"
 NO_FILE = "[simulated] The internet is not simulated, so this file cannot be downloaded."
 
 
-def parts_of(url: str) -> tuple[str, int, str]:
+def split_url(url: str) -> tuple[str, int, str]:
     """Return the host, port and path of a URL."""
     charge(5 + len(url[:2_000]) // 5)
-    found = URL.match(url[:2_000])
-    if not found:
+    match = URL.match(url[:2_000])
+    if not match:
         return url, 80, "/"
-    scheme, host, port, path = found.groups()
+    scheme, host, port, path = match.groups()
     path = path or "/"
     return (
         host.strip("[]"),
@@ -134,7 +134,7 @@ def wget(call: Call) -> Outcome:
     options, urls = call.options, call.operands
     if not urls:
         return call.print_error("missing URL")
-    host, port, path = parts_of(urls[0])
+    host, port, path = split_url(urls[0])
     reply = call.memory
     if reply is None:
         limit = duration_of(options.get("T", "")) or seconds(900)
@@ -196,7 +196,7 @@ def curl(call: Call) -> Outcome:
     options, urls = call.options, call.operands
     if not urls:
         return call.print_error("(2) no URL specified", 2)
-    host, port, path = parts_of(urls[0])
+    host, port, path = split_url(urls[0])
     reply = call.memory
     if reply is None:
         limit = duration_of(options.get("m", "")) or seconds(135)
@@ -221,10 +221,10 @@ def curl(call: Call) -> Outcome:
                 f"Failed to connect to {host} port {port} after {waited} ms: Couldn't connect to server",
             ),
         }.get(reply.error, (28, f"Connection timed out after {waited} milliseconds"))
-        written_out(call, options, reply._replace(status=0))
+        print_write_out(call, options, reply._replace(status=0))
         return status if is_quiet and "S" not in options else call.print_error(f"({status}) {text}", status)
     if reply.status >= 400 and "f" in options:
-        written_out(call, options, reply)
+        print_write_out(call, options, reply)
         if is_quiet and "S" not in options:
             return 22
         return call.print_error(f"(22) The requested URL returned error: {reply.status}", 22)
@@ -245,11 +245,11 @@ def curl(call: Call) -> Outcome:
         call.print(text)
     elif options.get("o") != "/dev/null":
         call.files.write(call.path(options.get("o") or path.rpartition("/")[2] or "index.html"), text)
-    written_out(call, options, reply)
+    print_write_out(call, options, reply)
     return 0
 
 
-def written_out(call: Call, options: dict[str, str], reply: HttpResponse) -> None:
+def print_write_out(call: Call, options: dict[str, str], reply: HttpResponse) -> None:
     """Print the text of `curl -w`."""
     text = (
         options.get("w", "")

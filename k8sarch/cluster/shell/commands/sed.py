@@ -104,8 +104,8 @@ class Parser:
         self.last_pattern = Pattern()  # an empty expression stands for it
 
     def read(self, expression: re.Pattern[str]) -> str:
-        found = expression.match(self.text, self.at)
-        text = found[0] if found else ""
+        match = expression.match(self.text, self.at)
+        text = match[0] if match else ""
         charge(1 + len(text) // 20)
         self.at += len(text)
         return text
@@ -153,7 +153,7 @@ class Parser:
             addresses.append(self.address())
         is_inverted = self.sees("!")
         self.read(BLANK)
-        step = Step(self.character(), [each for each in addresses if each], is_inverted)
+        step = Step(self.character(), [address for address in addresses if address], is_inverted)
         if step.name in ("s", "y"):
             delimiter = self.character()
             step.source, step.text = self.delimited(delimiter), self.delimited(delimiter)
@@ -326,7 +326,7 @@ class Editor:
 def with_controls(expression: str) -> str:
     r"""Replace \n and \t, which sed and awk also know within brackets."""
     charge(expression.count("\\"))
-    return re.sub(r"\\.", lambda found: CONTROLS.get(found[0][1], found[0]), expression)
+    return re.sub(r"\\.", lambda escape: CONTROLS.get(escape[0][1], escape[0]), expression)
 
 
 def substituted(line: str, pattern: Pattern, template: str, first: int, is_global: bool) -> tuple[str, int]:
@@ -335,22 +335,22 @@ def substituted(line: str, pattern: Pattern, template: str, first: int, is_globa
     parts: list[str] = []
     at = copied = letters = matches = count = 0
     end = -1  # of the last match
-    while at <= len(line) and letters < TEXT_MAX and (found := search(pattern, line, at)):
+    while at <= len(line) and letters < TEXT_MAX and (spans := search(pattern, line, at)):
         charge(3 + len(template) // 50)
-        at = max(found[1], found[0] + 1)
-        if found[1] == end:
+        at = max(spans[1], spans[0] + 1)
+        if spans[1] == end:
             continue  # an empty match right after another one does not count
-        end, matches = found[1], matches + 1
+        end, matches = spans[1], matches + 1
         if matches >= first:
-            text = expanded(template, line, found)
-            parts += (line[copied : found[0]], text)
+            text = expand_replacement(template, line, spans)
+            parts += (line[copied : spans[0]], text)
             copied, letters, count = end, letters + len(text), count + 1
             if not is_global:
                 break
     return ("".join(parts) + line[copied:])[:TEXT_MAX], count
 
 
-def expanded(template: str, line: str, found: dict[int, int]) -> str:
+def expand_replacement(template: str, line: str, spans: dict[int, int]) -> str:
     """Return a replacement with the groups of a match in place of `&` and `\\1`."""
     letters = 0
 
@@ -360,7 +360,7 @@ def expanded(template: str, line: str, found: dict[int, int]) -> str:
         character = "0" if reference[0] == "&" else reference[0][1]
         if character not in "0123456789":
             return CONTROLS.get(character, character)
-        start, end = (found.get(2 * int(character) + edge, 0) for edge in (0, 1))
+        start, end = (spans.get(2 * int(character) + edge, 0) for edge in (0, 1))
         letters += end - start
         return line[start:end] if letters < TEXT_MAX else ""
 

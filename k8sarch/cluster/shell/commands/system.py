@@ -67,7 +67,7 @@ def date(call: Call) -> int:
         "%F": "%Y-%m-%d", "%D": "%m/%d/%y", "%Z": "UTC", "%z": "+0000", "%n": "\n", "%t": "\t", "%%": "%%",
         "%e": f"{moment.day:2}", "%k": f"{moment.hour:2}", "%3N": f"{moment.microsecond // 1000:03}",
     }  # fmt: skip
-    text = re.sub(r"%3N|%.", lambda found: known.get(found[0], found[0]), template)
+    text = re.sub(r"%3N|%.", lambda directive: known.get(directive[0], directive[0]), template)
     usual = r"%(?![aAbBdHIjmMpSyYu%])"
     call.print(moment.strftime(re.sub(usual, "%%", text)) + "\n")
     return 0
@@ -118,16 +118,18 @@ def environment(call: Call) -> Outcome:
 
 
 @SYSTEM.register("id", "-G|--groups -g|--group -n|--name -u|--user", lacks="-arZz context real zero")
-def identity(call: Call) -> int:
+def print_identity(call: Call) -> int:
     """id"""
     options = call.options
     user = call.host.user
     for letter, numbers in (("u", (user.id,)), ("g", (user.group,)), ("G", user.groups)):
         if letter in options:
-            call.print(" ".join(name_of(each) if "n" in options else str(each) for each in numbers) + "\n")
+            call.print(
+                " ".join(name_of(number) if "n" in options else str(number) for number in numbers) + "\n"
+            )
             return 0
-    groups = ",".join(map(with_name, user.groups))
-    call.print(f"uid={with_name(user.id)} gid={with_name(user.group)} groups={groups}\n")
+    groups = ",".join(map(format_id, user.groups))
+    call.print(f"uid={format_id(user.id)} gid={format_id(user.group)} groups={groups}\n")
     return 0
 
 
@@ -136,13 +138,13 @@ def name_of(number: int) -> str:
     return str(number) if number else "root"
 
 
-def with_name(number: int) -> str:
+def format_id(number: int) -> str:
     """A user or group as id prints it."""
     return str(number) if number else "0(root)"
 
 
 @SYSTEM.register("whoami", dialect=GNU_OR_USAGE)
-def who(call: Call) -> int:
+def whoami(call: Call) -> int:
     """whoami"""
     if user := call.host.user.id:
         text = "unknown uid" if call.host.is_busybox else "cannot find name for user ID"
@@ -219,7 +221,7 @@ def find_processes(call: Call) -> int:
     "-a|--all -m|--machine -n|--nodename -o|--operating-system -r|--kernel-release -s|--kernel-name",
     lacks="-ipv hardware-platform kernel-version processor",
 )
-def system_name(call: Call) -> int:
+def uname(call: Call) -> int:
     """uname"""
     options = call.options
     names = {"s": "Linux", "n": call.host.hostname, "r": "6.12.0", "m": "x86_64", "o": "GNU/Linux"}

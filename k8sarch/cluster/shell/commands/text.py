@@ -60,9 +60,9 @@ def printf(call: Call) -> int:
         count = len(values)
         charge(2 + len(template) // 50 + 4 * template.count("%"))
 
-        def replace(found: re.Match[str], values: list[str] = values) -> str:
+        def replace(directive: re.Match[str], values: list[str] = values) -> str:
             nonlocal status, letters
-            flags, width, digits, kind = found.groups()
+            flags, width, digits, kind = directive.groups()
             if kind == "%":
                 return "%"
             size = count_of(values.pop() if width == "*" and values else width, 0)
@@ -249,18 +249,18 @@ def grep(call: Call) -> Outcome:
     else:
         pattern = Pattern(expression)
     if ("r" in options or "R" in options) and call.task.progress is None:
-        words = [name for word in words or ["."] for name in files_below(call, word)]
+        words = [name for word in words or ["."] for name in list_files_below(call, word)]
 
     def selected(line: str, *_: int) -> str | None:
-        found = search(pattern, line)
-        if found is not None and "w" in options:
-            edges = line[max(found[0] - 1, 0) : found[0]] + line[found[1] : found[1] + 1]
-            found = None if re.search(r"\w", edges) else found
-        if found is not None and "x" in options and (found[0], found[1]) != (0, len(line)):
-            found = None
-        if (found is None) != ("v" in options):
+        spans = search(pattern, line)
+        if spans is not None and "w" in options:
+            edges = line[max(spans[0] - 1, 0) : spans[0]] + line[spans[1] : spans[1] + 1]
+            spans = None if re.search(r"\w", edges) else spans
+        if spans is not None and "x" in options and (spans[0], spans[1]) != (0, len(line)):
+            spans = None
+        if (spans is None) != ("v" in options):
             return None
-        return line[found[0] : found[1]] if "o" in options and found else line
+        return line[spans[0] : spans[1]] if "o" in options and spans else line
 
     inputs = mapped(call, words, selected, not words and options.keys().isdisjoint("ABCclmq"))
     after = count_of(options.get("A", options.get("C", "")), 0)
@@ -285,7 +285,7 @@ def grep(call: Call) -> Outcome:
             call.print(f"{name}\n" if count else "")
         else:
             if "o" not in options and (before or after):
-                places = with_context(places, before, after, len(lines))
+                places = add_context(places, before, after, len(lines))
             charge(len(places) * (40 + len(prefix)) // 100)
             shown = [
                 prefix + (f"{place + 1}:" if "n" in options else "") + (results[place] or lines[place])
@@ -296,7 +296,7 @@ def grep(call: Call) -> Outcome:
     return Pause(0, total) if inputs.has_more else int(total == 0)
 
 
-def with_context(places: list[int], before: int, after: int, count: int) -> list[int]:
+def add_context(places: list[int], before: int, after: int, count: int) -> list[int]:
     """Return the places of these lines and of those near them, among `count` lines."""
     charge(len(places))
     near: list[int] = []
@@ -305,12 +305,14 @@ def with_context(places: list[int], before: int, after: int, count: int) -> list
     return near
 
 
-def files_below(call: Call, word: str) -> list[str]:
+def list_files_below(call: Call, word: str) -> list[str]:
     """Return the files in a tree."""
     if not call.files.is_directory(call.path(word)):
         return [word]
     names = call.files.names(call.path(word))
-    return [file for name in names[:100] for file in files_below(call, f"{word.rstrip('/')}/{name}")][:1_000]
+    return [file for name in names[:100] for file in list_files_below(call, f"{word.rstrip('/')}/{name}")][
+        :1_000
+    ]
 
 
 @TEXT.register(
@@ -387,17 +389,17 @@ def cut(call: Call) -> int:
     def kept(line: str, *_: int) -> str | None:
         charge(1 + len(slices) // 2 + len(line) // 25)
         if not by_field:
-            return "".join(line[each] for each in slices)
+            return "".join(line[span] for span in slices)
         if delimiter not in line:
             return None if "s" in options else line
         pieces = line.split(delimiter)
-        return delimiter.join(piece for each in slices for piece in pieces[each])
+        return delimiter.join(piece for span in slices for piece in pieces[span])
 
     print_mapped(call, names, kept)
     return 0
 
 
-def characters_of(text: str) -> str:
+def expand_set(text: str) -> str:
     """Return the characters of a set such as a-z or [:upper:]."""
     named = {
         "[:upper:]": "A-Z",
@@ -409,8 +411,8 @@ def characters_of(text: str) -> str:
     for name, span in named.items():
         text = text.replace(name, span)
 
-    def span_of(found: re.Match[str]) -> str:
-        codes = range(ord(found[1]), min(ord(found[2]), ord(found[1]) + 255) + 1)
+    def span_of(ends: re.Match[str]) -> str:
+        codes = range(ord(ends[1]), min(ord(ends[2]), ord(ends[1]) + 255) + 1)
         charge(2 + len(codes) // 4)
         return "".join(chr(code) for code in codes if code not in SURROGATES)
 
@@ -425,18 +427,24 @@ def translate(call: Call) -> int:
     options, sets = call.options, call.operands
     if not sets:
         return call.print_error("missing operand")
-    first, second = characters_of(sets[0]), characters_of(sets[1]) if len(sets) > 1 else ""
+    first, second = expand_set(sets[0]), expand_set(sets[1]) if len(sets) > 1 else ""
     text = call.read()
     charge((len(first) + len(second)) // 2 + len(text) // (25 if text.isascii() else 4))
     if "d" in options:
         is_kept, listed = "c" in options, frozenset(first)
         call.print(
-            text.translate({ord(each): None for each in dict.fromkeys(text) if (each in listed) != is_kept})
+            text.translate(
+                {
+                    ord(character): None
+                    for character in dict.fromkeys(text)
+                    if (character in listed) != is_kept
+                }
+            )
         )
         return 0
     if second:
         text = text.translate(
-            {ord(each): second[min(place, len(second) - 1)] for place, each in enumerate(first)}
+            {ord(character): second[min(place, len(second) - 1)] for place, character in enumerate(first)}
         )
     if "s" in options:
         charge(len(text) // 6)
@@ -492,8 +500,8 @@ def expr(call: Call) -> int:
     for operator, word in zip(words[1::2], words[2::2], strict=False):
         charge(5)
         if operator == ":":
-            found = search(regular("^" + word, False), value)
-            value = "0" if found is None else value[found[2] : found[3]] if 2 in found else str(found[1])
+            spans = search(regular("^" + word, False), value)
+            value = "0" if spans is None else value[spans[2] : spans[3]] if 2 in spans else str(spans[1])
             continue
         is_number = all(re.fullmatch(r"-?\d{1,18}", text) for text in (value, word))
         operator = "==" if operator == "=" else operator
@@ -590,7 +598,7 @@ def yes(call: Call) -> Pause:
 
 @TEXT.register("basename", lacks="-asz multiple suffix zero", until_operand=True)
 @TEXT.register("dirname", lacks="-z zero", dialect=GNU_OR_NO_OPTIONS)
-def path_part(call: Call) -> int:
+def print_path_part(call: Call) -> int:
     """basename and dirname"""
     if not call.operands:
         return call.print_error("missing operand")

@@ -132,7 +132,7 @@ def renew(machine: Machine, names: list[str]) -> Iterator[str]:
         is_renewed = True
     with suppress(TLSError):
         present = filter(None, (read_certificate(files, name) for name in CERTIFICATES))
-        if is_renewed and all(now < each.end for each in present):
+        if is_renewed and all(now < certificate.end for certificate in present):
             machine.world.state_changed(machine.name, CertificatesRenewed(machine.name))
 
 
@@ -161,19 +161,22 @@ def preface(machine: Machine, command: str) -> str:
 def expirations(machine: Machine) -> str:
     """The tables of certificates and authorities."""
     own = [["CERTIFICATE", "EXPIRES", "RESIDUAL TIME", "CERTIFICATE AUTHORITY", "EXTERNALLY MANAGED"]]
-    own += [row(machine, name, authority) for name, (authority, _) in CERTIFICATES.items()]
+    own += [expiration_row(machine, name, authority) for name, (authority, _) in CERTIFICATES.items()]
     authorities = [["CERTIFICATE AUTHORITY", "EXPIRES", "RESIDUAL TIME", "EXTERNALLY MANAGED"]]
     for name in sorted({authority for authority, _ in CERTIFICATES.values()}):
-        *cells, _, external = row(machine, name, name)
+        *cells, _, external = expiration_row(machine, name, name)
         authorities.append([*cells, external])
     return f"{aligned(own)}\n\n{aligned(authorities)}\n"
 
 
-def row(machine: Machine, name: str, authority: str) -> list[str]:
-    found = read_certificate(machine.files, name)
-    if found is None:
+def expiration_row(machine: Machine, name: str, authority: str) -> list[str]:
+    certificate = read_certificate(machine.files, name)
+    if certificate is None:
         return [f"!MISSING! {name}", "", "", "", ""]
-    date, left = f"{moment(found.end):%b %d, %Y %H:%M} UTC", short_duration(found.end - clock_of(machine))
+    date, left = (
+        f"{moment(certificate.end):%b %d, %Y %H:%M} UTC",
+        short_duration(certificate.end - clock_of(machine)),
+    )
     return [name, date, left, authority, "yes" if is_external(machine.files, authority) else "no"]
 
 

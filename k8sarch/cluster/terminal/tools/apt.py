@@ -132,7 +132,7 @@ def read_sources(files: Files) -> Iterator[tuple[str, str]]:
 
 def update(call: Call) -> None:
     """Read the lists of the repositories. Raises AptError, after it has read those that work."""
-    files, found, errors = call.files, [], []
+    files, available, errors = call.files, [], []
     known = {REPOSITORY.format(series): series for series in SERIES}
     known |= dict.fromkeys(DOCKER_REPOSITORIES, "docker")
     call.print(f"Hit:1 http://archive.ubuntu.com/ubuntu {CODENAME} InRelease\n")
@@ -148,9 +148,9 @@ def update(call: Call) -> None:
             )
             errors.append(f"The repository '{url} {suite} InRelease' is not signed.")
         else:
-            found.append(known[url])
-            call.print(f"Get:{len(found) + 1} {url} {suite} InRelease [1,227 B]\n")
-    write_tree(files, {INDEX: "".join(f"{name}\n" for name in (*SERIES, "docker") if name in found)})
+            available.append(known[url])
+            call.print(f"Get:{len(available) + 1} {url} {suite} InRelease [1,227 B]\n")
+    write_tree(files, {INDEX: "".join(f"{name}\n" for name in (*SERIES, "docker") if name in available)})
     call.print(READING)
     if errors:
         raise AptError("\nE: ".join(errors))
@@ -164,7 +164,7 @@ def label(version: Version | None) -> str:
 def offered(files: Files) -> list[Version]:
     """Return the versions that the last update found, the newest first."""
     series = lines_of(files.content(INDEX) or "")
-    return [each for each in reversed(VERSIONS) if each.series in series]
+    return [version for version in reversed(VERSIONS) if version.series in series]
 
 
 def held(files: Files) -> list[str]:
@@ -197,7 +197,9 @@ def choose(call: Call, words: list[str], reinstalls: bool) -> dict[str, Version 
         versions = list(filter(None, (present, *offered(call.files))))
         if not versions:
             raise AptError(f"Unable to locate package {name}")
-        best = max((each for each in versions if fnmatchcase(label(each), pattern or "*")), default=None)
+        best = max(
+            (version for version in versions if fnmatchcase(label(version), pattern or "*")), default=None
+        )
         if best is None:
             raise AptError(f"Version '{pattern}' for '{name}' was not found")
         if best == present and not reinstalls:

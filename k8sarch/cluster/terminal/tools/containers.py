@@ -67,19 +67,21 @@ def pod_labels(sandbox: Sandbox) -> dict[str, str]:
 def sandboxes_on(machine: Machine) -> list[Sandbox]:
     """Return the sandboxes of a machine, the newest first."""
     containers = machine.component("containers", Containers)
-    found = [each for each in (*containers.stopped, *containers.sandboxes.values()) if not each.is_removed]
-    charge(len(found))
-    return sorted(found, key=lambda each: -each.change)
+    sandboxes = [
+        sandbox for sandbox in (*containers.stopped, *containers.sandboxes.values()) if not sandbox.is_removed
+    ]
+    charge(len(sandboxes))
+    return sorted(sandboxes, key=lambda sandbox: -sandbox.change)
 
 
 def containers_on(machine: Machine) -> list[Container]:
     """Return the containers of a machine and their previous instances, the newest first."""
-    found = [
-        Container(sandbox, each)
+    containers = [
+        Container(sandbox, instance)
         for sandbox in sandboxes_on(machine)
         for process in sandbox.processes.values()
-        for each in (process, process.earlier)
-        if each is not None and not each.is_removed
+        for instance in (process, process.earlier)
+        if instance is not None and not instance.is_removed
     ]
-    charge(3 * len(found))
-    return sorted(found, key=lambda each: -each.process.started_at)
+    charge(3 * len(containers))
+    return sorted(containers, key=lambda container: -container.process.started_at)

@@ -129,17 +129,21 @@ def run_in(containers: Containers, container: Container, command: tuple[str, ...
 def stop(request: Request) -> Outcome:
     """Stop containers."""
     call, runtime, options, words = request
-    found = containers_on(runtime.machine)
+    containers = containers_on(runtime.machine)
     if call.memory is not None:
-        found = [each for each in found if each.id.startswith(tuple(words))]
+        containers = [container for container in containers if container.id.startswith(tuple(words))]
         return (
             Pause(POLL_PERIOD)
-            if any(each.process.state == RUNNING for each in found)
+            if any(container.process.state == RUNNING for container in containers)
             else print_lines(call, words)
         )
     grace = seconds(count_of(options.get("t", ""), 0))
     return act(
-        call, [partial(stop_container, containers_of(runtime), each, grace) for each in by_id(found, words)]
+        call,
+        [
+            partial(stop_container, containers_of(runtime), container, grace)
+            for container in by_id(containers, words)
+        ],
     )
 
 
@@ -156,16 +160,20 @@ def remove(request: Request) -> Outcome:
     call, runtime, options, words = request
     if call.memory is not None:
         return 0
-    found = containers_on(runtime.machine)
+    containers = containers_on(runtime.machine)
     if "a" in options:
-        found = [each for each in found if "f" in options or each.process.state != RUNNING]
+        containers = [
+            container for container in containers if "f" in options or container.process.state != RUNNING
+        ]
     else:
-        found = by_id(found, words)
-    for each in found:
-        if each.process.state == RUNNING and "f" not in options:
-            raise Fatal(f'container "{each.id}" is running, please stop it first')
-    print_lines(call, words or [each.id for each in found])
-    return act(call, [partial(remove_container, containers_of(runtime), each) for each in found])
+        containers = by_id(containers, words)
+    for container in containers:
+        if container.process.state == RUNNING and "f" not in options:
+            raise Fatal(f'container "{container.id}" is running, please stop it first')
+    print_lines(call, words or [container.id for container in containers])
+    return act(
+        call, [partial(remove_container, containers_of(runtime), container) for container in containers]
+    )
 
 
 def remove_container(containers: Containers, container: Container) -> None:
@@ -179,14 +187,16 @@ def stop_pods(request: Request, removes: bool = False) -> Outcome:
     call, runtime, options, words = request
     if call.memory is not None:
         return 0
-    found = sandboxes_on(runtime.machine)
-    found = found if "a" in options else by_id(found, words, "sandbox")
-    for each in found:
-        if removes and each.is_ready and "f" not in options:
-            raise Fatal(f'pod sandbox "{each.id}" is running, please stop it first')
-    ids = words or [each.id for each in found]
-    print_lines(call, [f"{'Removed' if removes else 'Stopped'} sandbox {each}" for each in ids])
-    return act(call, [partial(containers_of(runtime).stop_sandbox, each, removes) for each in found])
+    sandboxes = sandboxes_on(runtime.machine)
+    sandboxes = sandboxes if "a" in options else by_id(sandboxes, words, "sandbox")
+    for sandbox in sandboxes:
+        if removes and sandbox.is_ready and "f" not in options:
+            raise Fatal(f'pod sandbox "{sandbox.id}" is running, please stop it first')
+    ids = words or [sandbox.id for sandbox in sandboxes]
+    print_lines(call, [f"{'Removed' if removes else 'Stopped'} sandbox {sandbox_id}" for sandbox_id in ids])
+    return act(
+        call, [partial(containers_of(runtime).stop_sandbox, sandbox, removes) for sandbox in sandboxes]
+    )
 
 
 def remove_pods(request: Request) -> Outcome:
@@ -205,7 +215,7 @@ def pull(request: Request) -> Outcome:
         if len(images.sizes) + len(images.waiting) >= IMAGES_MAX:
             raise Fatal(f"[simulated] crictl pulls no more images to a machine that has {IMAGES_MAX}.")
         images.pull(message, runtime.address)
-    if any(each[0] == message for each in images.waiting):
+    if any(waiting[0] == message for waiting in images.waiting):
         return Pause(POLL_PERIOD)
     if message.image not in images.sizes:
         raise Fatal(f"pulling image: {pull_error(message.image, images.last_error)}")

@@ -50,7 +50,7 @@ def journalctl(call: Call) -> Outcome:
     systemd = systemd_of(call)
     names = options.getlist("u") or list(systemd.services)
     limits = {"S": systemd.booted if "b" in options else 0, "U": FOREVER}
-    for letter in [each for each in limits if each in options]:
+    for letter in [key for key in limits if key in options]:
         if (instant := parse_time(call, options[letter])) is None:
             return complain(call, f"Failed to parse timestamp: {options[letter]}")
         limits[letter] = instant
@@ -70,22 +70,24 @@ def journal_lines(
     call: Call, units: list[str], since: Instant = 0, is_bare: bool = False
 ) -> list[tuple[Instant, str]]:
     """Return the lines of these units with their instants, the oldest first."""
-    host, found = call.host, []
+    host, lines = call.host, []
     for service in filter(None, map(systemd_of(call).load, dict.fromkeys(map(unit_name, units)))):
-        recent = (each for each in service.journal if each.at >= since)
-        for at, source, text in ((each.at, each.source, text) for each in recent for text in each.lines()):
+        recent = (entry for entry in service.journal if entry.at >= since)
+        for at, source, text in (
+            (entry.at, entry.source, text) for entry in recent for text in entry.lines()
+        ):
             charge(5 + len(text) // 100)
-            found.append(
+            lines.append(
                 (at, text if is_bare else f"{host.date(at):%b %d %H:%M:%S} {host.hostname} {source}: {text}")
             )
-    return sorted(found, key=lambda line: line[0])
+    return sorted(lines, key=lambda line: line[0])
 
 
 def parse_time(call: Call, text: str) -> Instant | None:
     """Parse a time such as "5 min ago", "today", "12:30" or "2026-01-01 12:30:00"."""
     now, date = call.tasks.now, call.host.date(call.tasks.now)
-    if found := RELATIVE.fullmatch(text):
-        return now - seconds(int(found[1]) * next(size for unit, size in UNITS if unit[0] == found[2]))
+    if relative := RELATIVE.fullmatch(text):
+        return now - seconds(int(relative[1]) * next(size for unit, size in UNITS if unit[0] == relative[2]))
     text = str({"now": date, "today": date.date(), "yesterday": date.date() - timedelta(1)}.get(text, text))
     try:
         moment = datetime.fromisoformat(f"{date.date()} {text}" if text[2:3] == ":" else text)

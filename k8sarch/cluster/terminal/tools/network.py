@@ -66,20 +66,20 @@ def sockets(call: Call) -> int:
         else ["Proto", "Recv-Q", "Send-Q", "Local Address", "Foreign Address", "State", "PID/Program name"]
     ]
     shows = ("l" in options or "a" in options) and ("t" in options or "u" not in options)
-    for each in processes_of(call) if shows else ():
-        bound = [(ANY, SSH_PORT)] if each.pid == 1 else []
-        if each.component:
-            bound = sockets_of(invocations[each.component])
-        elif each.container and (process := each.container.process).config.has_host_network:
+    for running in processes_of(call) if shows else ():
+        bound = [(ANY, SSH_PORT)] if running.pid == 1 else []
+        if running.component:
+            bound = sockets_of(invocations[running.component])
+        elif running.container and (process := running.container.process).config.has_host_network:
             bound = [(ANY, port) for port in process.ports or process.image.ports if process.is_serving]
         for address, port in bound:
             if not port or (wanted and port != int(wanted[1])):
                 continue
             ends = f"{address}:{port}", "0.0.0.0:*"
             rows.append(
-                ["LISTEN", "0", "4096", *ends, f'users:(("{each.name}",pid={each.pid},fd=3))']
+                ["LISTEN", "0", "4096", *ends, f'users:(("{running.name}",pid={running.pid},fd=3))']
                 if is_ss
-                else ["tcp", "0", "0", *ends, "LISTEN", f"{each.pid}/{each.name}"]
+                else ["tcp", "0", "0", *ends, "LISTEN", f"{running.pid}/{running.name}"]
             )
     return print_lines(call, [aligned([row if "p" in options else row[:-1] for row in rows])])
 
@@ -87,7 +87,7 @@ def sockets(call: Call) -> int:
 def other_nodes(call: Call) -> list[str]:
     machine = host_of(call).machine
     machines = machine.world.machines.values()
-    return [each.name for each in machines if each.role != "outside" and each is not machine]
+    return [other.name for other in machines if other.role != "outside" and other is not machine]
 
 
 def change_route(call: Call, adds: bool, words: list[str]) -> int | Pause:
@@ -114,21 +114,21 @@ def ip(call: Call) -> int | Pause:
     if "route".startswith(subject) and verb in ("add", "del", "delete"):
         return change_route(call, verb == "add", rest)
     if verb not in ("show", "s", "list", "ls") or not any(
-        each.startswith(subject) for each in ("address", "link", "route")
+        known.startswith(subject) for known in ("address", "link", "route")
     ):
         return call.print_error("[simulated] these work: ip address, ip link, ip route")
     machine, own = host_of(call).machine, call.host.ip
-    pods = [each for each in reversed(sandboxes_on(machine)) if each.is_ready and each.ip != own]
+    pods = [sandbox for sandbox in reversed(sandboxes_on(machine)) if sandbox.is_ready and sandbox.ip != own]
     if subject.startswith("r"):
         missing = machine.world.links.missing_routes
         others = [name for name in other_nodes(call) if (machine.name, name) not in missing]
         routes = [f"default via {NODE_PREFIX}255.254 dev eth0"]
         routes += [f"{pod_range(name)} via {node_address(name)} dev eth0" for name in others]
-        routes += [f"{each.ip} dev veth{each.id[:8]} scope host" for each in pods]
+        routes += [f"{sandbox.ip} dev veth{sandbox.id[:8]} scope host" for sandbox in pods]
         routes += [f"{NODE_PREFIX}0.0/16 dev eth0 proto kernel scope link src {own}"]
-        return print_lines(call, [each for each in routes if not rest or rest[-1] in each.split()])
+        return print_lines(call, [route for route in routes if not rest or rest[-1] in route.split()])
     devices = [("lo", "127.0.0.1", "127.0.0.1/8"), ("eth0", own, f"{own}/16")]
-    devices += [(f"veth{each.id[:8]}", each.ip, f"{each.gateway}/32") for each in pods]
+    devices += [(f"veth{sandbox.id[:8]}", sandbox.ip, f"{sandbox.gateway}/32") for sandbox in pods]
     for number, (name, seed, address) in enumerate(devices, 1):
         if rest and rest[-1] != name:
             continue

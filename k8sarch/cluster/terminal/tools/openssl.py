@@ -148,9 +148,9 @@ class Command:
         if "x509" in options:
             made = made.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
         if "x509" in options or options.get("copy_extensions", "none") != "none":
-            for each in request.extensions:
-                if isinstance(each.value, x509.SubjectAlternativeName):
-                    made = made.add_extension(each.value, each.critical)
+            for extension in request.extensions:
+                if isinstance(extension.value, x509.SubjectAlternativeName):
+                    made = made.add_extension(extension.value, extension.critical)
         return made.sign(key, None)
 
     def certificate(self) -> int:
@@ -159,11 +159,11 @@ class Command:
             return 0
         if any(name in self.options for name in ("CA", "signkey", "days")):
             raise Failure("x509: [simulated] Only a request can be signed here. Use -req.")
-        found = self.load(self.options.get("in"), "certificate", parse_certificates)[0]
+        certificate = self.load(self.options.get("in"), "certificate", parse_certificates)[0]
         if "checkend" not in self.options:
-            self.show(found.load())
+            self.show(certificate.load())
             return 0
-        expires = found.end <= self.now + seconds(int(self.options["checkend"]))
+        expires = certificate.end <= self.now + seconds(int(self.options["checkend"]))
         self.call.print("Certificate will expire\n" if expires else "Certificate will not expire\n")
         return int(expires)
 
@@ -209,13 +209,13 @@ class Command:
         trusted, status = self.options.get("CAfile"), 0
         authorities = self.load(trusted, "trusted certificates", parse_certificates) if trusted else ()
         for name in self.operands or [""]:
-            found = self.load(name, "certificate file", parse_certificates)[0]
-            error = verify(found, authorities, self.now)
+            certificate = self.load(name, "certificate file", parse_certificates)[0]
+            error = verify(certificate, authorities, self.now)
             if not error:
                 self.call.print(f"{name or 'stdin'}: OK\n")
                 continue
             status, (number, why) = 2, verify_error(error)
-            text = f"{name_text(found.load().subject)}\nerror {number} at 0 depth lookup: {why}\n"
+            text = f"{name_text(certificate.load().subject)}\nerror {number} at 0 depth lookup: {why}\n"
             self.call.tasks.write(self.call.task, 2, f"{text}error {name or 'stdin'}: verification failed\n")
         return status
 
@@ -230,8 +230,8 @@ class Command:
 
     def digest(self) -> None:
         for name, text in self.call.inputs(self.operands):
-            found = sha256(text.encode("latin-1" if "\0" in text else "utf-8", "replace")).hexdigest()
-            self.call.print(f"SHA2-256({'stdin' if name == '-' else name})= {found}\n")
+            digest = sha256(text.encode("latin-1" if "\0" in text else "utf-8", "replace")).hexdigest()
+            self.call.print(f"SHA2-256({'stdin' if name == '-' else name})= {digest}\n")
 
     def version(self) -> None:
         self.call.print("OpenSSL 3.0.13 30 Jan 2024 (Library: OpenSSL 3.0.13 30 Jan 2024)\n")

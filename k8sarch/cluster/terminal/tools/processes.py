@@ -55,23 +55,23 @@ class Running(NamedTuple):
 def processes_of(call: Call) -> list[Running]:
     """Return the processes of the machine, by their numbers."""
     machine = host_of(call).machine
-    found = [Running(1, ("/usr/lib/systemd/systemd",), systemd_of(call).booted)]
+    processes = [Running(1, ("/usr/lib/systemd/systemd",), systemd_of(call).booted)]
     for name, invocation in machine.invocations.items():
         if isinstance(service := invocation.supervisor, Service):
-            found.append(Running(service.pid, invocation.command, service.since, name))
-    for each in containers_on(machine):
-        if (process := each.process).state == RUNNING:
-            found.append(
+            processes.append(Running(service.pid, invocation.command, service.since, name))
+    for container in containers_on(machine):
+        if (process := container.process).state == RUNNING:
+            processes.append(
                 Running(
-                    each.pid,
-                    each.command,
+                    container.pid,
+                    container.command,
                     process.started_at,
                     process.shim.name if process.shim else "",
-                    each,
+                    container,
                 )
             )
-    charge(sum(10 + len(each.command) + sum(map(len, each.command)) // 50 for each in found))
-    return sorted(found, key=lambda each: each.pid)
+    charge(sum(10 + len(running.command) + sum(map(len, running.command)) // 50 for running in processes))
+    return sorted(processes, key=lambda running: running.pid)
 
 
 @PROGRAMS.register_like(programs.PROGRAMS, "ps")
@@ -88,49 +88,57 @@ def ps(call: Call) -> int:
         layout = "{12:8} {1:>7} {13:>7} {14:>2} {15:5} {6:8} {9:>8} {16}"
     head = "USER PID %CPU %MEM VSZ RSS TTY STAT START TIME COMMAND CMD UID PPID C STIME CMD"
     lines = [layout.format(*head.split())]
-    for each in processes_of(call):
-        if options.get("C", each.name)[:NAME_MAX] != each.name or options.get("p", str(each.pid)) != str(
-            each.pid
-        ):
+    for running in processes_of(call):
+        if "C" in options and options["C"][:NAME_MAX] != running.name:
             continue
-        process = each.container.process if each.container else None
+        if "p" in options and options["p"] != str(running.pid):
+            continue
+        process = running.container.process if running.container else None
         memory, user = (process.used_memory, process.config.user.id) if process else (SERVICE_MEMORY, 0)
-        component = host_of(call).machine.components.get(each.component)
+        component = host_of(call).machine.components.get(running.component)
         is_frozen = component.alive == FROZEN if component else process and process.is_frozen
         state = "Tsl" if is_frozen else "Ssl"
-        start, command = f"{call.host.date(each.since):%H:%M}", " ".join(each.command).replace("\n", " ")
+        start = f"{call.host.date(running.since):%H:%M}"
+        command = " ".join(running.command).replace("\n", " ")
         usage = "0.0", f"{100 * memory / MACHINE_MEMORY:.1f}", memory // 256, memory // 1_024
         name = str(user or "root")
-        cells = name, each.pid, *usage, "?", state, start, "00:00:00", command, each.name
-        lines.append(layout.format(*cells, name, int(each.pid != 1), 0, start, command))
+        cells = name, running.pid, *usage, "?", state, start, "00:00:00", command, running.name
+        lines.append(layout.format(*cells, name, int(running.pid != 1), 0, start, command))
     print_lines(call, lines)
     return int(len(lines) == 1)
 
 
 def select(call: Call, word: str, options: dict[str, str]) -> list[Running]:
     """Return the processes that an operand names."""
-    found = processes_of(call)
+    processes = processes_of(call)
     if call.name == "kill":
-        return [each for each in found if str(each.pid) == word]
+        return [process for process in processes if str(process.pid) == word]
     if call.name in ("killall", "pidof") or "x" in options:
-        return [each for each in found if each.name == word[:NAME_MAX]]
+        return [process for process in processes if process.name == word[:NAME_MAX]]
     if len(word) > NAME_MAX and "f" not in options and "|" not in word:
         call.print_error(
             "pattern that searches for process name longer than 15 characters will result in zero matches"
         )
         complain(call, f"Try `{call.name} -f' option to match against the complete command line.")
-    return [each for each in found if contains(word, " ".join(each.command) if "f" in options else each.name)]
+    return [
+        process
+        for process in processes
+        if contains(word, " ".join(process.command) if "f" in options else process.name)
+    ]
+
+
+def format_match(process: Running, options: dict[str, str]) -> str:
+    """Return the line of pgrep for a process."""
+    if "a" in options:
+        return " ".join((str(process.pid), *process.command))
+    return f"{process.pid} {process.name}" if "l" in options else str(process.pid)
 
 
 @PROGRAMS.register_like(SYSTEM, "pgrep pidof")
 def pgrep(call: Call) -> int:
     """pgrep and pidof"""
     options, words = call.options, call.operands
-    lines = [
-        " ".join((str(each.pid), *(each.command if "a" in options else [each.name] * ("l" in options))))
-        for word in words
-        for each in select(call, word, options)
-    ]
+    lines = [format_match(process, options) for word in words for process in select(call, word, options)]
     return print_lines(call, [" ".join(lines)] if call.name == "pidof" else lines) if lines else 1
 
 
@@ -147,8 +155,8 @@ def kill(call: Call) -> Outcome:
         )
     targets: list[Running] = []
     for word in words:
-        targets += (found := select(call, word, options))
-        if not found and not call.tasks.signal(count_of(word, 0), signal):
+        targets += (selected := select(call, word, options))
+        if not selected and not call.tasks.signal(count_of(word, 0), signal):
             call.task.has_failed = True
             if call.name != "pkill":
                 complain(
@@ -158,7 +166,7 @@ def kill(call: Call) -> Outcome:
                     else f"{word}: no process found",
                 )
     return (
-        act(call, [partial(send_signal, host_of(call).machine, each, signal) for each in targets])
+        act(call, [partial(send_signal, host_of(call).machine, target, signal) for target in targets])
         if targets
         else 0
     )

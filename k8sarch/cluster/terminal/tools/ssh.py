@@ -127,14 +127,16 @@ def locate(call: Call, word: str) -> tuple[Files, str] | None:
 def expand(files: Files, pattern: str) -> list[str]:
     """Return the paths that match a pattern in their last part, or else the pattern."""
     folder, name = posixpath.split(pattern)
-    return [posixpath.join(folder, each) for each in files.names(folder) if matches(name, each)] or [pattern]
+    return [posixpath.join(folder, entry) for entry in files.names(folder) if matches(name, entry)] or [
+        pattern
+    ]
 
 
 def find_machine(world: World, host: str) -> Machine | None:
     """Return the machine of the cluster with this name or address."""
     charge(len(world.machines))
-    inside = (each for each in world.machines.values() if each.role != "outside")
-    return next((each for each in inside if host in (each.name, node_address(each.name))), None)
+    inside = (machine for machine in world.machines.values() if machine.role != "outside")
+    return next((machine for machine in inside if host in (machine.name, node_address(machine.name))), None)
 
 
 def reach(call: Call, destination: str) -> Machine | None:

@@ -85,7 +85,7 @@ def systemctl(call: Call) -> Outcome:
         elif verb in NOW:
             set_enabled(call, service, verb == "enable")
         job = NOW.get(verb, verb) if "now" in options else verb
-        actions += [partial(each, service) for each in JOBS.get(job, ())]
+        actions += [partial(action, service) for action in JOBS.get(job, ())]
     return act(call, actions) if actions and not status else status
 
 
@@ -192,12 +192,12 @@ def list_units(call: Call, systemd: Systemd, verb: str, options: dict[str, str])
         wanted = FAILED if "failed" in options else options.get("state")
         shows_all = "a" in options
         rows = [
-            [f"  {name}", "loaded", each.state, SUB_STATES[each.state], each.file.setting("Description")]
-            for name, each in sorted(systemd.services.items())
+            [f"  {name}", "loaded", unit.state, SUB_STATES[unit.state], unit.file.setting("Description")]
+            for name, unit in sorted(systemd.services.items())
             if (
-                wanted in (each.state, SUB_STATES[each.state])
+                wanted in (unit.state, SUB_STATES[unit.state])
                 if wanted
-                else shows_all or each.state != INACTIVE
+                else shows_all or unit.state != INACTIVE
             )
         ]
         head, what = ["  UNIT", "LOAD", "ACTIVE", "SUB", "DESCRIPTION"], "loaded units"

@@ -15,6 +15,8 @@ from .dialects import GNU, NO_OPTIONS, Dialect
 from .signals import SIGNALS
 
 ProgramT = TypeVar("ProgramT", bound=Program)
+PREPAID_LETTERS = 20  # of a word such as -abc; each further one is charged
+QUOTED_MAX = 200  # characters of an argument in a message
 SHORTHANDS = {  # spellings that stand for a value, as in `head -5` and `kill -HUP`
     "-NUMBER": re.compile(r"-\d+"),
     "-SIGNAL": re.compile(rf"-(\d+|[A-Z]{{2,}}\d?|(?i:(sig)?({'|'.join(SIGNALS)})))"),
@@ -138,6 +140,8 @@ class Parser:
         word = self.word
         charge(len(word) // 5)
         for end, letter in enumerate(word[1:], 2):
+            if end > PREPAID_LETTERS:
+                charge(2)
             option = word[0] + letter
             spelling = self.syntax.spellings.get(option)
             if spelling is None:
@@ -181,11 +185,12 @@ class Parser:
         is_letter = len(option) == 2
         lines = [letter_message if is_letter and letter_message else message, self.dialect.hint]
         template = "".join(f"{line}\n" for line in lines if line)
+        word, option = self.word[:QUOTED_MAX], option[:QUOTED_MAX]
         text = template.format(
             program=self.call.name,
             shell=self.call.task.name,
-            word=self.word,
-            rest=self.word[1:],
+            word=word,
+            rest=word[1:],
             option=option,
             name=option[1] if is_letter else option.lstrip("-"),
         )

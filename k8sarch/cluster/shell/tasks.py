@@ -493,7 +493,7 @@ class Tasks:
         except FileFault as fault:
             result = call.print_error(str(fault))
         except OptionError as refusal:
-            self.write(task, 2, refusal.text[:MESSAGE_MAX])
+            self.write(task, 2, refusal.text)
             result = refusal.status
         except NotSimulated as missing:
             result = call.print_error(f"{MARK} {str(missing)[:100]} is not simulated", 2)

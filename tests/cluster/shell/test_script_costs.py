@@ -48,6 +48,7 @@ def machine_with(count: int, script: str) -> tuple:
         "echo $a | sed -E 's/x{999}y//'",
         f"echo $a | awk '/{'x' * 999}./'",
         "[[ $a =~ x{999}y ]]",
+        f"ls -{'a' * 30_000}",
         f"tr {'Ā-Ȁ' * 2_000} a",
         f"eval '{'a;' * 20_000}'",
     ],

@@ -6,6 +6,7 @@ of GNU. Long options cannot be abbreviated. A program that refuses an option doe
 
 import re
 from collections.abc import Callable
+from dataclasses import dataclass
 from typing import NamedTuple, NoReturn, TypeVar
 
 from ..kernel.cost import charge
@@ -14,6 +15,8 @@ from .dialects import GNU, NO_OPTIONS, Dialect
 from .signals import SIGNALS
 
 ProgramT = TypeVar("ProgramT", bound=Program)
+PREPAID_LETTERS = 20  # of a word such as -abc; each further one is charged
+QUOTED_MAX = 200  # characters of an argument in a message
 SHORTHANDS = {  # spellings that stand for a value, as in `head -5` and `kill -HUP`
     "-NUMBER": re.compile(r"-\d+"),
     "-SIGNAL": re.compile(rf"-(\d+|[A-Z]{{2,}}\d?|(?i:(sig)?({'|'.join(SIGNALS)})))"),
@@ -137,6 +140,8 @@ class Parser:
         word = self.word
         charge(len(word) // 5)
         for end, letter in enumerate(word[1:], 2):
+            if end > PREPAID_LETTERS:
+                charge(2)
             option = word[0] + letter
             spelling = self.syntax.spellings.get(option)
             if spelling is None:
@@ -180,18 +185,20 @@ class Parser:
         is_letter = len(option) == 2
         lines = [letter_message if is_letter and letter_message else message, self.dialect.hint]
         template = "".join(f"{line}\n" for line in lines if line)
+        word, option = self.word[:QUOTED_MAX], option[:QUOTED_MAX]
         text = template.format(
             program=self.call.name,
             shell=self.call.task.name,
-            word=self.word,
-            rest=self.word[1:],
+            word=word,
+            rest=word[1:],
             option=option,
             name=option[1] if is_letter else option.lstrip("-"),
         )
         raise OptionError(text, self.dialect.status)
 
 
-class DeclaredProgram(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class DeclaredProgram:
     """A program that finds its parsed arguments in `call.options` and `call.operands`."""
 
     run: Program
@@ -233,7 +240,10 @@ class Programs(dict[str, Program]):
 
         def add(function: ProgramT) -> ProgramT:
             for name, syntax in syntaxes.items():
-                self[name] = DeclaredProgram(function, syntax) if syntax else function
+                if syntax is None:
+                    self[name] = function
+                else:
+                    self[name] = DeclaredProgram(function, syntax)
             return function
 
         return add

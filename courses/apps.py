@@ -26,7 +26,7 @@ class CoursesConfig(AppConfig):
 def lessons_can_be_read(**kwargs: object) -> list[CheckMessage]:
     """Make `manage.py check` report the file and line of an invalid lesson."""
     from courses import catalogue
-    from courses.catalogue.lesson import LessonError
+    from courses.catalogue.document import LessonError
 
     try:
         catalogue.current()

@@ -13,7 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from courses import catalogue
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import LessonError
 
 POLL_PERIOD = 0.3  # real seconds
 

@@ -14,7 +14,7 @@ from courses.authoring import commands
 from courses.authoring.objects import objects_in
 from courses.authoring.proposals import Proposal, proposing
 from courses.authoring.texts import CLUSTER_KEYS
-from courses.catalogue.exercises import SETTLE
+from courses.catalogue.exercise_format import SETTLE
 from courses.errors import Refused
 from k8sarch.cluster import (
     INTERRUPTED,

@@ -21,7 +21,7 @@ from django_htmx.http import HttpResponseClientRedirect
 
 from courses.authoring import drafts, library, recording
 from courses.authoring.forms import TaskForm
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import LessonError
 from courses.errors import Refused
 from courses.models import AuthoredExercise
 from k8sarch.cluster import Tape

@@ -7,11 +7,10 @@ from typing import Any
 import yaml
 
 from courses import limits
-from courses.catalogue import exercises, keys, prose
+from courses.catalogue import exercises, prose
+from courses.catalogue.document import Document, Key, LessonError, Mistake, require_known
 from courses.catalogue.exercises import Exercise
-from courses.catalogue.lesson import LessonError
 from courses.catalogue.variant import VARIANTS, Variant
-from courses.catalogue.yaml_text import Mapping
 from k8sarch.cluster import parse_duration, seconds
 from k8sarch.sandbox.checks.detours import RUN
 
@@ -33,22 +32,21 @@ def read(text: str) -> Exercise:
     encoded, most = text.encode(errors="replace"), limits.EXERCISE_BYTES_MAX
     if len(encoded) > most:
         raise LessonError(PATH, encoded.count(b"\n", 0, most) + 1, f"the text is longer than {most} bytes")
-    if found := CONTROL.search(text):
-        raise LessonError(PATH, text.count("\n", 0, found.start()) + 1, "control characters are not allowed")
-    data = keys.mapping(text, exercises.KEYS, PATH, 0)
-    _check_sizes(data, "", 1)
-    keys.text(data, "title", PATH, 0)
-    keys.number(data, "minutes", PATH, 0)
-    if isinstance(data.get("cluster"), Mapping):
-        keys.known(data["cluster"], set(CLUSTER_KEYS), PATH, 0)
-    exercise = exercises.from_mapping(data, "", PATH, 0)
-    deadline = time.thread_time() + limits.EXERCISE_READING_MAX
-    for number in range(VARIANTS):
-        if time.thread_time() > deadline:
-            raise LessonError(PATH, data.lines["goal"], "the Markdown of these texts is too complex")
-        cause = exercise.causes[number % len(exercise.causes)] if exercise.causes else Mapping()
-        _check_times(exercise.variant(number), data.lines | cause.lines)
-        _check_prose(exercise.variant(number), data.lines | cause.lines)
+    if control := CONTROL.search(text):
+        raise LessonError(
+            PATH, text.count("\n", 0, control.start()) + 1, "control characters are not allowed"
+        )
+    document = Document.parse(text, PATH)
+    with document.locate_mistakes():
+        _check_sizes(document.data)
+        exercise = exercises.from_document(document, slug="")
+        _check_keys(document.data)
+        deadline = time.thread_time() + limits.EXERCISE_READING_MAX
+        for number in range(VARIANTS):
+            if time.thread_time() > deadline:
+                raise Mistake("the Markdown of these texts is too complex", "goal")
+            _check_times(exercise, number)
+            _check_prose(exercise, number)
     return exercise
 
 
@@ -60,25 +58,37 @@ def distinct_variants(exercise: Exercise) -> list[Variant]:
     return list(found.values())
 
 
-def _check_sizes(value: Any, key: str, line: int) -> None:
+def _check_keys(data: dict[str, Any]) -> None:
+    """An instructor's exercise needs more keys than one in a lesson, and its cluster can have fewer."""
+    for key in ("title", "minutes"):
+        if key not in data:
+            raise Mistake(f"{key!r} is missing", key)
+    if isinstance(data.get("cluster"), dict):
+        for key in data["cluster"]:
+            require_known("key", key, CLUSTER_KEYS, "cluster", key)
+
+
+def _check_sizes(value: Any, name: str = "", keys: tuple[Key, ...] = ()) -> None:
+    """Check a value and all that it contains. Its key `name` selects the limit, and `keys` lead to it."""
     if isinstance(value, str):
         if CONTROL.search(value):
-            raise LessonError(PATH, line, "control characters are not allowed")
-        if len(value) > (most := CHARACTERS_MAX.get(key, limits.EXERCISE_COMMAND_MAX)):
-            raise LessonError(PATH, line, f"a text in {key!r} can have at most {most} characters")
-    elif len(value) > (most := ENTRIES_MAX.get(key, limits.EXERCISE_ENTRIES_MAX)):
-        raise LessonError(PATH, line, f"{key!r} can have at most {most} entries")
-    elif isinstance(value, Mapping):
-        for name, each in value.items():
-            _check_sizes(name, "", value.lines[name])
-            _check_sizes(each, name, value.lines[name])
+            raise Mistake("control characters are not allowed", *keys)
+        if len(value) > (most := CHARACTERS_MAX.get(name, limits.EXERCISE_COMMAND_MAX)):
+            raise Mistake(f"a text in {name!r} can have at most {most} characters", *keys)
+    elif len(value) > (most := ENTRIES_MAX.get(name, limits.EXERCISE_ENTRIES_MAX)):
+        raise Mistake(f"{name!r} can have at most {most} entries", *keys)
+    elif isinstance(value, dict):
+        for key, entry in value.items():
+            _check_sizes(key, "", (*keys, key))
+            _check_sizes(entry, key, (*keys, key))
     else:
-        for each in value:
-            _check_sizes(each, key, line)
+        for index, entry in enumerate(value):
+            _check_sizes(entry, name, (*keys, index))
 
 
-def _check_times(variant: Variant, lines: dict[str, int]) -> None:
-    """A ClusterSpec limits the setup."""
+def _check_times(exercise: Exercise, number: int) -> None:
+    """Limit the waits of a variant. A ClusterSpec limits those of the setup."""
+    variant = exercise.variant(number)
     durations = {
         "settle": variant.criteria.settle,
         "checks": sum(each.visitors + _waited(each.after) for each in variant.criteria.requirements),
@@ -86,7 +96,9 @@ def _check_times(variant: Variant, lines: dict[str, int]) -> None:
     }
     for key, duration in durations.items():
         if duration > (most := limits.EXERCISE_SECONDS_MAX):
-            raise LessonError(PATH, lines[key], f"{key!r} can wait at most {most} s, not {duration} s")
+            raise Mistake(
+                f"{key!r} can wait at most {most} s, not {duration} s", *exercise.find_key(key, number)
+            )
 
 
 def _waited(commands: tuple[str, ...]) -> int:
@@ -94,21 +106,28 @@ def _waited(commands: tuple[str, ...]) -> int:
     return sum(waits) // seconds(1)
 
 
-def _check_prose(variant: Variant, lines: dict[str, int]) -> None:
-    """Check the texts as a page will render them: with their values, as blocks, and joined."""
-    for key in ("goal", "explanation"):
-        text, line = getattr(variant, key), lines.get(key, 1)
-        _check_sizes(text, key, line)
-        rows = text.split("\n")  # Markdown fills short rows of a table with empty cells
-        if len(rows) * max(row.count("|") for row in rows) > limits.EXERCISE_CELLS_MAX:
-            raise LessonError(PATH, line, "a table has too many columns for a text with so many lines")
-        for token in prose.MARKDOWN.parse(text):
-            prose.check_token(token, PATH, line - 1)
-            if token.type == "fence" and token.info.strip() not in LANGUAGES:
-                raise LessonError(PATH, line, f"a block of code can be {', '.join(LANGUAGES[1:])}")
-    for each in variant.criteria.requirements:
-        if each.is_harm:
-            prose.inline(f"{variant.criteria.done}, but {each.say}", PATH, lines["checks"] - 1)
+def _check_prose(exercise: Exercise, number: int) -> None:
+    """Check the texts of a variant as a page will render them: with their values, as blocks, and joined."""
+    variant = exercise.variant(number)
+    for key, text in (("goal", variant.goal), ("explanation", variant.explanation)):
+        with exercise.document.locate_mistakes(*exercise.find_key(key, number)):
+            _check_sizes(text, key)
+            _check_blocks(text)
+    with exercise.document.locate_mistakes(*exercise.find_key("checks", number)):
+        for requirement in variant.criteria.requirements:
+            if requirement.is_harm:
+                prose.inline(f"{variant.criteria.done}, but {requirement.say}")
+
+
+def _check_blocks(text: str) -> None:
+    """Refuse Markdown that is unsafe, or slow to render."""
+    rows = text.split("\n")  # Markdown fills short rows of a table with empty cells
+    if len(rows) * max(row.count("|") for row in rows) > limits.EXERCISE_CELLS_MAX:
+        raise Mistake("a table has too many columns for a text with so many lines")
+    for token in prose.MARKDOWN.parse(text):
+        prose.check_token(token)
+        if token.type == "fence" and token.info.strip() not in LANGUAGES:
+            raise Mistake(f"a block of code can be {', '.join(LANGUAGES[1:])}")
 
 
 class Dumper(yaml.SafeDumper):

@@ -18,7 +18,7 @@ from courses import rights
 from courses.authoring import drafts, library
 from courses.authoring.forms import ImportForm, SharingForm, TextForm
 from courses.catalogue import exercises
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import LessonError
 from courses.classroom.access import not_for_assistants, own_class_or_404
 from courses.errors import Refused
 from courses.models import Assignment, AuthoredExercise

@@ -14,29 +14,28 @@
 The result is immutable. An invalid file raises LessonError with its line.
 """
 
-from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Annotated, Any
 
 from django.conf import settings
 from django.http import Http404
+from pydantic import BeforeValidator, ConfigDict
 
-from courses.catalogue import chains, components, glossary, keys, lesson_file, plans, what_next
+from courses.catalogue import chains, components, glossary, lesson_file, plans, what_next
 from courses.catalogue.chains import Chain
 from courses.catalogue.components import ComponentPage
+from courses.catalogue.document import Document, LessonError, Mistake, Model
+from courses.catalogue.fields import NOT_EMPTY, Line, Lines, Text, must_match
 from courses.catalogue.glossary import Glossary
-from courses.catalogue.lesson import Lesson, LessonError
+from courses.catalogue.lesson import Lesson, NumberedLessons
 from courses.catalogue.lesson_file import FILE_NAME
 from courses.catalogue.plans import Plan
 from courses.catalogue.what_next import WhatNext
-from courses.catalogue.yaml_text import Mapping
 from k8sarch.cluster import NotYaml, SpecError, documents_in_yaml, spec_from
 
 CONTENT = Path(__file__).parent.parent / "content"
-MODULE_KEYS = {"folder", "title", "icon", "topics"}
-PATH_KEYS = {"slug", "title", "about", "lessons"}
 _catalogues: dict[Path, "Catalogue"] = {}  # by the folder of the content
 
 
@@ -52,19 +51,42 @@ class Module:
     topics: str
 
 
-@dataclass(frozen=True, slots=True)
-class LearningPath:
+class LearningPath(Model):
     """A selection of lessons, in an order of its own."""
 
     slug: str
     title: str
     about: str
-    lessons: tuple[Lesson, ...]
+    lessons: NumberedLessons
 
     @property
     def hours(self) -> float:
         """The total time in hours, rounded to half hours."""
         return round(sum(lesson.minutes for lesson in self.lessons) / 30) / 2
+
+
+class ModuleEntry(Model):
+    """A folder of lessons. `icon` (a name in Lucide) and `topics` are for the course map."""
+
+    folder: Annotated[str, must_match(FILE_NAME, "a folder like 01-name")]
+    title: Line
+    icon: Text = "book-open"
+    topics: Text = ""
+
+
+class CourseOutline(Model):
+    """The keys of `course.yaml` that are needed before the lessons can be read."""
+
+    model_config = ConfigDict(extra="ignore")
+
+    title: str
+    modules: Annotated[tuple[ModuleEntry, ...], NOT_EMPTY]
+
+
+class CourseFile(CourseOutline):
+    """The title, the modules and the learning paths of a course."""
+
+    paths: Annotated[tuple[LearningPath, ...], BeforeValidator(lambda paths: paths or ())] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,7 +141,7 @@ class Catalogue:
     courses: tuple[Course, ...]
     clusters: dict[str, dict[str, Any]]
     by_number: dict[str, Lesson]
-    corrections: Mapping  # by misconception
+    corrections: dict[str, str]  # by misconception
     synonyms: dict[str, tuple[str, ...]]  # for the search: a word, and the words that the lessons use for it
 
     @property
@@ -151,19 +173,18 @@ def current() -> Catalogue:
 
 
 def lesson_or_404(module_slug: str, slug: str) -> tuple[Course, Lesson]:
-    found = current().find(module_slug, slug)
-    if found is None:
+    course_and_lesson = current().find(module_slug, slug)
+    if course_and_lesson is None:
         raise Http404(f"There is no lesson {module_slug}/{slug}.")
-    return found
+    return course_and_lesson
 
 
 def module_or_404(slug: str) -> Module:
-    found = next(
-        (module for course in current().courses for module in course.modules if module.slug == slug), None
-    )
-    if found is None:
-        raise Http404(f"There is no module {slug}.")
-    return found
+    for course in current().courses:
+        for module in course.modules:
+            if module.slug == slug:
+                return module
+    raise Http404(f"There is no module {slug}.")
 
 
 def read(content: Path) -> Catalogue:
@@ -182,9 +203,7 @@ def reload(content: Path) -> Catalogue:
 def _read(content: Path) -> Catalogue:
     clusters = clusters_in(content)
     terms = glossary.read(content / "glossary.yaml")
-    misconceptions = content / "misconceptions.yaml"
-    corrections = keys.mapping_in(misconceptions) if misconceptions.exists() else Mapping()
-    courses = tuple(_course(path.parent, terms) for path in sorted(content.glob("*/course.yaml")))
+    courses = tuple(_read_course(path.parent, terms) for path in sorted(content.glob("*/course.yaml")))
     if not courses:
         raise LessonError(content, 1, "there is no course here; a course is a folder with a course.yaml")
     for course in courses:
@@ -196,20 +215,26 @@ def _read(content: Path) -> Catalogue:
                 raise LessonError(name, 1, f"there is no clusters/{lesson.cluster}.yaml")
     lessons = [lesson for course in courses for lesson in course.lessons]
     by_number = {lesson.number: lesson for lesson in reversed(lessons)}  # the first of duplicates wins
-    return Catalogue(courses, clusters, by_number, corrections, _synonyms(content / "synonyms.yaml"))
+    return Catalogue(courses, clusters, by_number, read_corrections(content), _read_synonyms(content))
 
 
-def _synonyms(path: Path) -> dict[str, tuple[str, ...]]:
-    data = keys.mapping_in(path) if path.exists() else Mapping()
-    return {word: tuple(keys.lines(data, word, path, 0)) for word in data}
+def read_corrections(content: Path) -> dict[str, str]:
+    """Read what is true instead of each misconception. Raises LessonError."""
+    path = content / "misconceptions.yaml"
+    return Document.read(path).validate(dict[str, str]) if path.exists() else {}
+
+
+def _read_synonyms(content: Path) -> dict[str, tuple[str, ...]]:
+    path = content / "synonyms.yaml"
+    return Document.read(path).validate(dict[str, Lines]) if path.exists() else {}
 
 
 def clusters_in(content: Path) -> dict[str, dict[str, Any]]:
     """Read the clusters that lessons under `content` start with. Raises LessonError."""
-    return {path.stem: _cluster(path) for path in sorted((content / "clusters").glob("*.yaml"))}
+    return {path.stem: _read_cluster(path) for path in sorted((content / "clusters").glob("*.yaml"))}
 
 
-def _cluster(path: Path) -> dict[str, Any]:
+def _read_cluster(path: Path) -> dict[str, Any]:
     """Read a cluster file as Kubernetes reads YAML, because it can contain objects. Raises LessonError."""
     try:
         [data] = documents_in_yaml(path.read_text(encoding="utf-8"))
@@ -219,77 +244,49 @@ def _cluster(path: Path) -> dict[str, Any]:
     return data
 
 
-def _course(folder: Path, terms: Glossary) -> Course:
-    path = folder / "course.yaml"
-    data = keys.mapping_in(path)
-    modules = data.get("modules")
-    if not isinstance(data.get("title"), str) or not isinstance(modules, tuple) or not modules:
-        raise LessonError(path, 1, "a course must have a title and a list of modules")
-    folders = {module.get("folder") for module in modules if isinstance(module, Mapping)}
-    for child in sorted(folder.glob("[0-9][0-9]-*")):
-        if child.name not in folders:
-            raise LessonError(
-                path, data.lines["modules"], f"the folder {child.name} is missing from the modules"
-            )
-    course_modules = tuple(_modules(path, modules, terms, chains.read(folder / "chains.yaml")))
-    by_number = {lesson.number: lesson for module in course_modules for lesson in module.lessons}
+def _read_course(folder: Path, terms: Glossary) -> Course:
+    document = Document.read(folder / "course.yaml")
+    outline = document.validate(CourseOutline)
+    with document.locate_mistakes():
+        _check_folders(folder, outline.modules)
+    chains_by_lesson = chains.read(folder / "chains.yaml")
+    modules = tuple(_read_module(folder, entry, terms, chains_by_lesson) for entry in outline.modules)
+    by_number = {lesson.number: lesson for module in modules for lesson in module.lessons}
     return Course(
         folder.name,
-        data["title"],
-        course_modules,
-        tuple(_paths(path, data, by_number)),
+        outline.title,
+        modules,
+        document.validate(CourseFile, context=by_number).paths,
         what_next.read(folder / "what-next.yaml", by_number),
         plans.read(folder / "plans.yaml", by_number),
         components.read(folder / "components.yaml", by_number),
     )
 
 
-def _paths(path: Path, data: Mapping, by_number: dict[str, Lesson]) -> Iterator[LearningPath]:
-    for entry in data.get("paths", ()):
-        if (
-            not isinstance(entry, Mapping)
-            or set(entry) != PATH_KEYS
-            or not isinstance(entry["lessons"], tuple)
-        ):
-            raise LessonError(
-                path, data.lines["paths"], "a path must have the keys slug, title, about and lessons"
-            )
-        lessons = keys.lessons(entry, "lessons", by_number, path, 0)
-        yield LearningPath(entry["slug"], entry["title"], entry["about"], lessons)
+def _check_folders(course_folder: Path, entries: tuple[ModuleEntry, ...]) -> None:
+    """Raise a Mistake if a folder is not listed as a module, or if a module has no lesson."""
+    listed = {entry.folder for entry in entries}
+    for folder in sorted(course_folder.glob("[0-9][0-9]-*")):
+        if folder.name not in listed:
+            raise Mistake(f"the folder {folder.name} is missing from the modules", "modules")
+    for index, entry in enumerate(entries):
+        if not any((course_folder / entry.folder).glob("*.md")):
+            raise Mistake(f"there is no lesson in {entry.folder}", "modules", index)
 
 
-def _modules(
-    path: Path, modules: tuple[object, ...], terms: Glossary, chains_by_lesson: dict[str, Chain]
-) -> Iterator[Module]:
-    for data in modules:
-        if not isinstance(data, Mapping):
-            raise LessonError(path, 1, "a module must have a folder and a title")
-        line = min(data.lines.values(), default=1)
-        keys.known(data, MODULE_KEYS, path, 0)
-        match = FILE_NAME.fullmatch(str(data.get("folder", "")))
-        if match is None or not data.get("title"):
-            raise LessonError(path, line, "a module must have a folder (NN-name) and a title")
-        lessons = tuple(_lessons(path.parent / data["folder"], terms, chains_by_lesson))
-        if not lessons:
-            raise LessonError(path, line, f"there is no lesson in {data['folder']}")
-        yield Module(
-            number=int(match[1]),
-            slug=match[2],
-            title=data["title"],
-            lessons=lessons,
-            icon=keys.optional_text(data, "icon", path, 0) or "book-open",
-            topics=keys.optional_text(data, "topics", path, 0),
-        )
-
-
-def _lessons(folder: Path, terms: Glossary, chains_by_lesson: dict[str, Chain]) -> Iterator[Lesson]:
-    """The lessons in a module's folder, in order."""
-    for path in sorted(folder.glob("*.md")):
-        lesson = _lesson(path, path.stat().st_mtime_ns, terms)
-        yield replace(lesson, chain=chains_by_lesson.get(lesson.number, ()) if lesson.explain else ())
+def _read_module(
+    course_folder: Path, entry: ModuleEntry, terms: Glossary, chains_by_lesson: dict[str, Chain]
+) -> Module:
+    lessons = []
+    for path in sorted((course_folder / entry.folder).glob("*.md")):
+        lesson = _read_lesson(path, path.stat().st_mtime_ns, terms)
+        chain = chains_by_lesson.get(lesson.number, ()) if lesson.explain else ()
+        lessons.append(replace(lesson, chain=chain))
+    number, _, slug = entry.folder.partition("-")
+    return Module(int(number), slug, entry.title, tuple(lessons), entry.icon, entry.topics)
 
 
 @cache
-def _lesson(path: Path, _modified: int, terms: Glossary) -> Lesson:
+def _read_lesson(path: Path, _modified: int, terms: Glossary) -> Lesson:
     """Read a lesson, again only if its file was modified."""
     return lesson_file.read(path, terms)

@@ -9,7 +9,8 @@ from pathlib import Path
 
 import yaml
 
-from courses.catalogue import keys
+from courses.catalogue.document import Document
+from courses.catalogue.fields import Lines
 from courses.catalogue.lesson import sort_key
 
 Chain = tuple[tuple[str, str], ...]  # the time since the first step, and a sentence
@@ -22,11 +23,11 @@ def read(path: Path) -> dict[str, Chain]:
     """The chains by the number of their lesson. Raises LessonError."""
     if not path.exists():
         return {}
-    data = keys.mapping_in(path)
-    return {number: tuple(map(_step, keys.lines(data, number, path, 0))) for number in data}
+    lines_by_lesson = Document.read(path).validate(dict[str, Lines])
+    return {number: tuple(map(_parse_step, lines)) for number, lines in lines_by_lesson.items()}
 
 
-def _step(line: str) -> tuple[str, str]:
+def _parse_step(line: str) -> tuple[str, str]:
     clock, _, message = line.partition(" ")
     return clock, message
 

@@ -1,45 +1,59 @@
-"""Read a `challenge` block: an exercise whose design then meets the faults of an experiment."""
+"""The block `challenge`: an exercise whose design then meets the faults of an experiment."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
+from functools import cached_property
 from hashlib import sha256
-from pathlib import Path
-from typing import ClassVar
+from typing import ClassVar, Self
 
-from courses.catalogue import exercises, experiments, keys
-from courses.catalogue.lesson import Block, LessonError
+from pydantic import model_validator
+
+from courses.catalogue.document import Mistake
+from courses.catalogue.exercise_format import Situation
+from courses.catalogue.experiments import ExperimentKeys
+from courses.catalogue.fields import ScriptLines
+from courses.catalogue.lesson import Block
 from courses.catalogue.variant import Variant
 from k8sarch.sandbox.checks.detours import RUN
 from k8sarch.sandbox.checks.exercises import command_of
-from k8sarch.sandbox.checks.experiments import HEAL, MARK, Experiment, Metric, Recording
+from k8sarch.sandbox.checks.experiments import HEAL, MARK, Experiment, Recording
 
-EXERCISE_KEYS = {
-    "cluster",
-    "setup",
-    "goal",
-    "done",
-    "checks",
-    "settle",
-    "hints",
-    "solution",
-    "another",
-    "wrong",
-}
 TYPING = "run 3s"  # after each command of a design
 PASS_SCORE = 60
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Challenge(Block):
-    """The checks of the `variant` are the rules, and its solution is the reference design. The first two
-    `metrics` are the availability and the cost. `cheat` is a design that breaks a rule."""
+class Challenge(Block, Situation, ExperimentKeys):
+    """A design challenge. The `checks` are its rules, and the `solution` is the reference design. The first
+    two `figures` are the availability and the cost. `cheat` is a design that breaks a rule."""
 
+    kind: ClassVar[str] = "challenge"
     is_self_reported: ClassVar[bool] = False
 
-    variant: Variant
-    experiment: Experiment
-    metrics: tuple[Metric, ...]
-    cheat: tuple[str, ...]
+    cheat: ScriptLines
+
+    @model_validator(mode="after")
+    def _check_goals(self) -> Self:
+        names = list(self.figures)[:2]
+        if names != ["availability", "cost"] or not (self.metrics[0].at_least and self.metrics[1].at_most):
+            message = "the first figures are 'availability' with 'at_least', and 'cost' with 'at_most'"
+            raise Mistake(message, "figures")
+        return self
+
+    def to_part(self, name: str) -> Self:
+        _ = self.variant, self.experiment  # so that their mistakes are reported now
+        return self.replace(name=name)
+
+    @cached_property
+    def variant(self) -> Variant:
+        """The exercise, in which nothing is hidden. Raises Mistake."""
+        variant = self.build_variant()
+        return replace(variant, spec=variant.spec | {"hidden": ""})
+
+    @cached_property
+    def experiment(self) -> Experiment:
+        """The run that tests a design, as lines of a tape."""
+        prepare = (f"{RUN}{self.settle}s", *_tape_lines(self.prepare))
+        return Experiment(prepare, _tape_lines(self.run), self.series)
 
     @property
     def summary(self) -> tuple[str, ...]:
@@ -51,9 +65,7 @@ class Challenge(Block):
 
     @property
     def prices(self) -> dict[str, str]:
-        return next(
-            dict(each.arguments) for each in self.experiment.series if each.name == self.metrics[1].series
-        )
+        return self.written_series[self.figures["cost"].series].arguments
 
     @property
     def zones(self) -> str:
@@ -67,47 +79,24 @@ class Challenge(Block):
     @property
     def reference(self) -> Experiment:
         """The experiment, after the commands of the reference design."""
-        design = (line for each in _tape_lines(self.variant.solution) for line in (each, TYPING))
+        design = (line for command in _tape_lines(self.variant.solution) for line in (command, TYPING))
         return replace(self.experiment, prepare=(*design, *self.experiment.prepare))
 
     def score(self, own: Recording, reference: Recording) -> int:
         """The reference design scores 100, and a cheaper or more available one more. A design that misses
         a goal stays below PASS_SCORE."""
         availability, cost = self.metrics[:2]
-        goals = [each.is_met(own) for each in self.metrics if each.is_goal]
+        goals = [metric.is_met(own) for metric in self.metrics if metric.is_goal]
         if not all(goals):
             return int(PASS_SCORE * sum(goals) / len(goals) * availability.value(own) / 100)
         own_value, reference_value = (
-            max(availability.value(each), 1) / max(cost.value(each), 1) for each in (own, reference)
+            max(availability.value(run), 1) / max(cost.value(run), 1) for run in (own, reference)
         )
         return max(PASS_SCORE, round(100 * own_value / reference_value))
-
-
-def read(name: str, content: str, path: Path | str, line: int) -> Challenge:
-    data = keys.mapping(content, EXERCISE_KEYS | experiments.EXPERIMENT_KEYS | {"cheat"}, path, line)
-    keys.name(name, "challenge", path, line)
-    experiment, metrics = (
-        experiments.experiment_of(data, path, line),
-        experiments.metrics_of(data, path, line),
-    )
-    names = [each.name for each in metrics[:2]]
-    if names != ["availability", "cost"] or not (metrics[0].at_least and metrics[1].at_most):
-        message = "the first figures are 'availability' with 'at_least', and 'cost' with 'at_most'"
-        raise LessonError(path, line + data.lines["figures"], message)
-    variant = exercises.from_mapping(data, name, path, line).variant(0)
-    prepare = (f"{RUN}{variant.criteria.settle}s", *_tape_lines(experiment.prepare))
-    return Challenge(
-        name=name,
-        kind="challenge",
-        variant=replace(variant, spec=variant.spec | {"hidden": ""}),
-        experiment=replace(experiment, prepare=prepare, run=_tape_lines(experiment.run)),
-        metrics=metrics,
-        cheat=keys.lines(data, "cheat", path, line),
-    )
 
 
 def _tape_lines(lines: Iterable[str]) -> tuple[str, ...]:
     """Turn what is typed into the terminal into lines of a tape."""
     return tuple(
-        each if each.startswith((RUN, MARK, HEAL, "fault ")) else command_of(each).line() for each in lines
+        line if line.startswith((RUN, MARK, HEAL, "fault ")) else command_of(line).line() for line in lines
     )

@@ -1,17 +1,17 @@
-"""Reads the block `component`: a task that begins with rounds in which the learner does the work of a
-component. The cluster of the lesson names the role, and prepares the rounds."""
+"""The block `component`: a task that begins with rounds in which the learner does the work of a component.
+The cluster of the lesson names the role, and prepares the rounds."""
 
-from dataclasses import dataclass, fields
-from pathlib import Path
+from dataclasses import dataclass, replace
+from typing import Annotated
 
-from courses.catalogue import fences, keys, scenes
-from courses.catalogue.lesson import LessonError, Task, TaskPart
-from courses.catalogue.yaml_text import Mapping
+from pydantic import AfterValidator
+
+from courses.catalogue.document import Derived, Mistake, Model
+from courses.catalogue.fields import NOT_EMPTY, Focus, Line, Number, OneOrMore, Scene, Text
+from courses.catalogue.lesson import Task, TaskPart
+from courses.catalogue.task_block import TaskKeys, WrittenPart
 from k8sarch.cluster import CommandError, command_from
 from k8sarch.sandbox.checks import Part as JudgedPart
-
-ROUND_KEYS = {"say", "how", "moves", "seconds"} | fences.SCENE_KEYS
-SECONDS = 5  # that the answer leaves for each turn to come
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,33 +24,47 @@ class ComponentTask(Task):
         return False
 
 
-def read(name: str, content: str, path: Path | str, line: int) -> ComponentTask:
-    data = keys.mapping(content, fences.TASK_KEYS - {"invite"} | {"rounds"}, path, line)
-    keys.name(name, "component", path, line)
-    written = keys.mappings(data, "rounds", ROUND_KEYS, path, line)
-    del data["rounds"]
-    rounds = [_round(each, number, path, line) for number, each in enumerate(written, 1)]
-    later = fences.task_parts(data, path, line) if "parts" in data else ()
-    task = fences.task_with((*rounds, *later), name, data, path, line)
-    values = {field.name: getattr(task, field.name) for field in fields(task) if field.name != "kind"}
-    if later:  # the other ways are about these parts
-        played = tuple(command for each in rounds for command in each.judged.answer)
-        values |= {key: played + values[key] for key in ("another", "wrong") if values[key]}
-    return ComponentTask(**values)
+def _format_move(move: str) -> str:
+    """Return the line of a tape for a move, such as "bind worker-3". Raises Mistake."""
+    try:
+        return command_from(f"move {move}").line()
+    except CommandError as error:
+        raise Mistake(f"{move!r} is not a move") from error
 
 
-def _round(data: Mapping, number: int, path: Path | str, line: int) -> TaskPart:
-    seconds = keys.number(data, "seconds", path, line) if "seconds" in data else SECONDS
-    answer = []
-    for move in (f"start {number}", *keys.lines(data, "moves", path, line)):
-        try:
-            answer += [command_from(f"move {move}").line(), f"run {seconds}s"]
-        except CommandError as error:
-            raise LessonError(path, line + data.lines["moves"], f"{move!r} is not a move") from error
-    return TaskPart(
-        say=keys.text(data, "say", path, line),
-        how=keys.optional_text(data, "how", path, line),
-        judged=JudgedPart("round_played", {"number": str(number)}, answer=tuple(answer)),
-        scene=scenes.scene_of(data, path, line),
-        focus=scenes.focus_of(data, path, line),
-    )
+class Round(Model):
+    """One prepared situation. `moves` are a solution, which waits `seconds` for each turn to come."""
+
+    say: Text
+    how: Text = ""
+    moves: OneOrMore[Annotated[Line, AfterValidator(_format_move)]]
+    seconds: Number = 5
+    scene: Scene = ""
+    focus: Focus = ""
+
+    def to_task_part(self, number: int) -> TaskPart:
+        answer = []
+        for move in (_format_move(f"start {number}"), *self.moves):
+            answer += [move, f"run {self.seconds}s"]
+        judged = JudgedPart("round_played", {"number": str(number)}, answer=tuple(answer))
+        return TaskPart(self.say, self.how, judged, scene=self.scene, focus=self.focus)
+
+
+class ComponentBlock(TaskKeys):
+    """`rounds` in which the learner is a component. Ordinary `parts` can follow."""
+
+    rounds: tuple[Round, ...]
+    parts: Annotated[tuple[WrittenPart, ...], NOT_EMPTY] = ()
+    invite: Derived[None] = None
+
+    def to_part(self, name: str) -> Task:
+        rounds = [written.to_task_part(number) for number, written in enumerate(self.rounds, 1)]
+        later_parts = [part.to_task_part() for part in self.parts]
+        task = self.build_task(name, rounds + later_parts, ComponentTask)
+        if not later_parts:
+            return task
+        # The other ways are about the later parts, so the rounds are played first.
+        moves = tuple(line for part in rounds for line in part.judged.answer)
+        another = moves + self.another if self.another else ()
+        wrong = moves + self.wrong if self.wrong else ()
+        return replace(task, another=another, wrong=wrong)

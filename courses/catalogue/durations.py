@@ -11,7 +11,10 @@ from typing import NamedTuple
 
 from django.utils.html import strip_tags
 
-from courses.catalogue.lesson import Block, Explain, Figure, Lesson, Predict, Prose, Quiz, Task
+from courses.catalogue.explain_block import Explain
+from courses.catalogue.figure import Figure
+from courses.catalogue.lesson import Block, Lesson, Prose, Task
+from courses.catalogue.questions import Predict, Quiz
 
 TOLERANCE, TOLERANCE_OF_ABOUT = 0.05, 0.1  # how far the run may differ from "5 s" and "about 5 s"
 UNITS = {"ms": 1_000, "millisecond": 1_000, "s": 1_000_000, "second": 1_000_000, "minute": 60_000_000}

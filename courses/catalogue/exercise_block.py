@@ -1,12 +1,13 @@
-"""Reads the block `exercise` of a lesson. The lesson has variant 0, so that a class can talk about it."""
+"""The block `exercise` of a lesson. The lesson has variant 0, so that a class can talk about it."""
 
 from dataclasses import dataclass, replace
 from hashlib import sha256
-from pathlib import Path
 
-from courses.catalogue import exercises, keys, scenes
+from courses.catalogue import exercises, scenes
+from courses.catalogue.document import Document
 from courses.catalogue.exercises import Exercise
-from courses.catalogue.lesson import CAUSE, Choice, Hint, Lesson, Quiz, Task, TaskPart
+from courses.catalogue.lesson import CAUSE, Hint, Lesson, Task, TaskPart
+from courses.catalogue.questions import Choice, Quiz
 from courses.catalogue.variant import VARIANTS, Variant
 from k8sarch.cluster import Solved
 from k8sarch.sandbox.checks import Incident, Part
@@ -28,29 +29,29 @@ class ExerciseTask(Task):
         return True
 
 
-def read(name: str, content: str, path: Path | str, line: int) -> ExerciseTask:
-    keys.name(name, "exercise", path, line)
-    return _task(exercises.parse(content, name, path, line), 0)
+def read(name: str, document: Document) -> ExerciseTask:
+    """Read the block as variant 0 of its exercise. Raises LessonError."""
+    return _build_task(exercises.from_document(document, name), seed=0)
 
 
 def with_variant(lesson: Lesson, seed: int) -> Lesson:
     """Return the lesson with another variant of its exercise, if it has one."""
     if not isinstance(lesson.task, ExerciseTask):
         return lesson
-    task = scenes.with_scenes(_task(lesson.task.exercise, seed), lesson.scene, lesson.focus)
+    task = scenes.with_scenes(_build_task(lesson.task.exercise, seed), lesson.scene, lesson.focus)
     return replace(lesson, parts=tuple(task if part is lesson.task else part for part in lesson.parts))
 
 
 def cause_quiz(variant: Variant) -> Quiz:
     """The question that follows the repair of an incident."""
-    wrong = (Choice(text, False, tag or OTHER_VARIANT) for text, tag in variant.other_causes.items())
-    choices = sorted(
-        (Choice(variant.cause, True), *wrong), key=lambda each: sha256(each.text.encode()).digest()
-    )
+    choices = [Choice(variant.cause, is_right=True)]
+    for cause, tag in variant.other_causes.items():
+        choices.append(Choice(cause, is_right=False, misconception=tag or OTHER_VARIANT))
+    choices.sort(key=lambda choice: sha256(choice.text.encode()).digest())
     return Quiz(CAUSE, "What was the cause?", tuple(choices), "The post-mortem below has the details.")
 
 
-def _task(exercise: Exercise, seed: int) -> ExerciseTask:
+def _build_task(exercise: Exercise, seed: int) -> ExerciseTask:
     variant, causes = exercise.variant(seed), len(exercise.causes)
     done, answer = variant.criteria.done, _tape(variant.solution)
     part = Part("solved", {"criteria": variant.criteria}, done=done, answer=answer, is_goal=True)
@@ -61,10 +62,10 @@ def _task(exercise: Exercise, seed: int) -> ExerciseTask:
         variant=variant,
         parts=(TaskPart(variant.goal, "", part),),
         watch="",
-        hints=tuple(map(Hint, variant.hints)),
+        hints=tuple(Hint.model_construct(say=hint) for hint in variant.hints),
         another=_tape(variant.another),
         wrong=_tape(variant.wrong),
-        seeds=tuple(each for each in range(1, VARIANTS) if causes < 2 or each % causes)[:4],
+        seeds=tuple(number for number in range(1, VARIANTS) if causes < 2 or number % causes)[:4],
         incident=Incident(variant.decisive, part, variant.within, variant.culprit)
         if variant.within
         else None,

@@ -1,51 +1,65 @@
-"""Reads exercises, and makes their variants. See docs/reference/exercise-format.md."""
+"""Read exercises, and make their variants.
+
+A placeholder can stand for any value, so an exercise is validated in two steps: its outline when it is read,
+and all of `exercise_format.py` for each variant, after the placeholders are filled.
+"""
 
 import re
-from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
 from django.conf import settings
+from pydantic import ConfigDict
 
-from courses.catalogue import fences, keys, scenes
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import Document, Key, LessonError, Mistake, Model
+from courses.catalogue.exercise_format import Cause, Objective, Values, WrittenExercise
+from courses.catalogue.fields import Lines, Number, Text
 from courses.catalogue.variant import VARIANTS, Variant
 from courses.catalogue.yaml_text import Mapping
 from courses.limits import EXERCISE_VALUES_MAX, LESSON_CHARACTERS_MAX
-from k8sarch.cluster import PAST_MAX, WARM_UP_MAX, parse_duration, seconds, spec_from
-from k8sarch.sandbox.checks import CHECKS, Part
-from k8sarch.sandbox.checks.detours import RUN
-from k8sarch.sandbox.checks.exercises import SETUP_BEGINS, Criteria, Requirement, command_of
+from k8sarch.sandbox.checks import Part
 
-CLUSTER = {"control_planes": "1", "workers": "2", "zones": "1", "app": "none", "hidden": "machines"}
-SETTLE = 20  # seconds
-ADDED = {"values", "setup", "checks", "hints", "explanation", "decisive"}
-REPLACED = {"solution", "another", "wrong", "shown_in"}
-KEYS = ADDED | REPLACED | {"title", "minutes", "exams", "lessons", "cluster", "scene", "focus"}
-KEYS |= {"goal", "done", "settle", "causes", "within", "culprit", "not_causes"}
-CHECK_KINDS = {"probe", "check", "never", "visitors"}
-CHECK_KEYS = CHECK_KINDS | {"say", "harm", "after", "prints", "lacks", "fails", "with", "within"}
 PLACEHOLDER = re.compile(r"<([\w.-]+)>", re.ASCII)
-Filler = Callable[[re.Match[str]], str]
+ADDED_BY_CAUSE = ("setup", "checks", "hints", "decisive")
+REPLACED_BY_CAUSE = ("solution", "another", "wrong", "shown_in")
+
+
+class CauseOutline(Model):
+    model_config = ConfigDict(extra="ignore")
+
+    say: Text = ""
+    values: Values = {}
+
+
+class Outline(Model):
+    """The keys of an exercise that can be read before its placeholders are filled."""
+
+    model_config = ConfigDict(extra="ignore")
+
+    title: Text = ""
+    minutes: Number = 0
+    exams: dict[str, Objective] = {}
+    lessons: Lines = ()
+    values: Values = {}
+    causes: tuple[CauseOutline, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Exercise:
     """What all variants share. `exams`: (domain, objective) by the name of the exam. `lessons`: the numbers
-    of those to read. `path` and `line` say where its text begins."""
+    of those to read."""
 
     slug: str
     title: str
     minutes: int
     exams: dict[str, tuple[str, str]]
     lessons: tuple[str, ...]
-    data: Mapping = field(repr=False)
-    causes: tuple[Mapping, ...] = field(repr=False)
-    path: Path | str
-    line: int
+    values: Values = field(repr=False)
+    causes: tuple[CauseOutline, ...] = field(repr=False)
+    document: Document = field(repr=False)
     version: int = 0  # of an exercise that an instructor has made
     _variants: dict[int, Variant] = field(default_factory=dict, repr=False)
 
@@ -58,33 +72,43 @@ class Exercise:
         """Return the variant for any number. Raises LessonError."""
         number = seed % VARIANTS
         if number not in self._variants:
-            self._variants[number] = _variant(self, number)
+            with self.document.locate_mistakes():
+                self._variants[number] = _build_variant(self, number)
         return self._variants[number]
+
+    def find_key(self, key: str, number: int) -> tuple[Key, ...]:
+        """Return the keys that lead to `key` for a variant: into its cause, if it is written there."""
+        if self.causes:
+            index = number % len(self.causes)
+            if key in self.document.data["causes"][index]:
+                return ("causes", index, key)
+        return (key,)
 
 
 def parse(text: str, slug: str = "", path: Path | str = "an exercise", line: int = 0) -> Exercise:
     """Read an exercise. Raises LessonError; so does `variant`, which reads the details."""
     if len(text) > LESSON_CHARACTERS_MAX:
         raise LessonError(path, line + 1, f"an exercise can have at most {LESSON_CHARACTERS_MAX} characters")
-    return from_mapping(keys.mapping(text, KEYS, path, line), slug, path, line)
+    return from_document(Document.parse(text, path, lines_before=line), slug)
 
 
-def from_mapping(data: Mapping, slug: str, path: Path | str, line: int) -> Exercise:
-    listed, exams = _mapping(data, "exams", path, line), {}
-    for name in listed:
-        exam = _mapping(listed, name, path, line)
-        exams[name] = (keys.text(exam, "domain", path, line), keys.text(exam, "objective", path, line))
-    causes = keys.mappings(data, "causes", ADDED | REPLACED | {"say"}, path, line) if "causes" in data else ()
+def from_document(document: Document, slug: str) -> Exercise:
+    """Read the outline of an exercise. Raises LessonError."""
+    with document.locate_mistakes():
+        WrittenExercise.refuse_unknown_keys(document.data)
+    outline = document.validate(Outline)
+    for index, cause in enumerate(document.data.get("causes", ())):
+        with document.locate_mistakes("causes", index):
+            Cause.refuse_unknown_keys(cause)
     return Exercise(
         slug=slug,
-        title=keys.optional_text(data, "title", path, line),
-        minutes=keys.number(data, "minutes", path, line) if "minutes" in data else 0,
-        exams=exams,
-        lessons=_lines(data, "lessons", path, line),
-        data=data,
-        causes=causes,
-        path=path,
-        line=line,
+        title=outline.title,
+        minutes=outline.minutes,
+        exams={name: (exam.domain, exam.objective) for name, exam in outline.exams.items()},
+        lessons=outline.lessons,
+        values=outline.values,
+        causes=outline.causes,
+        document=document,
     )
 
 
@@ -111,172 +135,94 @@ def find(slug: str) -> Exercise | None:
     return read(path) if path else None
 
 
-def _variant(exercise: Exercise, number: int) -> Variant:
-    where = exercise.path, exercise.line
-    causes = exercise.causes or (Mapping(),)
-    index = number % len(causes)
-    shared = _values(exercise.data, number, *where)
-    values = [_filler(shared | _values(each, number, *where), exercise, each) for each in causes]
-    said = [keys.optional_text(_filled(*pair), "say", *where) for pair in zip(causes, values, strict=True)]
-    data, cause = _filled((exercise.data, causes[index]), values[index])
+class Placeholders:
+    """Fills in the values of one variant, and limits their total length, because nested values multiply."""
 
-    def having(key: str) -> list[Mapping]:
-        return [each for each in (data, cause) if key in each]
+    def __init__(self, exercise: Exercise, number: int, cause_index: int) -> None:
+        """Choose the entries for variant `number` from the lists of the exercise, and of that cause."""
+        self.keys = exercise.find_key("values", cause_index)
+        self.characters_left = EXERCISE_VALUES_MAX
+        self.values: dict[str, str] = {}
+        self._choose_values(exercise.values, number)
+        if exercise.causes:
+            self._choose_values(exercise.causes[cause_index].values, number)
 
-    def last(key: str) -> Mapping:
-        found: Mapping = cause if key in cause else data
-        return found
-
-    def entries(key: str, known: set[str]) -> list[Mapping]:
-        return [entry for each in having(key) for entry in keys.mappings(each, key, known, *where)]
-
-    requirements = tuple(_requirement(each, *where) for each in entries("checks", CHECK_KEYS))
-    if all(each.is_harm for each in requirements):
-        raise LessonError(exercise.path, exercise.line + 1, "an exercise needs a check with 'say'")
-    keys.lines(last("solution"), "solution", *where)
-    settle = keys.number(data, "settle", *where) if "settle" in data else SETTLE
-    return Variant(
-        number=number,
-        spec=_spec(data, _commands(data, "setup", *where) + _commands(cause, "setup", *where), *where),
-        scene=scenes.scene_of(data, *where) or "cluster",
-        focus=scenes.focus_of(data, *where),
-        goal=keys.text(data, "goal", *where),
-        criteria=Criteria(requirements, keys.text(data, "done", *where), settle),
-        hints=tuple(hint for each in having("hints") for hint in keys.prose_lines(each, "hints", *where)),
-        solution=_commands(last("solution"), "solution", *where),
-        another=_commands(last("another"), "another", *where),
-        wrong=_commands(last("wrong"), "wrong", *where),
-        explanation="\n\n".join(keys.text(each, "explanation", *where) for each in having("explanation")),
-        cause=said[index],
-        other_causes=dict.fromkeys((each for each in said if each != said[index]), "")
-        | _mapping(data, "not_causes", *where),
-        within=keys.number(data, "within", *where) if "within" in data else 0,
-        culprit=keys.optional_text(data, "culprit", *where),
-        decisive=tuple(
-            (keys.text(each, "say", *where), _history(each, "check", *where))
-            for each in entries("decisive", {"say", "check", "with"})
-        ),
-        shown_in=_scene(_mapping(last("shown_in"), "shown_in", *where), *where),
-    )
-
-
-def _scene(data: Mapping, path: Path | str, line: int) -> tuple[str, ...]:
-    keys.known(data, {"scene", "focus"}, path, line)
-    return (scenes.scene_of(data, path, line), scenes.focus_of(data, path, line)) if data else ()
-
-
-def _values(data: Mapping, number: int, path: Path | str, line: int) -> dict[str, str]:
-    """Choose one entry of each list."""
-    lists = _mapping(data, "values", path, line)
-    chosen: dict[str, str] = {}
-    for name, entries in lists.items():
-        entries = entries if isinstance(entries, tuple) and entries else (entries,)
-        index = number if number < 2 else sha256(f"{name}/{number}".encode()).digest()[0]
-        entry = entries[index % len(entries)]
-        found = {f"{name}.{key}": entry[key] for key in entry} if isinstance(entry, dict) else {name: entry}
-        if not all(isinstance(each, str) for each in found.values()):
-            raise LessonError(
-                path, line + lists.lines[name], f"{name!r} must list texts, or mappings to texts"
-            )
-        chosen |= found
-    return chosen
-
-
-def _filler(values: dict[str, str], exercise: Exercise, cause: Mapping) -> Filler:
-    """Return the function that fills a placeholder. It counts, because nested values multiply."""
-    left = EXERCISE_VALUES_MAX
-
-    def fill(match: re.Match[str]) -> str:
-        nonlocal left
-        left -= len(values.get(match[1], ""))
-        if left < 0:
-            line = exercise.line + (exercise.data.lines | cause.lines)["values"]
-            message = f"the placeholders stand for more than {EXERCISE_VALUES_MAX} characters"
-            raise LessonError(exercise.path, line, message)
-        return values.get(match[1], match[0])
-
-    return fill
-
-
-def _filled(value: Any, values: Filler) -> Any:
-    """Replace the placeholders in all texts. Those within a value are replaced, too."""
-    if isinstance(value, str):
-        for _ in range(2):
-            value = PLACEHOLDER.sub(values, value)
-        return value
-    if isinstance(value, tuple):
-        return tuple(_filled(each, values) for each in value)
-    filled = Mapping()
-    for key, each in value.items():
-        name = _filled(key, values)
-        filled[name], filled.lines[name] = _filled(each, values), value.lines[key]
-    return filled
-
-
-def _spec(data: Mapping, setup: tuple[str, ...], path: Path | str, line: int) -> dict[str, Any]:
-    """Return the cluster, with the setup as its past."""
-    at, past = SETUP_BEGINS, []
-    for text in setup:
-        if text.startswith(RUN):
-            at += parse_duration(text.removeprefix(RUN)) // seconds(1)
-        else:
-            past.append(f"@{at}s {command_of(text).line()}")
-            at += 1
-    if len(past) > PAST_MAX or at > WARM_UP_MAX:
-        message = f"the setup can have at most {PAST_MAX} commands, and take {WARM_UP_MAX} s"
-        raise LessonError(path, line + keys.line_of(data, "setup"), message)
-    given = CLUSTER | _mapping(data, "cluster", path, line)
-    try:
-        return spec_from({**given, "past": past, "warm_up": max(at, 30)}).plain()
-    except ValueError as error:
-        raise LessonError(path, line + keys.line_of(data, "cluster"), str(error)) from error
-
-
-def _requirement(data: Mapping, path: Path | str, line: int) -> Requirement:
-    kinds = CHECK_KINDS & set(data)
-    if len(kinds) != 1 or not isinstance(data.get("probe", ""), str):
-        message = f"a check needs exactly one of {', '.join(sorted(CHECK_KINDS))}"
-        raise LessonError(path, line + keys.line_of(data, "say"), message)
-    [kind] = kinds
-    return Requirement(
-        say=keys.text(data, "harm" if "harm" in data else "say", path, line),
-        is_harm="harm" in data,
-        after=_commands(data, "after", path, line),
-        probe=data.get("probe", ""),
-        prints=("",) if data.get("prints") == "" else _lines(data, "prints", path, line),
-        lacks=_lines(data, "lacks", path, line),
-        history=_history(data, kind, path, line) if kind in ("check", "never") else None,
-        is_negated=kind == "never" or fences._is_yes(data, "fails", "no", path, line),
-        visitors=keys.number(data, kind, path, line) if kind == "visitors" else 0,
-        within=str(keys.number(data, "within", path, line)) if "within" in data else "",
-    )
-
-
-def _history(data: Mapping, key: str, path: Path | str, line: int) -> Part:
-    check, arguments = keys.text(data, key, path, line), _mapping(data, "with", path, line)
-    fences._check_call(CHECKS, check, arguments, path, line + data.lines[key])
-    return Part(check, dict(arguments))
-
-
-def _commands(data: Mapping, key: str, path: Path | str, line: int) -> tuple[str, ...]:
-    commands = tuple(each.strip() for each in _lines(data, key, path, line))
-    for text in commands:
-        try:
-            if text.startswith(RUN):
-                parse_duration(text.removeprefix(RUN))
+    def _choose_values(self, lists: Values, number: int) -> None:
+        for name, entries in lists.items():
+            index = number if number < 2 else sha256(f"{name}/{number}".encode()).digest()[0]
+            entry = entries[index % len(entries)] if isinstance(entries, tuple) else entries
+            if isinstance(entry, str):
+                self.values[name] = entry
             else:
-                command_of(text)
-        except ValueError as error:
-            raise LessonError(path, line + data.lines[key], str(error)) from error
-    return commands
+                self.values |= {f"{name}.{key}": value for key, value in entry.items()}
+
+    def fill(self, data: Any) -> Any:
+        """Return a copy of YAML data in which the placeholders are replaced. Raises Mistake."""
+        if isinstance(data, str):
+            text = PLACEHOLDER.sub(self._look_up, data)
+            return PLACEHOLDER.sub(self._look_up, text)  # a value can contain placeholders, too
+        if isinstance(data, tuple):
+            return tuple(self.fill(entry) for entry in data)
+        filled = Mapping()
+        for key, value in data.items():
+            filled_key = self.fill(key)
+            filled[filled_key] = self.fill(value)
+            filled.lines[filled_key] = data.lines[key]
+        return filled
+
+    def _look_up(self, match: re.Match[str]) -> str:
+        self.characters_left -= len(self.values.get(match[1], ""))
+        if self.characters_left < 0:
+            raise Mistake(
+                f"the placeholders stand for more than {EXERCISE_VALUES_MAX} characters", *self.keys
+            )
+        return self.values.get(match[1], match[0])
 
 
-def _lines(data: Mapping, key: str, path: Path | str, line: int) -> tuple[str, ...]:
-    return keys.lines(data, key, path, line) if key in data else ()
+def _build_variant(exercise: Exercise, number: int) -> Variant:
+    """Raises LessonError and Mistake."""
+    written = _validate_variant(exercise, number)
+    variant = written.build_variant()
+    sentences = _describe_causes(exercise, number)
+    cause = written.causes[0].say if written.causes else ""
+    shown_in = written.shown_in
+    return replace(
+        variant,
+        number=number,
+        scene=written.scene or "cluster",
+        focus=written.focus,
+        explanation=written.explanation,
+        cause=cause,
+        other_causes={sentence: "" for sentence in sentences if sentence != cause} | written.not_causes,
+        within=written.within,
+        culprit=written.culprit,
+        decisive=tuple((entry.say, Part(entry.check, entry.arguments)) for entry in written.decisive),
+        shown_in=(shown_in.scene, shown_in.focus) if shown_in and shown_in.model_fields_set else (),
+    )
 
 
-def _mapping(data: Mapping, key: str, path: Path | str, line: int) -> Mapping:
-    found = data.get(key, Mapping())
-    if not isinstance(found, Mapping):
-        raise LessonError(path, line + data.lines[key], f"{key!r} must have keys and values")
-    return found
+def _validate_variant(exercise: Exercise, number: int) -> WrittenExercise:
+    """Fill the placeholders, drop the causes of other variants, and merge the one that is left."""
+    cause_index = number % max(1, len(exercise.causes))
+    data = Placeholders(exercise, number, cause_index).fill(exercise.document.data)
+    if not exercise.causes:
+        return replace(exercise.document, data=data).validate(WrittenExercise)
+    data["causes"] = (data["causes"][cause_index],)
+    replaced_keys = [key for key in REPLACED_BY_CAUSE if key in data["causes"][0]]
+    for key in replaced_keys:
+        data.pop(key, None)  # it can have placeholders that only other causes define
+    shared = replace(exercise.document, data=data).validate(WrittenExercise)
+    [cause] = shared.causes
+    changes = {key: getattr(cause, key) for key in replaced_keys}
+    changes |= {key: getattr(shared, key) + getattr(cause, key) for key in ADDED_BY_CAUSE}
+    explanations = [text for text in (shared.explanation, cause.explanation) if text]
+    return shared.replace(explanation="\n\n".join(explanations), **changes)
+
+
+def _describe_causes(exercise: Exercise, number: int) -> list[str]:
+    """Return the sentence of each cause, with the values that it would have in this variant."""
+    sentences = []
+    for index, data in enumerate(exercise.document.data.get("causes", ())):
+        filled = Placeholders(exercise, number, index).fill(data)
+        sentences.append(replace(exercise.document, data=filled).validate(CauseOutline).say)
+    return sentences

@@ -1,85 +1,76 @@
-"""Read what sliders and challenges share: the lines of an experiment, its series and its figures."""
+"""The keys that sliders and challenges share: the lines of an experiment, its series and its figures."""
 
 import re
-from collections.abc import Collection, Iterator
+from functools import cached_property
 from inspect import signature
-from pathlib import Path
+from typing import Annotated, Self
 
-from courses.catalogue import keys
-from courses.catalogue.lesson import LessonError
-from courses.catalogue.yaml_text import Mapping
-from k8sarch.sandbox.checks.experiments import STATISTICS, Experiment, Metric, Series
+from pydantic import Field, model_validator
+
+from courses.catalogue.document import Mistake, Model, require_known
+from courses.catalogue.fields import NOT_EMPTY, Arguments, Number, OneOf, ScriptLines, Text
+from k8sarch.sandbox.checks.experiments import STATISTICS, Metric, Series
 from k8sarch.sandbox.checks.gauges import GAUGES
 
-EXPERIMENT_KEYS = {"prepare", "run", "series", "figures"}
-SERIES_KEYS = {"label", "gauge", "with", "tone", "top"}
-FIGURE_NUMBERS = ("at_least", "at_most", "during", "above")
-FIGURE_KEYS = {"label", "of", "take", "unit", *FIGURE_NUMBERS}
-TONES = ("ok", "wait", "fail")
 WAIT = re.compile(r"run (\d{1,3}s|\$[a-z]+)")
 
 
-def experiment_of(data: Mapping, path: Path | str, line: int) -> Experiment:
-    prepare = keys.lines(data, "prepare", path, line) if "prepare" in data else ()
-    run = keys.lines(data, "run", path, line)
-    waits = [each for each in (*prepare, *run) if each.startswith("run ")]
-    if not all(map(WAIT.fullmatch, (*waits, run[-1]))):
-        raise LessonError(path, line + data.lines["run"], "a wait is like 'run 30s', and 'run' ends with one")
-    return Experiment(prepare, run, tuple(_series(data, path, line)))
+class WrittenSeries(Model):
+    """What a `gauge` measures in each second. With a `label` it gets a chart, whose axis reaches `top`."""
 
+    gauge: Annotated[str, OneOf("gauge", GAUGES)]
+    arguments: Arguments = {}
+    label: Text = ""
+    tone: Annotated[str, OneOf("tone", ("ok", "wait", "fail"))] = ""
+    top: Number = 1
 
-def metrics_of(data: Mapping, path: Path | str, line: int) -> tuple[Metric, ...]:
-    return tuple(
-        Metric(
-            name,
-            keys.text(each, "label", path, line),
-            one_of(each, "of", data["series"], path, line),
-            one_of(each, "take", STATISTICS, path, line),
-            keys.optional_text(each, "unit", path, line),
-            *(keys.number(each, key, path, line) if key in each else None for key in FIGURE_NUMBERS),
-        )
-        for name, each in entries(data, "figures", FIGURE_KEYS, path, line).items()
-    )
-
-
-def entries(data: Mapping, key: str, allowed: set[str], path: Path | str, line: int) -> dict[str, Mapping]:
-    """Read one or more names, each with keys and values."""
-    found = mapping(data, key, path, line)
-    if not found:
-        raise LessonError(path, line + keys.line_of(data, key), f"{key!r} is missing")
-    for name in found:
-        keys.known(mapping(found, name, path, line), allowed, path, line)
-    return found
-
-
-def mapping(data: Mapping, key: str, path: Path | str, line: int) -> Mapping:
-    """Read keys and values. There are none if `key` is missing."""
-    found = data.get(key, Mapping())
-    if not isinstance(found, Mapping):
-        raise LessonError(path, line + data.lines[key], f"{key!r} must have keys and values")
-    return found
-
-
-def one_of(data: Mapping, key: str, choices: Collection[str], path: Path | str, line: int) -> str:
-    found = data.get(key)
-    if not isinstance(found, str) or found not in choices:
-        raise LessonError(path, line + keys.line_of(data, key), f"{key!r} is one of {', '.join(choices)}")
-    return found
-
-
-def _series(data: Mapping, path: Path | str, line: int) -> Iterator[Series]:
-    for name, each in entries(data, "series", SERIES_KEYS, path, line).items():
-        gauge, arguments = one_of(each, "gauge", GAUGES, path, line), mapping(each, "with", path, line)
+    @model_validator(mode="after")
+    def _check_arguments(self) -> Self:
         try:
-            signature(GAUGES[gauge]).bind(None, **arguments)
+            signature(GAUGES[self.gauge]).bind(None, **self.arguments)
         except TypeError as error:
-            message = f"{gauge!r} cannot be used like this: {error}"
-            raise LessonError(path, line + each.lines["gauge"], message) from error
-        yield Series(
-            name,
-            gauge,
-            arguments,
-            keys.optional_text(each, "label", path, line),
-            one_of(each, "tone", TONES, path, line) if "tone" in each else "",
-            keys.number(each, "top", path, line) if "top" in each else 1,
-        )
+            raise Mistake(f"{self.gauge!r} cannot be used like this: {error}", "gauge") from error
+        return self
+
+
+class WrittenMetric(Model):
+    """One number that sums up the series `of`. With `at_least` or `at_most`, it is a goal."""
+
+    label: Text
+    series: str = Field(alias="of")
+    statistic: Annotated[str, OneOf("statistic", STATISTICS)] = Field(alias="take")
+    unit: Text = ""
+    at_least: Number | None = None
+    at_most: Number | None = None
+    during: Number | None = None
+    above: Number | None = None
+
+
+class ExperimentKeys(Model):
+    """`prepare` is played first. The `series` are measured during `run`, and the `figures` sum them up."""
+
+    prepare: ScriptLines = ()
+    run: ScriptLines
+    written_series: Annotated[dict[str, WrittenSeries], NOT_EMPTY] = Field(alias="series")
+    figures: Annotated[dict[str, WrittenMetric], NOT_EMPTY]
+
+    @model_validator(mode="after")
+    def _check_waits(self) -> Self:
+        waits = [line for line in (*self.prepare, *self.run) if line.startswith("run ")]
+        if not all(WAIT.fullmatch(line) for line in (*waits, self.run[-1])):
+            raise Mistake("a wait is like 'run 30s', and 'run' ends with one", "run")
+        return self
+
+    @model_validator(mode="after")
+    def _check_figures(self) -> Self:
+        for name, figure in self.figures.items():
+            require_known("series name", figure.series, self.written_series, "figures", name, "of")
+        return self
+
+    @cached_property
+    def series(self) -> tuple[Series, ...]:
+        return tuple(Series(name, **dict(series)) for name, series in self.written_series.items())
+
+    @cached_property
+    def metrics(self) -> tuple[Metric, ...]:
+        return tuple(Metric(name, **dict(figure)) for name, figure in self.figures.items())

@@ -8,10 +8,15 @@ from pathlib import Path
 from django.utils.html import escape
 from markdown_it.token import Token
 
-from courses.catalogue import keys
-from courses.catalogue.lesson import LessonError, Word
+from courses.catalogue.document import Document, Model
+from courses.catalogue.lesson import Word
 
-SECTIONS = ("terms", "everyday")
+
+class GlossaryFile(Model):
+    """The sentence that explains each word."""
+
+    terms: dict[str, str]
+    everyday: dict[str, str]
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,10 +31,10 @@ def read(path: Path) -> Glossary:
     """Read the glossary in `path`. A missing file gives an empty one. Raises LessonError."""
     if not path.exists():
         return Glossary()
-    data = keys.mapping_in(path)
-    if set(data) != set(SECTIONS):
-        raise LessonError(path, 1, f"a glossary must have the keys {' and '.join(SECTIONS)}")
-    return Glossary(*(tuple(Word(*each) for each in data[section].items()) for section in SECTIONS))
+    written = Document.read(path).validate(GlossaryFile)
+    terms = tuple(Word(term, message) for term, message in written.terms.items())
+    everyday = tuple(Word(term, message) for term, message in written.everyday.items())
+    return Glossary(terms, everyday)
 
 
 def mark_terms(tokens: list[Token], glossary: Glossary) -> tuple[Word, ...]:

@@ -1,18 +1,22 @@
-"""The immutable parts of a lesson. `lesson_file.py` reads them."""
+"""A lesson, and the parts that several kinds of blocks share. `lesson_file.py` reads them."""
 
-from dataclasses import dataclass, field, replace
-from itertools import compress, product, takewhile
-from pathlib import Path
-from typing import Any, ClassVar
+from dataclasses import dataclass, field
+from itertools import compress, takewhile
+from typing import Annotated, Any, ClassVar
 
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
+from pydantic import AfterValidator, ValidateAs, ValidationInfo
 
+from courses.catalogue.document import Mistake, Model, NamedModel
+from courses.catalogue.explain_block import Explain
+from courses.catalogue.fields import Line, OneOrMore, Text, must_match
+from courses.catalogue.figure import Figure
+from courses.catalogue.questions import Predict, Quiz
+from courses.catalogue.sliders import Slider
 from courses.catalogue.variant import Variant
-from courses.catalogue.yaml_text import Mapping
-from k8sarch.sandbox.checks import Explained, Incident, Named
+from k8sarch.sandbox.checks import Incident, Named
 from k8sarch.sandbox.checks import Part as JudgedPart
-from k8sarch.sandbox.checks.experiments import Experiment, Metric
 
 CAUSE = "the-cause"  # the name of the quiz that asks for the cause of an incident
 FORMS = {
@@ -32,25 +36,6 @@ FORMS = {
 def sort_key(number: str) -> tuple[int, ...]:
     """Sorts lesson 5.10 after 5.9."""
     return tuple(map(int, number.split(".")))
-
-
-class LessonError(ValueError):
-    """An invalid lesson. The message is "FILE:LINE: what is wrong"."""
-
-    def __init__(self, path: Path | str, line: int, message: str) -> None:
-        super().__init__(f"{path}:{line}: {message}")
-        self.path = str(path)
-        self.line = line
-        self.message = message
-
-
-@dataclass(frozen=True, slots=True)
-class Choice:
-    """An answer that a learner can pick. A wrong one names the misconception behind it."""
-
-    text: str
-    is_right: bool
-    misconception: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,134 +59,13 @@ class Prose:
     kind: str = "prose"
 
 
-@dataclass(frozen=True, slots=True)
-class Figure:
-    """`name` is a figure in `k8sarch/diagrams/figures/`, `data` its content."""
-
-    name: str
-    data: Mapping
-    caption: str
-    kind: str = "figure"
-
-
-@dataclass(frozen=True, slots=True)
-class Setting:
-    """What a slider changes. The thumb stands at `start`."""
-
-    name: str
-    label: str
-    values: tuple[str, ...]
-    start: str
-    unit: str
-
-    @property
-    def index(self) -> int:
-        return self.values.index(self.start)
-
-
-@dataclass(frozen=True, slots=True)
-class Slider:
-    """An experiment with settings. A position has one value of each. The `solutions` are the positions that
-    meet the goal. `claims` are what the text rests on: (position, name of a metric, least, most)."""
-
-    name: str
-    ask: str
-    because: str
-    settings: tuple[Setting, ...]
-    cluster: dict[str, Any]
-    files: dict[str, str]
-    experiment: Experiment
-    metrics: tuple[Metric, ...]
-    solutions: tuple[tuple[str, ...], ...]
-    claims: tuple[tuple[tuple[str, ...], str, int, int], ...]
-    kind: str = "slider"
-
-    @property
-    def positions(self) -> list[tuple[str, ...]]:
-        return list(product(*(each.values for each in self.settings)))
-
-    @property
-    def start(self) -> tuple[str, ...]:
-        return tuple(each.start for each in self.settings)
-
-    def moved_to(self, position: tuple[str, ...]) -> "Slider":
-        pairs = zip(self.settings, position, strict=True)
-        return replace(self, settings=tuple(replace(each, start=value) for each, value in pairs))
-
-
-@dataclass(frozen=True, slots=True)
-class Question:
-    """One thing to predict. `kind` is "choice", "number" or "shape".
-
-    `measure` and its `arguments` name the measurement of the sandbox that scores the answer against the
-    learner's own cluster.
-
-    - choice: `choices`, of which one is right if the measurement agrees.
-    - number: on a scale from `smallest` to `largest`. `nominal` is the approximate answer, for learners
-      without a cluster. `misconceptions` are (number, misconception). `yet` says what has not happened while
-      the time still runs.
-    - shape: references to pick, by the patterns in `among`. `wrong` are (pattern, misconception).
-    """
-
-    kind: str
-    ask: str
-    measure: str
-    arguments: Mapping
-    choices: tuple[Choice, ...] = ()
-    nominal: int = 0
-    misconceptions: tuple[tuple[int, str], ...] = ()
-    smallest: int = 0
-    largest: int = 0
-    unit: str = ""
-    yet: str = ""
-    within_percent: int = 0
-    among: tuple[str, ...] = ()
-    wrong: tuple[tuple[str, str], ...] = ()
-
-    @property
-    def pace(self) -> int:
-        """The step of the scale: 1, 2, 5, 10, 20, 50 and so on, so that there are a hundred steps or
-        fewer."""
-        least = (self.largest - self.smallest) / 100
-        return next(base * 10**power for power in range(9) for base in (1, 2, 5) if base * 10**power >= least)
-
-    @property
-    def middle(self) -> int:
-        """Where the thumb of the slider waits until the learner moves it. It must not reveal the answer."""
-        return (self.smallest + self.largest) // 2 // self.pace * self.pace
-
-    @property
-    def marks(self) -> tuple[int, ...]:
-        """The numbers under the scale: its ends and three evenly between them."""
-        span = self.largest - self.smallest
-        return tuple(self.smallest + span * quarter // 4 for quarter in range(5))
-
-
-@dataclass(frozen=True, slots=True)
-class Predict:
-    """Questions before the experiment: one, or two of different kinds. `because` is shown with the measured
-    result. `is_reviewable`: whether a review can ask the question again, without the cluster.
-    """
-
-    name: str
-    questions: tuple[Question, ...]
-    because: str
-    kind: str = "predict"
-    is_reviewable: bool = True
-
-    def question(self, kind: str) -> Question | None:
-        """The question of that kind, or None."""
-        return next((question for question in self.questions if question.kind == kind), None)
-
-
-@dataclass(frozen=True, slots=True)
-class Hint:
+class Hint(Model):
     """One step of help. `look` names what the learner should look at before the next one opens: a reference
-    with wildcards ("pods/shop/web-*"), a part of the page ("part:timers"), or "".
+    with wildcards ("pods/shop/web-*"), or a part of the page ("part:timers").
     """
 
-    say: str
-    look: str = ""
+    say: Text
+    look: Annotated[Text, must_match(r"(part:)?[a-z0-9*][a-z0-9./*-]*", "something to look at")] = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -282,30 +146,6 @@ class Task:
 
 
 @dataclass(frozen=True, slots=True)
-class Explain:
-    """The question after the experiment: how did an effect come about? The learner puts cards in order.
-    `asked` tells the sandbox how to make them from the history of the learner's cluster.
-    """
-
-    ask: str
-    asked: Explained
-    kind: str = "explain"
-
-
-@dataclass(frozen=True, slots=True)
-class Quiz:
-    """A quiz. The order of `choices` depends only on its name and texts, so that everybody sees the same
-    order.
-    """
-
-    name: str
-    ask: str
-    choices: tuple[Choice, ...]
-    because: str
-    kind: str = "quiz"
-
-
-@dataclass(frozen=True, slots=True)
 class File:
     """A manifest that the terminal of the lesson can read: `kubectl apply -f NAME`."""
 
@@ -314,16 +154,13 @@ class File:
     kind: str = "file"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Block:
+class Block(NamedModel):
     """The base of what a learner does besides the task, such as a tour. `progress.save_block` records that
     it is done. `is_self_reported`: the page may say so, because there is nothing to judge.
     """
 
+    kind: ClassVar[str]
     is_self_reported: ClassVar[bool] = True
-
-    name: str
-    kind: str
 
     @property
     def key(self) -> str:
@@ -486,3 +323,15 @@ class Lesson:
 
     def quiz(self, name: str) -> Quiz | None:
         return next((quiz for quiz in self.quizzes if quiz.name == name), None)
+
+
+def _find_lesson(number: str, info: ValidationInfo) -> Lesson:
+    assert info.context is not None, "the reader of the file passes the lessons by number"
+    if number not in info.context:
+        raise Mistake(f"there is no lesson {number}")
+    return info.context[number]
+
+
+NumberedLesson = Annotated[Lesson, ValidateAs(Line, str), AfterValidator(_find_lesson)]
+"""A lesson that a file of the course names by its number. The context has the lessons by number."""
+NumberedLessons = OneOrMore[NumberedLesson]

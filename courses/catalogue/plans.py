@@ -3,25 +3,29 @@
 They are in the file `plans.yaml` of the course.
 """
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from collections.abc import Mapping
 from pathlib import Path
+from typing import Annotated, Self
 
-from courses.catalogue import keys
-from courses.catalogue.lesson import Lesson
+from pydantic import AfterValidator, Field, model_validator
 
-PLAN_KEYS = {"slug", "title", "about", "before", "steps"}
-STEP_KEYS = {"title", "lesson", "minutes", "locked", "live", "ask", "skip"}
-QUESTION_KEYS = {"question", "right", "wrong"}
+from courses.catalogue.document import Derived, Document, Model
+from courses.catalogue.fields import Lines, Markdown, Number, OneOrMore, Single, Text
+from courses.catalogue.lesson import Lesson, NumberedLesson
 
 
-@dataclass(frozen=True, slots=True)
-class PlanQuestion:
+class PlanQuestion(Model):
     """A question to the class, as plain text. One for discussion has no answers."""
 
-    text: str
-    right: str = ""
-    wrong: tuple[str, ...] = ()
+    text: Text = Field(alias="question")
+    right: Text = ""
+    wrong: Lines = ()
+
+    @model_validator(mode="after")
+    def _require_both_answers(self) -> Self:
+        if self.right or self.wrong:
+            self.require("right", "wrong")
+        return self
 
     @property
     def choices(self) -> list[str]:
@@ -29,21 +33,29 @@ class PlanQuestion:
         return sorted(filter(None, [self.right, *self.wrong]), key=str.casefold)
 
 
-@dataclass(frozen=True, slots=True)
-class PlanStep:
-    """`begins` is in minutes after the start of the class. `lesson` is None for a break. `live` says what to
-    demonstrate, and `skip` what to leave out if time is short. `is_locked`: the instructor controls the
-    clocks.
+class PlanStep(Model):
+    """A `lesson`, or something else with a `title`, such as a break. `live` says what to demonstrate, and
+    `skip` what to leave out if time is short. With `locked: true`, the instructor controls the clocks.
     """
 
-    begins: int
-    minutes: int
-    title: str
-    lesson: Lesson | None
-    live: str
-    ask: tuple[PlanQuestion, ...]
-    skip: str
-    is_locked: bool
+    begins: Derived[int] = 0  # minutes after the start of the class
+    minutes: Number
+    title: Text = ""
+    lesson: Single[NumberedLesson] | None = None
+    live: Text
+    ask: tuple[PlanQuestion, ...] = ()
+    skip: Text = ""
+    locked: Text = ""
+
+    @model_validator(mode="after")
+    def _require_title(self) -> Self:
+        if self.lesson is None:
+            self.require("title")
+        return self
+
+    @property
+    def is_locked(self) -> bool:
+        return self.locked == "true"
 
     @property
     def clock(self) -> str:
@@ -51,61 +63,36 @@ class PlanStep:
         return f"{self.begins // 60}:{self.begins % 60:02d}"
 
 
-@dataclass(frozen=True, slots=True)
-class Plan:
-    """`before` is what the instructor prepares."""
+def _schedule_steps(steps: tuple[PlanStep, ...]) -> tuple[PlanStep, ...]:
+    """Give each step its beginning, and the title of its lesson if it has one."""
+    scheduled = []
+    begins = 0
+    for step in steps:
+        scheduled.append(step.replace(begins=begins, title=step.lesson.title if step.lesson else step.title))
+        begins += step.minutes
+    return tuple(scheduled)
 
-    slug: str
-    title: str
-    about: str
-    before: tuple[str, ...]
-    steps: tuple[PlanStep, ...]
+
+class Plan(Model):
+    """The plan for one class. `before` is what the instructor prepares."""
+
+    slug: Text
+    title: Text
+    about: Text
+    before: OneOrMore[Markdown]
+    steps: Annotated[tuple[PlanStep, ...], AfterValidator(_schedule_steps)]
 
     @property
     def lessons(self) -> tuple[Lesson, ...]:
         return tuple(step.lesson for step in self.steps if step.lesson)
 
 
+class PlansFile(Model):
+    plans: tuple[Plan, ...]
+
+
 def read(path: Path, by_number: Mapping[str, Lesson]) -> tuple[Plan, ...]:
     """Read the file. Returns no plans if the course has none. Raises LessonError."""
     if not path.exists():
         return ()
-    data = keys.mapping_in(path, {"plans"})
-    return tuple(
-        Plan(
-            slug=keys.text(plan, "slug", path, 0),
-            title=keys.text(plan, "title", path, 0),
-            about=keys.text(plan, "about", path, 0),
-            before=keys.prose_lines(plan, "before", path, 0),
-            steps=tuple(_steps(plan, path, by_number)),
-        )
-        for plan in keys.mappings(data, "plans", PLAN_KEYS, path, 0)
-    )
-
-
-def _steps(plan: keys.Mapping, path: Path, by_number: Mapping[str, Lesson]) -> Iterable[PlanStep]:
-    """The steps of a plan, each with its beginning. A step with a lesson has the title of that lesson."""
-    begins = 0
-    for step in keys.mappings(plan, "steps", STEP_KEYS, path, 0):
-        lesson = keys.lessons(step, "lesson", by_number, path, 0)[0] if "lesson" in step else None
-        minutes = keys.number(step, "minutes", path, 0)
-        yield PlanStep(
-            begins=begins,
-            minutes=minutes,
-            title=lesson.title if lesson else keys.text(step, "title", path, 0),
-            lesson=lesson,
-            live=keys.text(step, "live", path, 0),
-            ask=tuple(questions_in(step, path)),
-            skip=keys.optional_text(step, "skip", path, 0),
-            is_locked=keys.optional_text(step, "locked", path, 0) == "true",
-        )
-        begins += minutes
-
-
-def questions_in(step: keys.Mapping, path: Path) -> Iterable[PlanQuestion]:
-    for each in keys.mappings(step, "ask", QUESTION_KEYS, path, 0) if "ask" in step else ():
-        text = keys.text(each, "question", path, 0)
-        if "right" in each or "wrong" in each:
-            yield PlanQuestion(text, keys.text(each, "right", path, 0), keys.lines(each, "wrong", path, 0))
-        else:
-            yield PlanQuestion(text)
+    return Document.read(path).validate(PlansFile, context=by_number).plans

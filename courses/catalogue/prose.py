@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Mapping, Sequence
-from pathlib import Path
 from typing import Any
 
 from django.utils.html import escape
@@ -15,7 +14,7 @@ from pygments.formatters import HtmlFormatter
 from pygments.lexers import get_lexer_by_name
 from pygments.util import ClassNotFound
 
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import Mistake
 from k8sarch import components
 
 SHAPE = re.compile(r"[a-zA-Z0-9*][a-zA-Z0-9./>*_-]*", re.ASCII)
@@ -29,7 +28,7 @@ class LessonMarkdown(MarkdownIt):
     """CommonMark with tables."""
 
     def validateLink(self, url: str) -> bool:
-        """Accept every URL here. `check_token` refuses bad ones and can name the line."""
+        """Accept every URL here. `check_token` refuses bad ones and says why."""
         return True
 
 
@@ -138,48 +137,44 @@ def render(tokens: list[Token]) -> str:
     return str(MARKDOWN.renderer.render(tokens, MARKDOWN.options, {}))
 
 
-def inline(text: str, path: Path | str = "a text", line: int = 0) -> str:
-    """Render one line of Markdown. Raises LessonError with `path` and `line`."""
+def inline(text: str) -> str:
+    """Render one line of Markdown. Raises Mistake."""
     tokens = MARKDOWN.parseInline(text)
     for token in tokens:
-        check_token(token, path, line)
+        check_token(token)
     return render(tokens)
 
 
-def check_inline(text: str, path: Path | str, line: int) -> None:
-    """Raise the LessonError that `inline` would raise."""
+def check_inline(text: str) -> str:
+    """Return `text` unchanged, or raise the Mistake that `inline` would raise."""
     if "[" in text or "<" in text:  # only links and images can be invalid, and most lines have none
-        inline(text, path, line)
+        inline(text)
+    return text
 
 
 def paragraphs(text: str) -> str:
-    """Render Markdown with blocks. Raises LessonError."""
+    """Render Markdown with blocks. Raises Mistake."""
     tokens = MARKDOWN.parse(text)
     for token in tokens:
-        check_token(token, "a text", 0)
+        check_token(token)
     return render(tokens)
 
 
-def check_token(token: Token, path: Path | str, lines_before: int) -> None:
-    """Check a token and its links, and turn links to shapes into words that highlight them. Raises
-    LessonError.
-    """
-    line = lines_before + (token.map[0] if token.map else 0) + 1
+def check_token(token: Token) -> None:
+    """Check the links of a token, and turn those to shapes into words that highlight them. Raises Mistake."""
     for child in token.children or ():
         if child.type == "image":
-            raise LessonError(path, line, "pictures are not allowed; use a figure")
+            raise Mistake("pictures are not allowed; use a figure")
         if child.type == "link_open":
-            _check_link(child, path, line)
+            _check_link(child)
 
 
-def _check_link(link: Token, path: Path | str, line: int) -> None:
+def _check_link(link: Token) -> None:
     href = str(link.attrs.get("href", ""))
     if href.startswith("shape:"):
         shape = href.removeprefix("shape:")
         if not SHAPE.fullmatch(shape):
-            raise LessonError(
-                path, line, f"{href!r} is not the name of a shape, such as shape:machines/worker-2"
-            )
+            raise Mistake(f"{href!r} is not the name of a shape, such as shape:machines/worker-2")
         link.attrs = _shape_attributes(shape)
     elif not SAFE_LINK.fullmatch(href):
-        raise LessonError(path, line, f"{href!r} is not allowed; use https://, /our/page, #part or shape:")
+        raise Mistake(f"{href!r} is not allowed; use https://, /our/page, #part or shape:")

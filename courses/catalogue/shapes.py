@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from fnmatch import fnmatchcase
 from itertools import chain
 
-from courses.catalogue.lesson import Question
+from courses.catalogue.questions import Question
 from k8sarch.components import COMPONENTS, NAMES, named_by
 
 PROGRAMS: dict[str, tuple[str, ...]] = {

@@ -1,107 +1,149 @@
-"""Read a `slider` block, and make the experiment for one position of it."""
+"""The block `slider`: an experiment with settings, which the learner moves."""
 
 import re
-from collections.abc import Iterator
-from dataclasses import replace
-from pathlib import Path
+from itertools import product
+from typing import Annotated, Any, ClassVar, Self
 
-from courses.catalogue import experiments, keys
-from courses.catalogue.lesson import Lesson, LessonError, Setting, Slider
-from courses.catalogue.yaml_text import Mapping
+from pydantic import ValidateAs, model_validator
+
+from courses.catalogue.document import Derived, Expected, Mistake, Model, NamedModel, require_known
+from courses.catalogue.experiments import ExperimentKeys
+from courses.catalogue.fields import NOT_EMPTY, Line, Lines, OneOrMore, Text, must_match
 from courses.limits import SLIDER_POSITIONS_MAX
 from k8sarch.cluster import ClusterSpec, SpecError, spec_from
 from k8sarch.sandbox.checks.experiments import Experiment, Recording
 from k8sarch.sandbox.web.manifest import with_documents
 
-KEYS = experiments.EXPERIMENT_KEYS | {"ask", "cluster", "settings", "files", "solutions", "claims", "because"}
-SETTING_KEYS = {"label", "values", "start", "unit"}
 SMALL_CLUSTER = {"control_planes": "1", "workers": "2", "zones": "1"}
 VARIABLE = re.compile(r"\$([a-z]+)")
-CLAIM = re.compile(r"(\d+)(?:\.\.(\d+))?")
+BOUNDS = re.compile(r"(\d+)(?:\.\.(\d+))?")
 
 
-def read(name: str, content: str, path: Path | str, line: int) -> Slider:
-    data = keys.mapping(content, KEYS, path, line)
-    keys.name(name, "slider", path, line)
-    slider = Slider(
-        name=name,
-        ask=keys.text(data, "ask", path, line),
-        because=keys.text(data, "because", path, line),
-        settings=tuple(_settings(data, path, line)),
-        cluster=SMALL_CLUSTER | experiments.mapping(data, "cluster", path, line),
-        files=experiments.mapping(data, "files", path, line),
-        experiment=experiments.experiment_of(data, path, line),
-        metrics=experiments.metrics_of(data, path, line),
-        solutions=tuple(tuple(each.split()) for each in keys.lines(data, "solutions", path, line)),
-        claims=tuple(_claims(data, path, line)),
+def _parse_bounds(text: str) -> tuple[int, int]:
+    match = BOUNDS.fullmatch(text)
+    if match is None:
+        raise Expected("like 6 or 30..34")
+    return int(match[1]), int(match[2] or match[1])
+
+
+Position = tuple[str, ...]  # one value of each setting
+Bounds = Annotated[tuple[int, int], ValidateAs(str, _parse_bounds)]
+SettingName = Annotated[str, must_match("[a-z]+", "a name of lowercase letters")]
+
+
+class Setting(Model):
+    """What a slider changes. The thumb stands at `start`, by default at the first value."""
+
+    name: Derived[str] = ""
+    label: Text
+    values: Lines
+    start: str = ""
+    unit: Text = ""
+
+    @model_validator(mode="after")
+    def _check_values(self) -> Self:
+        if len(self.values) < 2:
+            raise Mistake("a setting has two or more values", "values")
+        if "start" in self.model_fields_set:
+            require_known("value", self.start, self.values, "start")
+        return self
+
+    @property
+    def index(self) -> int:
+        return self.values.index(self.start)
+
+
+def _name_settings(settings: dict[str, Setting]) -> tuple[Setting, ...]:
+    """Give each setting its name and its start."""
+    return tuple(
+        setting.replace(name=name, start=setting.start or setting.values[0])
+        for name, setting in settings.items()
     )
-    if len(slider.settings) > 2 or len(slider.positions) > SLIDER_POSITIONS_MAX:
-        raise LessonError(path, line, f"a slider has at most 2 settings and {SLIDER_POSITIONS_MAX} positions")
-    for position in (*slider.solutions, *(claim[0] for claim in slider.claims)):
-        if position not in slider.positions:
-            raise LessonError(path, line, f"{' '.join(position)!r} is not a position of this slider")
-    try:
-        _spec(slider, slider.start)
-    except SpecError as error:
-        raise LessonError(path, line + keys.line_of(data, "cluster"), str(error)) from error
-    return slider
 
 
-def setup_at(lesson: Lesson, slider: Slider, position: tuple[str, ...]) -> tuple[ClusterSpec, Experiment]:
-    """Return the cluster and the experiment for these values of the settings."""
-    files = lesson.files | {name: _filled(text, slider, position) for name, text in slider.files.items()}
-    prepare, run = (
-        tuple(with_documents(_filled(line, slider, position), files) for line in lines)
-        for lines in (slider.experiment.prepare, slider.experiment.run)
-    )
-    return _spec(slider, position), replace(slider.experiment, prepare=prepare, run=run)
+class Slider(NamedModel, ExperimentKeys):
+    """An experiment with one or two `settings`. A position has one value of each, with a space between them.
+    The `solutions` are the positions that meet the goal. `claims` has the figures that the text rests on.
+    """
 
+    kind: ClassVar[str] = "slider"
 
-def false_claims(slider: Slider, position: tuple[str, ...], recording: Recording) -> list[str]:
-    """Say where the `solutions` and `claims` of a slider differ from the run at this position."""
-    values = {each.name: each.value(recording) for each in slider.metrics}
-    found = [
-        f"{name} is {values[name]}, not {least}..{most}"
-        for at, name, least, most in slider.claims
-        if at == position and not least <= values[name] <= most
+    ask: Text
+    because: Text
+    settings: Annotated[
+        tuple[Setting, ...], ValidateAs(Annotated[dict[SettingName, Setting], NOT_EMPTY], _name_settings)
     ]
-    is_met = all(each.is_met(recording) for each in slider.metrics)
-    if is_met != (position in slider.solutions):
-        found.append(f"the goal is {'met' if is_met else 'missed'} with {values}")
-    return [f"At {' '.join(position)}, {each}." for each in found]
+    cluster: dict[str, Any] = {}
+    files: dict[str, str] = {}
+    solutions: OneOrMore[Annotated[Position, ValidateAs(Line, lambda text: tuple(text.split()))]]
+    claims: Annotated[dict[str, dict[str, Bounds]], NOT_EMPTY] = {}
 
+    @model_validator(mode="after")
+    def _check_positions(self) -> Self:
+        if len(self.settings) > 2 or len(self.positions) > SLIDER_POSITIONS_MAX:
+            raise Mistake(f"a slider has at most 2 settings and {SLIDER_POSITIONS_MAX} positions")
+        for position in self.solutions:
+            self._require_position(position, "solutions")
+        for text, bounds_by_figure in self.claims.items():
+            self._require_position(tuple(text.split()), "claims", text)
+            for name in bounds_by_figure:
+                require_known("figure", name, self.figures, "claims", text, name)
+        return self
 
-def _filled(text: str, slider: Slider, position: tuple[str, ...]) -> str:
-    values = {each.name: value for each, value in zip(slider.settings, position, strict=True)}
-    return VARIABLE.sub(lambda match: values.get(match[1], match[0]), text)
+    def _require_position(self, position: Position, *keys: str) -> None:
+        if position not in self.positions:
+            raise Mistake(f"{' '.join(position)!r} is not a position of this slider", *keys)
 
+    @model_validator(mode="after")
+    def _check_cluster(self) -> Self:
+        try:
+            self._build_spec(self.start)
+        except SpecError as error:
+            raise Mistake(str(error), "cluster") from error
+        return self
 
-def _spec(slider: Slider, position: tuple[str, ...]) -> ClusterSpec:
-    return spec_from(
-        {
-            key: _filled(value, slider, position) if isinstance(value, str) else value
-            for key, value in slider.cluster.items()
+    @property
+    def positions(self) -> list[Position]:
+        return list(product(*(setting.values for setting in self.settings)))
+
+    @property
+    def start(self) -> Position:
+        return tuple(setting.start for setting in self.settings)
+
+    def moved_to(self, position: Position) -> Self:
+        """The slider with its thumbs at `position`."""
+        pairs = zip(self.settings, position, strict=True)
+        return self.replace(settings=tuple(setting.replace(start=value) for setting, value in pairs))
+
+    def build_run(self, position: Position, lesson_files: dict[str, str]) -> tuple[ClusterSpec, Experiment]:
+        """Return the cluster and the experiment for these values of the settings."""
+        files = lesson_files | {name: self._fill(text, position) for name, text in self.files.items()}
+        prepare = tuple(with_documents(self._fill(line, position), files) for line in self.prepare)
+        run = tuple(with_documents(self._fill(line, position), files) for line in self.run)
+        return self._build_spec(position), Experiment(prepare, run, self.series)
+
+    def find_false_claims(self, position: Position, recording: Recording) -> list[str]:
+        """Say where the `solutions` and `claims` differ from the run at this position."""
+        values = {metric.name: metric.value(recording) for metric in self.metrics}
+        differences = [
+            f"{name} is {values[name]}, not {least}..{most}"
+            for text, bounds_by_figure in self.claims.items()
+            for name, (least, most) in bounds_by_figure.items()
+            if tuple(text.split()) == position and not least <= values[name] <= most
+        ]
+        is_met = all(metric.is_met(recording) for metric in self.metrics)
+        if is_met != (position in self.solutions):
+            differences.append(f"the goal is {'met' if is_met else 'missed'} with {values}")
+        return [f"At {' '.join(position)}, {difference}." for difference in differences]
+
+    def _fill(self, text: str, position: Position) -> str:
+        """Replace each $setting in `text` by its value."""
+        values = {setting.name: value for setting, value in zip(self.settings, position, strict=True)}
+        return VARIABLE.sub(lambda match: values.get(match[1], match[0]), text)
+
+    def _build_spec(self, position: Position) -> ClusterSpec:
+        cluster = {
+            key: self._fill(value, position) if isinstance(value, str) else value
+            for key, value in self.cluster.items()
         }
-    )
-
-
-def _settings(data: Mapping, path: Path | str, line: int) -> Iterator[Setting]:
-    for name, each in experiments.entries(data, "settings", SETTING_KEYS, path, line).items():
-        values = keys.lines(each, "values", path, line)
-        if not VARIABLE.fullmatch(f"${name}") or len(values) < 2:
-            message = "a setting has a name of lowercase letters, and two or more values"
-            raise LessonError(path, line + each.lines["values"], message)
-        start = experiments.one_of(each, "start", values, path, line) if "start" in each else values[0]
-        label, unit = keys.text(each, "label", path, line), keys.optional_text(each, "unit", path, line)
-        yield Setting(name, label, values, start, unit)
-
-
-def _claims(data: Mapping, path: Path | str, line: int) -> Iterator[tuple[tuple[str, ...], str, int, int]]:
-    if "claims" not in data:
-        return
-    for position, claims in experiments.entries(data, "claims", set(data["figures"]), path, line).items():
-        for name, text in claims.items():
-            match = CLAIM.fullmatch(str(text))
-            if match is None:
-                raise LessonError(path, line + claims.lines[name], "a claim is like 6 or 30..34")
-            yield tuple(position.split()), name, int(match[1]), int(match[2] or match[1])
+        return spec_from(SMALL_CLUSTER | cluster)

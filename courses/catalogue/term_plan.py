@@ -1,35 +1,62 @@
 """The plan for a whole term, in the file `term.yaml` of a course. It is read when it is first needed."""
 
-from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
+from typing import Annotated
 
 from django.conf import settings
+from pydantic import Field, ValidateAs
 
 from courses import catalogue
-from courses.catalogue import exercises, keys, plans
+from courses.catalogue import exercises
+from courses.catalogue.document import Document, Mistake, Model
 from courses.catalogue.exercises import Exercise
-from courses.catalogue.lesson import Lesson, LessonError
+from courses.catalogue.fields import Line, OneOrMore, Single, Text
+from courses.catalogue.lesson import Lesson, NumberedLesson, NumberedLessons
 from courses.catalogue.plans import PlanQuestion
 
-WEEK_KEYS = {"title", "about", "notes", "ask", "in_class", "at_home", "exercises"}
+
+def _find_practice_task(slug: str) -> Exercise:
+    task = exercises.find(slug)
+    if task is None:
+        raise Mistake(f"there is no practice task {slug}")
+    return task
 
 
-@dataclass(frozen=True, slots=True)
-class PlannedWeek:
-    """`questions` are by the number of their lesson; those of the opening are under ""."""
+class TaughtLesson(Model):
+    """A lesson that is taught in class, and the questions to ask about it."""
 
-    title: str
-    about: str
-    notes: str
-    in_class: tuple[Lesson, ...]
-    at_home: tuple[Lesson, ...]
-    exercises: tuple[Exercise, ...]
-    questions: dict[str, tuple[PlanQuestion, ...]]
+    lesson: Single[NumberedLesson]
+    ask: tuple[PlanQuestion, ...] = ()
+
+
+class PlannedWeek(Model):
+    """One week of the term. `ask` has the questions that open the class."""
+
+    title: Text
+    about: Text
+    notes: Text
+    ask: tuple[PlanQuestion, ...] = ()
+    taught: tuple[TaughtLesson, ...] = Field(alias="in_class")
+    at_home: NumberedLessons
+    exercises: OneOrMore[Annotated[Exercise, ValidateAs(Line, _find_practice_task)]] = ()
+
+    @property
+    def in_class(self) -> tuple[Lesson, ...]:
+        return tuple(entry.lesson for entry in self.taught)
+
+    @property
+    def questions(self) -> dict[str, tuple[PlanQuestion, ...]]:
+        """The questions by the number of their lesson. Those of the opening are under ""."""
+        return {"": self.ask} | {entry.lesson.number: entry.ask for entry in self.taught}
 
     @property
     def home_minutes(self) -> int:
-        return sum(each.minutes for each in self.at_home) + sum(each.minutes for each in self.exercises)
+        return sum(lesson.minutes for lesson in self.at_home) + sum(task.minutes for task in self.exercises)
+
+
+class TermFile(Model):
+    weeks: tuple[PlannedWeek, ...]
 
 
 def current() -> tuple[PlannedWeek, ...]:
@@ -42,26 +69,4 @@ def current() -> tuple[PlannedWeek, ...]:
 def _read(path: Path) -> tuple[PlannedWeek, ...]:
     if not path.exists():
         return ()
-    data = keys.mapping_in(path, {"weeks"})
-    return tuple(_week(each, path) for each in keys.mappings(data, "weeks", WEEK_KEYS, path, 0))
-
-
-def _week(data: keys.Mapping, path: Path) -> PlannedWeek:
-    by_number = catalogue.current().by_number
-    questions, taught, tasks = {"": tuple(plans.questions_in(data, path))}, [], []
-    for step in keys.mappings(data, "in_class", {"lesson", "ask"}, path, 0):
-        taught.append(keys.lessons(step, "lesson", by_number, path, 0)[0])
-        questions[taught[-1].number] = tuple(plans.questions_in(step, path))
-    for slug in keys.lines(data, "exercises", path, 0) if "exercises" in data else ():
-        if (task := exercises.find(slug)) is None:
-            raise LessonError(path, data.lines["exercises"], f"there is no practice task {slug}")
-        tasks.append(task)
-    return PlannedWeek(
-        title=keys.text(data, "title", path, 0),
-        about=keys.text(data, "about", path, 0),
-        notes=keys.text(data, "notes", path, 0),
-        in_class=tuple(taught),
-        at_home=keys.lessons(data, "at_home", by_number, path, 0),
-        exercises=tuple(tasks),
-        questions=questions,
-    )
+    return Document.read(path).validate(TermFile, context=catalogue.current().by_number).weeks

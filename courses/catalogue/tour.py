@@ -1,30 +1,27 @@
-"""Read the block `tour`: steps through one recorded run of the lesson's cluster."""
+"""The block `tour`: steps through one recorded run of the lesson's cluster."""
 
 from dataclasses import dataclass
 from hashlib import sha256
-from pathlib import Path
+from typing import Annotated, ClassVar, Self
 
-from courses.catalogue import keys, prose, scenes
-from courses.catalogue.lesson import Block, Lesson, LessonError
-from courses.catalogue.yaml_text import Mapping
+from pydantic import Field, model_validator
+
+from courses.catalogue import prose
+from courses.catalogue.document import Mistake, Model
+from courses.catalogue.fields import (
+    NOT_EMPTY,
+    ComponentKey,
+    Focus,
+    Markdown,
+    OneOrMore,
+    Reference,
+    Scene,
+    ScriptLines,
+    Text,
+)
+from courses.catalogue.lesson import Block, Lesson
 from k8sarch.components import COMPONENTS, Component
 from k8sarch.sandbox.web.tour_shots import TYPED, Shot
-
-KEYS = {"setup", "steps"}
-STEP_KEYS = {
-    "title",
-    "say",
-    "do",
-    "scene",
-    "focus",
-    "names",
-    "adds",
-    "ask",
-    "right",
-    "wrong",
-    "recall",
-    "next",
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,29 +33,50 @@ class Guess:
     is_right: bool
 
 
-@dataclass(frozen=True, slots=True)
-class TourStep:
-    """`lines` lead from the step before to this one. `names` are marked in the picture, and `adds` are drawn
-    from now on. `recall` has the job of each component to name. `next` labels the button that goes on.
+class TourStep(Model):
+    """One step. `do` leads from the step before to this one. `names` are marked in the picture, and `adds`
+    are drawn from now on. `right` and `wrong` have the reply to each answer to `ask`. `recall` has the job of
+    each component to name. `next` labels the button that goes on.
     """
 
-    title: str
-    say: tuple[str, ...]
-    lines: tuple[str, ...]
-    scene: str
-    focus: str
-    names: tuple[str, ...]
-    adds: tuple[str, ...]
-    ask: str
-    guesses: tuple[Guess, ...]
-    recall: tuple[tuple[Component, str], ...]
-    next: str
+    title: Text
+    say: OneOrMore[Markdown]
+    lines: ScriptLines = Field((), alias="do")
+    scene: Scene = ""
+    focus: Focus = ""
+    names: OneOrMore[Reference] = ()
+    adds: OneOrMore[Reference] = ()
+    ask: Text = ""
+    right: Annotated[dict[str, Text], NOT_EMPTY] = {}
+    wrong: Annotated[dict[str, Text], NOT_EMPTY] = {}
+    jobs: Annotated[dict[ComponentKey, Text], NOT_EMPTY] = Field({}, alias="recall")
+    next: Text = ""
+
+    @model_validator(mode="after")
+    def _require_answers(self) -> Self:
+        if self.ask:
+            self.require("right", "wrong")
+        return self
+
+    @property
+    def guesses(self) -> tuple[Guess, ...]:
+        """The answers to `ask`, in an order that depends only on their texts."""
+        if not self.ask:
+            return ()
+        guesses = [Guess(text, reply, is_right=True) for text, reply in self.right.items()]
+        guesses += [Guess(text, reply, is_right=False) for text, reply in self.wrong.items()]
+        return tuple(sorted(guesses, key=lambda guess: sha256(guess.text.encode()).digest()))
+
+    @property
+    def recall(self) -> tuple[tuple[Component, str], ...]:
+        """The components to name, each with its job."""
+        return tuple((COMPONENTS[key], job) for key, job in self.jobs.items())
 
     @property
     def html(self) -> str:
         tokens = prose.MARKDOWN.parse("\n\n".join(self.say))
         for token in tokens:
-            prose.check_token(token, self.title, 0)
+            prose.check_token(token)
         prose.link_components(tokens)
         return prose.render(tokens)
 
@@ -69,16 +87,22 @@ class TourStep:
 
     @property
     def recall_choices(self) -> list[Component]:
-        return sorted((component for component, _job in self.recall), key=lambda each: each.name.lower())
+        return sorted((COMPONENTS[key] for key in self.jobs), key=lambda component: component.name.lower())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
 class Tour(Block):
-    """`setup` is played before the first step, and is not shown."""
+    """A guided tour. `setup` is played before the first step, and is not shown."""
 
-    setup: tuple[str, ...]
+    kind: ClassVar[str] = "tour"
+
+    setup: ScriptLines = ()
     steps: tuple[TourStep, ...]
-    kind: str = "tour"
+
+    @model_validator(mode="after")
+    def _check_length(self) -> Self:
+        if len(self.steps) < 2:
+            raise Mistake("a tour needs at least two steps", "steps")
+        return self
 
     @property
     def summary(self) -> tuple[str, ...]:
@@ -95,46 +119,3 @@ class Tour(Block):
 
 def tour_of(lesson: Lesson) -> Tour | None:
     return next((block for block in lesson.blocks if isinstance(block, Tour)), None)
-
-
-def read(name: str, content: str, path: Path | str, line: int) -> Tour:
-    data = keys.mapping(content, KEYS, path, line)
-    steps = tuple(_step(each, path, line) for each in keys.mappings(data, "steps", STEP_KEYS, path, line))
-    if len(steps) < 2:
-        raise LessonError(path, line + data.lines["steps"], "a tour needs at least two steps")
-    return Tour(
-        name=name, setup=keys.lines(data, "setup", path, line) if "setup" in data else (), steps=steps
-    )
-
-
-def _step(data: Mapping, path: Path | str, line: int) -> TourStep:
-    recall = _pairs(data, "recall", path, line) if "recall" in data else {}
-    if not recall.keys() <= COMPONENTS.keys():
-        raise LessonError(path, line + data.lines["recall"], f"the components are {', '.join(COMPONENTS)}")
-    guesses = [
-        Guess(text, reply, is_right=key == "right")
-        for key in (("right", "wrong") if "ask" in data else ())
-        for text, reply in _pairs(data, key, path, line).items()
-    ]
-    return TourStep(
-        title=keys.text(data, "title", path, line),
-        say=keys.prose_lines(data, "say", path, line),
-        lines=keys.lines(data, "do", path, line) if "do" in data else (),
-        scene=scenes.scene_of(data, path, line),
-        focus=scenes.focus_of(data, path, line),
-        names=scenes.patterns_of(data, "names", path, line),
-        adds=scenes.patterns_of(data, "adds", path, line),
-        ask=keys.optional_text(data, "ask", path, line),
-        guesses=tuple(sorted(guesses, key=lambda guess: sha256(guess.text.encode()).digest())),
-        recall=tuple((COMPONENTS[key], job) for key, job in recall.items()),
-        next=keys.optional_text(data, "next", path, line),
-    )
-
-
-def _pairs(data: Mapping, key: str, path: Path | str, line: int) -> dict[str, str]:
-    pairs = data.get(key)
-    if not isinstance(pairs, Mapping) or not pairs:
-        raise LessonError(
-            path, line + keys.line_of(data, key), f"{key!r} must map each of its keys to a text"
-        )
-    return {each: keys.text(pairs, each, path, line) for each in pairs}

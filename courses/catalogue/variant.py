@@ -1,6 +1,6 @@
 """One variant of an exercise. `exercises.py` makes it."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from k8sarch.sandbox.checks import Criteria, Part
@@ -14,23 +14,23 @@ class Variant:
     """The keys of docs/reference/exercise-format.md, with their values filled in. Texts are Markdown.
     `other_causes`: the wrong answers to the question about the cause, each with its misconception or ""."""
 
-    number: int
     spec: dict[str, Any]
-    scene: str
-    focus: str
     goal: str
     criteria: Criteria
     hints: tuple[str, ...]
     solution: tuple[str, ...]
     another: tuple[str, ...]
     wrong: tuple[str, ...]
-    explanation: str
-    cause: str
-    other_causes: dict[str, str]
-    within: int
-    culprit: str
-    decisive: tuple[tuple[str, Part], ...]
-    shown_in: tuple[str, ...]
+    number: int = 0
+    scene: str = "cluster"
+    focus: str = ""
+    explanation: str = ""
+    cause: str = ""
+    other_causes: dict[str, str] = field(default_factory=dict)
+    within: int = 0
+    culprit: str = ""
+    decisive: tuple[tuple[str, Part], ...] = ()
+    shown_in: tuple[str, ...] = ()
 
     @property
     def solution_text(self) -> str:

@@ -4,37 +4,32 @@ They are in the file `what-next.yaml` of the course. Each topic names the lesson
 left to learn. Its practice tasks are those that name it as their objective.
 """
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from collections.abc import Mapping
 from pathlib import Path
 
-from courses.catalogue import exercises, keys
-from courses.catalogue.lesson import Lesson
+from pydantic import Field, ValidationInfo, field_validator
 
-EXAM_KEYS = {"name", "title", "source", "domains"}
-DOMAIN_KEYS = {"title", "percent", "topics"}
-TOPIC_KEYS = {"topic", "lessons", "left", "reading"}
-PROJECT_KEYS = {"title", "about", "first", "lessons", "reading"}
-
-Pages = tuple[tuple[str, str], ...]  # titles and URLs
+from courses.catalogue import exercises
+from courses.catalogue.document import Derived, Document, Model
+from courses.catalogue.fields import Links, Markdown, Number, OneOrMore, Text
+from courses.catalogue.lesson import Lesson, NumberedLessons
 
 
-@dataclass(frozen=True, slots=True)
-class Topic:
-    """`left` says what neither lessons nor tasks cover. `exam` and `domain` say where the topic belongs."""
+class Topic(Model):
+    """An objective of an exam. `left` says what neither lessons nor tasks cover."""
 
-    exam: str
-    domain: str
-    title: str
-    lessons: tuple[Lesson, ...]
-    left: str
-    reading: Pages
+    exam: Derived[str] = ""
+    domain: Derived[str] = ""
+    title: Text = Field(alias="topic")
+    lessons: NumberedLessons = ()
+    left: Text = ""
+    reading: Links = ()
 
     @property
     def tasks(self) -> list[exercises.Exercise]:
         """The practice tasks for the topic. Their files are read on first use."""
         objective = (self.domain, self.title)
-        return [each for each in exercises.practice().values() if each.exams.get(self.exam) == objective]
+        return [task for task in exercises.practice().values() if task.exams.get(self.exam) == objective]
 
     @property
     def state(self) -> str:
@@ -44,21 +39,30 @@ class Topic:
         return "part" if self.left else "all"
 
 
-@dataclass(frozen=True, slots=True)
-class Domain:
+class Domain(Model):
     """A part of an exam, and how much it counts."""
 
-    title: str
-    percent: int
+    title: Text
+    percent: Number
     topics: tuple[Topic, ...]
 
+    def link_topics(self, exam: str) -> "Domain":
+        """Return the domain with topics that know where they belong."""
+        return self.replace(
+            topics=tuple(topic.replace(exam=exam, domain=self.title) for topic in self.topics)
+        )
 
-@dataclass(frozen=True, slots=True)
-class Exam:
-    name: str
-    title: str
-    source: Pages
+
+class Exam(Model):
+    name: Text
+    title: Text
+    source: Links = ()
     domains: tuple[Domain, ...]
+
+    @field_validator("domains")
+    @classmethod
+    def _link_topics(cls, domains: tuple[Domain, ...], info: ValidationInfo) -> tuple[Domain, ...]:
+        return tuple(domain.link_topics(exam=info.data.get("name", "")) for domain in domains)
 
     @property
     def topics(self) -> tuple[Topic, ...]:
@@ -79,24 +83,22 @@ class Exam:
         return sum(bool(topic.tasks) for topic in self.topics)
 
 
-@dataclass(frozen=True, slots=True)
-class Project:
-    """`first` is the first step. `lessons` prepare for the project."""
+class Project(Model):
+    """A project for a real cluster. `first` is the first step. `lessons` prepare for the project."""
 
-    title: str
-    about: str
-    first: str
-    lessons: tuple[Lesson, ...]
-    reading: Pages
+    title: Text
+    about: Text
+    first: Text
+    lessons: NumberedLessons
+    reading: Links = ()
 
 
-@dataclass(frozen=True, slots=True)
-class WhatNext:
+class WhatNext(Model):
     """`besides` says what the exams need besides knowledge, and `sources` where that is written."""
 
     exams: tuple[Exam, ...]
-    besides: tuple[str, ...]
-    sources: Pages
+    besides: OneOrMore[Markdown]
+    sources: Links = ()
     projects: tuple[Project, ...]
 
 
@@ -104,43 +106,4 @@ def read(path: Path, by_number: Mapping[str, Lesson]) -> WhatNext | None:
     """Read the file. Returns None if the course has none. Raises LessonError."""
     if not path.exists():
         return None
-    data = keys.mapping_in(path, {"exams", "besides", "sources", "projects"})
-    return WhatNext(
-        exams=tuple(
-            Exam(
-                name=keys.text(exam, "name", path, 0),
-                title=keys.text(exam, "title", path, 0),
-                source=keys.links(exam, "source", path, 0),
-                domains=tuple(_domains(exam, path, by_number)),
-            )
-            for exam in keys.mappings(data, "exams", EXAM_KEYS, path, 0)
-        ),
-        besides=keys.prose_lines(data, "besides", path, 0),
-        sources=keys.links(data, "sources", path, 0),
-        projects=tuple(
-            Project(
-                title=keys.text(project, "title", path, 0),
-                about=keys.text(project, "about", path, 0),
-                first=keys.text(project, "first", path, 0),
-                lessons=keys.lessons(project, "lessons", by_number, path, 0),
-                reading=keys.links(project, "reading", path, 0),
-            )
-            for project in keys.mappings(data, "projects", PROJECT_KEYS, path, 0)
-        ),
-    )
-
-
-def _domains(exam: keys.Mapping, path: Path, by_number: Mapping[str, Lesson]) -> Iterable[Domain]:
-    for domain in keys.mappings(exam, "domains", DOMAIN_KEYS, path, 0):
-        topics = tuple(
-            Topic(
-                exam=keys.text(exam, "name", path, 0),
-                domain=keys.text(domain, "title", path, 0),
-                title=keys.text(topic, "topic", path, 0),
-                lessons=keys.lessons(topic, "lessons", by_number, path, 0) if "lessons" in topic else (),
-                left=keys.optional_text(topic, "left", path, 0),
-                reading=keys.links(topic, "reading", path, 0),
-            )
-            for topic in keys.mappings(domain, "topics", TOPIC_KEYS, path, 0)
-        )
-        yield Domain(keys.text(domain, "title", path, 0), keys.number(domain, "percent", path, 0), topics)
+    return Document.read(path).validate(WhatNext, context=by_number)

@@ -34,6 +34,11 @@ class Mapping(dict[str, Any]):
         super().__init__()
         self.lines = {}
 
+    @property
+    def first_line(self) -> int:
+        """The line of the first key, or 0 if there is none."""
+        return min(self.lines.values(), default=0)
+
 
 def read(text: str) -> Any:
     """Read the single document in `text`. An empty text gives an empty mapping. Raises YamlError."""

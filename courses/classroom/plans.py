@@ -1,7 +1,6 @@
 """The plans that a class can follow on the console: those of the course, and one for each of its weeks."""
 
 import re
-from dataclasses import replace
 from math import ceil
 from string import punctuation
 
@@ -39,16 +38,21 @@ def plan_of(week: Week) -> Plan:
     numbers = set(week.assignments.filter(is_in_class=True).values_list("lesson", flat=True))
     lessons = {each.number: each for each in catalogue.current().lessons if each.number in numbers}
     asked: dict[str, list[PlanQuestion]] = {number: [] for number in ("", *lessons)}
-    for each in week.questions.all():
-        question = PlanQuestion(each.text, each.right, tuple(each.wrong.splitlines()))
-        asked.get(each.lesson, asked[""]).append(question)
-    steps = [
-        PlanStep(0, OPENING_MINUTES, _("Opening"), None, _literal(week.notes), tuple(asked[""]), "", False)
-    ]
+    # The models are built without validation, which is for the YAML of authors.
+    for row in week.questions.all():
+        wrong = tuple(row.wrong.splitlines())
+        question = PlanQuestion.model_construct(text=row.text, right=row.right, wrong=wrong)
+        asked.get(row.lesson, asked[""]).append(question)
+    opening = PlanStep.model_construct(
+        minutes=OPENING_MINUTES, title=_("Opening"), live=_literal(week.notes), ask=tuple(asked[""])
+    )
+    steps = [opening]
     for number, lesson in lessons.items():
         begins = steps[-1].begins + steps[-1].minutes
-        steps.append(replace(_step_for(lesson), begins=begins, ask=tuple(asked[number])))
-    return Plan(week.plan_slug, str(week), _literal(week.about), (), tuple(steps))
+        steps.append(_step_for(lesson).replace(begins=begins, ask=tuple(asked[number])))
+    return Plan.model_construct(
+        slug=week.plan_slug, title=str(week), about=_literal(week.about), before=(), steps=tuple(steps)
+    )
 
 
 def _step_for(lesson: Lesson) -> PlanStep:
@@ -69,7 +73,7 @@ def _step_for(lesson: Lesson) -> PlanStep:
     else:
         live = _("Learners work in pairs, each in their own cluster. Open the cluster of whoever is stuck.")
     minutes = 5 * ceil(lesson.minutes * CLASS_TIME_FACTOR / 5)
-    return PlanStep(0, minutes, lesson.title, lesson, live, (), "", False)
+    return PlanStep.model_construct(minutes=minutes, title=lesson.title, lesson=lesson, live=live)
 
 
 def _literal(text: str) -> str:

@@ -10,8 +10,8 @@ from asgiref.sync import sync_to_async
 from django.db import transaction
 
 from courses.authoring.proofs import prove
+from courses.catalogue.document import LessonError
 from courses.catalogue.exercises import Exercise
-from courses.catalogue.lesson import LessonError
 from courses.catalogue.variant import VARIANTS
 from courses.models import ClassExam, ExerciseAttempt
 from courses.practice import attempts

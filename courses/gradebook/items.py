@@ -14,8 +14,10 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
 from courses.catalogue.challenges import Challenge
-from courses.catalogue.lesson import Block, Explain, Lesson, Predict, Quiz, Task
+from courses.catalogue.explain_block import Explain
+from courses.catalogue.lesson import Block, Lesson, Task
 from courses.catalogue.point import Point
+from courses.catalogue.questions import Predict, Quiz
 from courses.models import ChainAttempt, ExerciseAttempt, LessonProgress, Prediction, QuizAnswer, TaskPass
 
 QUESTION_WEIGHT, TASK_WEIGHT = 1, 2

@@ -13,8 +13,10 @@ from django.utils.translation import gettext as _
 
 from courses import formats
 from courses.catalogue.challenges import Challenge
-from courses.catalogue.lesson import CAUSE, Choice, Explain, Lesson, Predict, Question, Quiz, Task
+from courses.catalogue.explain_block import Explain
+from courses.catalogue.lesson import CAUSE, Lesson, Task
 from courses.catalogue.point import Point
+from courses.catalogue.questions import Choice, Predict, Question, Quiz
 from courses.learning import tries
 from courses.learning.reports import describe_prediction
 from courses.models import Try

@@ -22,7 +22,8 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses.catalogue.challenges import PASS_SCORE, Challenge
-from courses.catalogue.lesson import Choice, Lesson
+from courses.catalogue.lesson import Lesson
+from courses.catalogue.questions import Choice
 from courses.learning import progress, tries
 from courses.learning.run_charts import RunReport, report_of
 from courses.limits import CHALLENGE_POINTS_KEPT

@@ -167,7 +167,8 @@ class LessonConsumer(SandboxConsumer):
         self.decided = decided
         if verdict["passed"] and not self.has_points:
             for point in points_in(self.lesson):
-                located = sandboxes.locate_shape(self.sandbox_id, point.fact, point.where, point.right)
+                moment = point.moment
+                located = sandboxes.locate_shape(self.sandbox_id, moment.fact, moment.where, point.right)
                 await sync_to_async(points.ask)(
                     owner=self.owner, lesson=self.lesson, point=point, located=located
                 )

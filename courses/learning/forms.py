@@ -7,7 +7,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from courses.catalogue import shapes
-from courses.catalogue.lesson import Predict, Quiz
+from courses.catalogue.questions import Predict, Quiz
 from k8sarch.sandbox.checks import LINKS_MAX, WRONG_MAX
 
 

@@ -10,7 +10,8 @@ from django.utils import timezone
 
 from courses import catalogue
 from courses.catalogue import Module
-from courses.catalogue.lesson import Choice, Lesson, Quiz
+from courses.catalogue.lesson import Lesson
+from courses.catalogue.questions import Choice, Quiz
 from courses.models import KnownModule, Learner
 
 

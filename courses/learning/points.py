@@ -10,8 +10,9 @@ from django.db import transaction
 
 from courses import catalogue
 from courses.catalogue import shapes
-from courses.catalogue.lesson import Choice, Lesson
+from courses.catalogue.lesson import Lesson
 from courses.catalogue.point import Point
+from courses.catalogue.questions import Choice
 from courses.learning import activity, progress, tries
 from k8sarch.sandbox.checks import Located
 

@@ -32,7 +32,8 @@ from django.utils import timezone
 
 from courses import notices
 from courses.catalogue import shapes
-from courses.catalogue.lesson import Block, Choice, Hint, Lesson, Predict, Question, Quiz
+from courses.catalogue.lesson import Block, Hint, Lesson
+from courses.catalogue.questions import Choice, Predict, Question, Quiz
 from courses.learning import activity, tries
 from courses.learning.chain_cards import Card, first_mistake, solution
 from courses.learning.lesson_rows import LessonRows, progress_in, rows_of

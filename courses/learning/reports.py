@@ -16,7 +16,8 @@ from django.utils.translation import gettext as _
 
 from courses import catalogue
 from courses.catalogue import shapes
-from courses.catalogue.lesson import CAUSE, Block, Hint, Lesson, Question, Quiz
+from courses.catalogue.lesson import CAUSE, Block, Hint, Lesson
+from courses.catalogue.questions import Question, Quiz
 from courses.formats import tenths
 from courses.learning import incidents, needs
 from courses.learning.chain_cards import Card, first_mistake, solution

@@ -12,7 +12,8 @@ from django.db import transaction
 from fsrs import Card, Rating, Scheduler, State
 
 from courses import catalogue
-from courses.catalogue.lesson import Choice, Lesson, Predict, Quiz
+from courses.catalogue.lesson import Lesson
+from courses.catalogue.questions import Choice, Predict, Quiz
 from courses.learning import tries
 from courses.limits import REVIEWS_PER_DAY
 from courses.models import LessonProgress, Prediction, QuizAnswer, Review

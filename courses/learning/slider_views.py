@@ -9,8 +9,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from courses import catalogue
-from courses.catalogue.lesson import Slider
-from courses.catalogue.sliders import setup_at
+from courses.catalogue.sliders import Slider
 from courses.learning.run_charts import report_of
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
@@ -30,14 +29,14 @@ async def slider(request: HtmxRequest, name: str) -> HttpResponse:
     position = _position(slider, request.GET.getlist("at")) or slider.start
     before = _position(slider, request.GET.getlist("before"))
     owner, network = await sync_to_async(owner_of)(request.session), await network_of_visitor(request)
-    state = await sandboxes.run_once(*setup_at(lesson, slider, position), owner, network)
+    state = await sandboxes.run_once(*slider.build_run(position, lesson.files), owner, network)
     context: dict[str, object] = {"lesson": lesson, "slider": slider.moved_to(position), "state": state}
     if state.recording is not None:
         other = None
         if before and before != position:
-            other = sandboxes.kept_recording(*setup_at(lesson, slider, before))
+            other = sandboxes.kept_recording(*slider.build_run(before, lesson.files))
             context["before"] = other and slider.moved_to(before)
-        context["report"] = report_of(slider.experiment.series, slider.metrics, state.recording, other)
+        context["report"] = report_of(slider.series, slider.metrics, state.recording, other)
     template = "courses/lesson/_slider_result.html" if request.htmx else "courses/lesson/slider.html"
     response = await sync_to_async(render)(request, template, context)
     if state.recording is None and not state.refusal:

@@ -7,7 +7,8 @@ from typing import Any
 from django.db import transaction
 from django.utils import timezone
 
-from courses.catalogue.lesson import Choice, Lesson, Quiz
+from courses.catalogue.lesson import Lesson
+from courses.catalogue.questions import Choice, Quiz
 from courses.limits import TRIES_KEPT, TRY_CHARACTERS_MAX, TRY_SECONDS_MAX
 from courses.models import LessonProgress, Prediction, Try
 from k8sarch.sandbox.checks.accidents import WRONG_CAUSE

@@ -15,7 +15,8 @@ from django.db import models
 from courses import catalogue
 from courses.catalogue import shapes
 from courses.catalogue.challenges import PASS_SCORE, Challenge
-from courses.catalogue.lesson import Choice, Lesson, Predict, Question, Quiz, Task
+from courses.catalogue.lesson import Lesson, Task
+from courses.catalogue.questions import Choice, Predict, Question, Quiz
 from courses.catalogue.variant import Variant
 from courses.learning import progress, tries
 from courses.learning.chain_cards import Card

@@ -16,7 +16,8 @@ from typing import Any
 from websockets.exceptions import WebSocketException
 
 from courses.catalogue.challenges import Challenge
-from courses.catalogue.lesson import Block, Lesson, Quiz
+from courses.catalogue.lesson import Block, Lesson
+from courses.catalogue.questions import Quiz
 from courses.rehearsal.browser import Browser, Page, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket, open_htmx_sockets
 from courses.rehearsal.stage import SocketClosed, Stage

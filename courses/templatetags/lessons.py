@@ -16,7 +16,8 @@ from django.utils.translation import gettext as _
 
 from courses import catalogue, formats
 from courses.catalogue import Module, prose, shapes
-from courses.catalogue.lesson import Figure, Lesson, Task
+from courses.catalogue.figure import Figure
+from courses.catalogue.lesson import Lesson, Task
 from courses.learning.reports import Score
 from courses.models import MarkKind, Step
 from k8sarch import components

@@ -294,7 +294,7 @@ def load_site() -> None:
     Exits if a lesson is invalid."""
     import k8sarch.urls  # noqa: F401
     from courses import catalogue
-    from courses.catalogue.lesson import LessonError
+    from courses.catalogue.document import LessonError
 
     try:
         catalogue.current()

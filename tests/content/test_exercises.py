@@ -7,8 +7,8 @@ import pytest
 
 from courses import catalogue
 from courses.catalogue import exercises
+from courses.catalogue.document import LessonError
 from courses.catalogue.exercise_problems import problems_of
-from courses.catalogue.lesson import LessonError
 from courses.catalogue.variant import VARIANTS
 from k8sarch.sandbox.checks.exercises import finish
 from k8sarch.sandbox.projection import why
@@ -133,11 +133,34 @@ def test_shared_start_gives_the_history_that_a_learner_gets():
     ("right", "wrong", "error"),
     [
         ("probe:", "prob:", ":9: unknown key 'prob'"),
-        ("object_gone", "object_done", ":10: there is no 'object_done'"),
+        ("object_gone", "object_done", ":10: unknown check 'object_done'"),
         ("workers: 1", "workers: 99", ":2: workers is 99"),
-        ("[first, second]", "[[first]]", ":3: 'name' must list texts"),
+        ("[first, second]", "[[first]]", ":3: an entry of 'name' must be text"),
     ],
 )
 def test_mistake_is_named_with_its_line(right, wrong, error):
     with pytest.raises(LessonError, match=error):
         exercises.parse(SMALL.replace(right, wrong)).variant(0)
+
+
+WITH_CAUSES = """\
+goal: Repair it.
+done: It works.
+checks: [{say: It runs., probe: "true"}]
+solution: [run <pause>]
+causes:
+  - values: {pause: 5s}
+  - solution: [run 9s]
+    hints: [Look again.]
+"""
+
+
+def test_cause_replaces_a_solution_whose_placeholder_it_lacks():
+    exercise = exercises.parse(WITH_CAUSES)
+
+    assert [exercise.variant(number).solution for number in (0, 1)] == [("run 5s",), ("run 9s",)]
+
+
+def test_mistake_in_a_later_cause_has_its_own_line():
+    with pytest.raises(LessonError, match=":8: 'hints' is empty"):
+        exercises.parse(WITH_CAUSES.replace("[Look again.]", "[]")).variant(1)

@@ -590,8 +590,10 @@ def test_every_point_has_an_answer_when_the_task_is_passed(lesson):
     for way in ways(lesson):
         trial = trial_after(lesson, way)
         for point in points_in(lesson):
-            asked = question_of(lesson, point, locate(trial.evidence, point.fact, point.where, point.right))
-            first = recorded(trial.evidence, trial.evidence.arrival, point.fact, point.where)
+            asked = question_of(
+                lesson, point, locate(trial.evidence, point.moment.fact, point.moment.where, point.right)
+            )
+            first = recorded(trial.evidence, trial.evidence.arrival, point.moment.fact, point.moment.where)
 
             assert asked and first.at <= trial.verdict["parts"][-1]["at"]
             reasons = {shapes.why_wrong(point.wrong, each) for each in {*asked["among"]} - {*asked["right"]}}

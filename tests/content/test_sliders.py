@@ -4,8 +4,8 @@ import pytest
 from django.test import AsyncClient
 
 from courses import catalogue
-from courses.catalogue import sliders
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import LessonError
+from courses.catalogue.lesson_file import read_block
 from k8sarch.cluster import Cluster
 from k8sarch.sandbox.engine.jobs import experiment_runs
 from k8sarch.sandbox.engine.jobs.replays import plays
@@ -33,9 +33,9 @@ because: Two.
 def test_run_shows_what_the_lesson_claims(case):
     name, *position = case.split()
     lesson, slider = SLIDERS[name]
-    spec, experiment = sliders.setup_at(lesson, slider, tuple(position))
+    spec, experiment = slider.build_run(tuple(position), lesson.files)
 
-    assert sliders.false_claims(slider, tuple(position), experiment.record(Cluster(spec))) == []
+    assert slider.find_false_claims(tuple(position), experiment.record(Cluster(spec))) == []
 
 
 def test_sliders_have_unique_names_and_do_not_start_at_a_solution():
@@ -44,10 +44,10 @@ def test_sliders_have_unique_names_and_do_not_start_at_a_solution():
 
 
 def test_false_claims_are_named():
-    slider = sliders.read("workers", SMALLEST, "lesson.md", 0)
-    spec, experiment = sliders.setup_at(catalogue.current().numbered("0.1"), slider, ("1",))
+    slider = read_block("slider", "workers", SMALLEST, "lesson.md", 0)
+    spec, experiment = slider.build_run(("1",), lesson_files={})
 
-    assert sliders.false_claims(slider, ("1",), experiment.record(Cluster(spec))) == [
+    assert slider.find_false_claims(("1",), experiment.record(Cluster(spec))) == [
         "At 1, most is 1, not 3..4.",
         "At 1, the goal is missed with {'most': 1}.",
     ]
@@ -57,16 +57,16 @@ def test_false_claims_are_named():
     ("old", "new", "error"),
     [
         ("run 1s", "run 1h", ":4: a wait is like"),
-        ("machines", "racks", ":5: 'gauge' is one of"),
+        ("machines", "racks", ":5: unknown gauge 'racks'"),
         ("name:", "named:", ":5: 'machines' cannot be used"),
-        ("of: up", "of: down", ":6: 'of' is one of up"),
+        ("of: up", "of: down", ":6: unknown series name 'down'; known series names: up"),
         ('["1"]', '["3"]', "'3' is not a position"),
         ("[1, 2]", str(list(range(1, 40))), "at most 2 settings and 25 positions"),
     ],
 )
 def test_mistake_in_a_slider_is_refused(old, new, error):
     with pytest.raises(LessonError, match=error):
-        sliders.read("workers", SMALLEST.replace(old, new), "lesson.md", 0)
+        read_block("slider", "workers", SMALLEST.replace(old, new), "lesson.md", 0)
 
 
 @pytest.mark.django_db(transaction=True)

@@ -4,7 +4,8 @@ import pytest
 
 from courses import catalogue
 from courses.catalogue import tour
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import LessonError
+from courses.catalogue.lesson_file import read_block
 from courses.models import LessonProgress, Step
 from k8sarch.components import COMPONENTS, NAMES, named_by
 from k8sarch.sandbox.requests import RequestError
@@ -88,14 +89,14 @@ def test_waiting_for_what_never_happens_is_an_error():
 @pytest.mark.parametrize(
     ("more", "message"),
     [
-        ("ask: Why", "'right' must map"),
-        ("recall: {docker: Who}", "the components are"),
+        ("ask: Why", "'right' is missing"),
+        ("recall: {docker: Who}", "unknown component 'docker'"),
         ("scene: x", "unknown scene"),
     ],
 )
 def test_mistake_in_a_step_is_reported_with_its_line(more, message):
     with pytest.raises(LessonError, match=f"a.md:13: {message}"):
-        tour.read("", f"steps:\n- {{title: A, say: a}}\n- {{title: B, say: b, {more}}}", "a.md", 10)
+        read_block("tour", "", f"steps:\n- {{title: A, say: a}}\n- {{title: B, say: b, {more}}}", "a.md", 10)
 
 
 @pytest.mark.django_db

@@ -22,7 +22,6 @@ from lti_tool.models import LtiRegistration
 
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
-from courses.catalogue.sliders import setup_at
 from courses.classroom.recording import sessions
 from courses.gradebook import certificates
 from courses.identity import links
@@ -194,7 +193,7 @@ def played_slider() -> str:
     """The name of a slider whose first position is kept, so that a request leaves no run behind."""
     lesson = next(each for each in catalogue.current().lessons if each.sliders)
     slider = lesson.sliders[0]
-    spec, experiment = setup_at(lesson, slider, slider.start)
+    spec, experiment = slider.build_run(slider.start, lesson.files)
     experiment_runs.kept[experiment_runs.key_of(spec, experiment)] = experiment.record(Cluster(spec))
     return slider.name
 

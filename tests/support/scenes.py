@@ -42,7 +42,7 @@ def lesson_stops(number: str) -> Iterator[tuple[Trial, dict[str, Any]]]:
     whole = Trial(*given, lesson.task.answer, lesson.files)
     points = [point for point in whole.turning_points() if point["event"] != COMMAND]
     for block in points_in(lesson):
-        shape, at, _ = locate(whole.evidence, block.fact, block.where, block.right)
+        shape, at, _ = locate(whole.evidence, block.moment.fact, block.moment.where, block.right)
         points.append(
             {
                 "at": at,

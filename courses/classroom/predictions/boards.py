@@ -19,7 +19,8 @@ from django.utils.translation import gettext as _
 
 from courses import catalogue, notices
 from courses.catalogue import shapes
-from courses.catalogue.lesson import Lesson, Question
+from courses.catalogue.lesson import Lesson
+from courses.catalogue.questions import Question
 from courses.classroom.predictions.distribution import Bar, Distribution, bar_chart, histogram
 from courses.classroom.recording import sessions
 from courses.classroom.recording.events import BOARD

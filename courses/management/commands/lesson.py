@@ -1,5 +1,6 @@
 """`manage.py lesson`: check or preview a lesson file, and list the names that lessons can use."""
 
+import json
 import os
 import subprocess
 import sys
@@ -12,11 +13,12 @@ from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from courses import catalogue
-from courses.catalogue import chains, keys, lesson_file, sliders
+from courses.catalogue import chains, json_schema, lesson_file
 from courses.catalogue.challenge_trials import trials_of
+from courses.catalogue.document import LessonError
 from courses.catalogue.durations import unproven
-from courses.catalogue.fences import GIVEN
-from courses.catalogue.lesson import Lesson, LessonError
+from courses.catalogue.fields import GIVEN
+from courses.catalogue.lesson import Lesson
 from courses.catalogue.tour import tour_of
 from courses.learning.chain_cards import solution, told
 from courses.learning.challenges import challenge_of
@@ -35,17 +37,21 @@ class Command(BaseCommand):
         "chain: play their tasks, and save the chain of causes for the handout. "
         "sliders: play every position of their sliders, and print the figures. "
         "preview: show the page of a lesson, and reload it whenever the file is saved. "
-        "names: list the checks, measures, links, effects and turning points that a lesson can name."
+        "names: list the checks, measures, links, effects and turning points that a lesson can name. "
+        "schemas: write the JSON Schemas for an editor into a folder."
     )
 
     def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("action", choices=["check", "chain", "sliders", "preview", "names"])
+        parser.add_argument("action", choices=["check", "chain", "sliders", "preview", "names", "schemas"])
         parser.add_argument("files", nargs="*", type=Path, metavar="FILE")
         parser.add_argument("--port", default="0", help="of the preview (default: any free port)")
 
     def handle(self, *, action: str, files: list[Path], port: str, **options: object) -> None:
         if action == "names":
             self.print_names()
+        if action == "schemas":
+            self.write_schemas(files)
+            return
         if action == "preview":
             sys.exit(self.preview(files, port))
         problems = 0
@@ -95,6 +101,20 @@ class Command(BaseCommand):
                 except KeyboardInterrupt:
                     continue  # the server gets the signal, too, and ends by itself
 
+    def write_schemas(self, folders: list[Path]) -> None:
+        """Write one file for each format, such as exercise.json."""
+        if len(folders) != 1:
+            raise CommandError("Name the folder for the schemas.")
+        folder = folders[0]
+        try:
+            folder.mkdir(parents=True, exist_ok=True)
+            for name in json_schema.FORMATS:
+                text = json.dumps(json_schema.build_schema(name), indent=2)
+                (folder / f"{name}.json").write_text(f"{text}\n", encoding="utf-8")
+        except OSError as error:
+            raise CommandError(str(error)) from error
+        self.stdout.write(f"Wrote {len(json_schema.FORMATS)} schemas to {folder}.")
+
     def save_chain(self, lesson: Lesson, clusters: dict[str, dict[str, Any]], path: Path) -> None:
         """Play the answer of the lesson, and save its causal chain in `path`."""
         others = {number: chain for number, chain in chains.read(path).items() if number != lesson.number}
@@ -112,11 +132,11 @@ class Command(BaseCommand):
         for slider in lesson.sliders:
             self.stdout.write(f"\nThe slider {slider.name}:")
             for position in slider.positions:
-                spec, experiment = sliders.setup_at(lesson, slider, position)
+                spec, experiment = slider.build_run(position, lesson.files)
                 recording = experiment.record(Cluster(spec))
                 figures = ", ".join(f"{each.name} {each.value(recording):g}" for each in slider.metrics)
                 self.stdout.write(f"  {' '.join(position)}: {figures}")
-                problems += sliders.false_claims(slider, position, recording)
+                problems += slider.find_false_claims(position, recording)
         for problem in problems:
             self.stdout.write(self.style.ERROR(problem))
         return len(problems)
@@ -211,7 +231,7 @@ def unknown_misconceptions(lesson: Lesson, path: Path) -> list[str]:
     named |= {each[1] for question in questions for each in (*question.misconceptions, *question.wrong)}
     return [
         f"{place_of(tag, path)}: The misconception {tag!r} has no correction. Add one to {file}."
-        for tag in sorted(named - {"", *(keys.mapping_in(file) if file.exists() else ())})
+        for tag in sorted(named - {"", *catalogue.read_corrections(file.parent)})
     ]
 
 

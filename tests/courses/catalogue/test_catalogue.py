@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from courses import catalogue
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import LessonError
 
 CONTENT = Path(__file__).parents[1] / "content"
 

@@ -7,7 +7,7 @@ from django.test import Client
 
 from courses import catalogue
 from courses.catalogue import components
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import LessonError
 from courses.learning.course_map import map_of
 from courses.models import Step
 from k8sarch.cluster import Cluster, ClusterSpec, RequestFailed, TerminalPrinted, command_from, seconds
@@ -100,7 +100,7 @@ def test_the_experiment_shows_what_the_page_says(course, key, output, waiting, n
     printed_after(cluster, f"fault switch_off process={key}")
     wait = 61 if key == "etcd" else 1  # a read waits for etcd until it times out
 
-    assert output in printed_after(cluster, course.components[key].command, wait)
+    assert output in printed_after(cluster, course.components[key].experiment.command, wait)
     cluster.run(cluster.now + seconds(60))
 
     assert any(isinstance(each.fact, RequestFailed) for each in cluster.take_changes()) is requests_fail

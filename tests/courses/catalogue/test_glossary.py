@@ -5,8 +5,9 @@ from django.urls import reverse
 
 from courses import catalogue
 from courses.catalogue import glossary, lesson_file
+from courses.catalogue.document import LessonError
 from courses.catalogue.glossary import Glossary
-from courses.catalogue.lesson import LessonError, Word
+from courses.catalogue.lesson import Word
 
 POD, NODE = Word("pod", "It runs."), Word("node", "It carries.")
 NODE_SELECTOR = Word("node selector", "It looks.")
@@ -49,7 +50,7 @@ def test_an_everyday_word_is_a_term_only_in_bold():
 def test_a_glossary_without_its_sections_is_refused(tmp_path):
     (tmp_path / "glossary.yaml").write_text("pod: It runs.\n")
 
-    with pytest.raises(LessonError, match="terms and everyday"):
+    with pytest.raises(LessonError, match="unknown key"):
         glossary.read(tmp_path / "glossary.yaml")
 
 

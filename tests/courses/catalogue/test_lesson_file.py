@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from courses.catalogue import lesson_file
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import LessonError
 from k8sarch.sandbox.checks import CHECKS, Part
 
 CONTENT = Path(__file__).parents[1] / "content" / "short-course"
@@ -113,10 +113,16 @@ def test_a_safe_link_stays():
         ("```task t\nsay: a\ncheck: c\nanswer: b\nmessage: d\n```", 13, "unknown key 'message'"),
         ("```task t\nsay: a\nanswer: b\n```", 10, "'check' is missing"),
         ("```task t\nsay: a\nparts: []\nanswer: b\n```", 10, "unknown key 'say'"),
-        ("```task t\nparts: [say]\n```", 10, "needs say and check"),
+        ("```task t\nsay: a\ncheck: c\nanswer: b\nname: u\n```", 13, "unknown key 'name'"),
+        ("```task t\nparts: []\n```", 10, "'parts' is empty"),
+        ("```task t\nparts: [say]\n```", 10, "an entry of 'parts' must be keys and values, not 'say'"),
         ("```task t\nparts:\n  - say: a\n```", 11, "'check' is missing"),
-        ("```task t\nsay: a\ncheck: c\ninstead: d\nanswer: b\n```", 12, "'instead' must map"),
-        ("```task t\nsay: a\ncheck: c\nearly: maybe\nanswer: b\n```", 12, "'early' is yes or no"),
+        ("```task t\nsay: a\ncheck: c\ninstead: d\nanswer: b\n```", 12, "'instead' must be keys and values"),
+        (
+            "```task t\nsay: a\ncheck: c\nearly: maybe\nanswer: b\n```",
+            12,
+            "'early' must be yes or no, not 'maybe'",
+        ),
         ("```task t\nsay: a\ncheck: c\nstatus: It runs.\nanswer: b\n```", 12, "is not a subject"),
         ("```task t\nsay: a\ncheck: c\ntodo: It runs.\nanswer: b\n```", 12, "unknown key 'todo'"),
         ("```task t\nsay: a\ncheck: c\nanswer: b\nstops: dawn\n```", 13, "unknown event 'dawn'"),
@@ -130,7 +136,11 @@ def test_a_safe_link_stays():
             13,
             "'say' is missing",
         ),
-        ("```task t\nsay: a\ncheck: printd\nanswer: b\n```", 11, "no 'printd'; did you mean 'printed'"),
+        (
+            "```task t\nsay: a\ncheck: printd\nanswer: b\n```",
+            11,
+            "unknown check 'printd'; did you mean 'printed'",
+        ),
         ("```task t\nsay: a\ncheck: recorded\nanswer: b\n```", 11, "a required argument: 'fact'"),
         ("```predict p\nask: a\nmeasure: hapened\n```", 11, "did you mean 'happened'"),
         (
@@ -138,22 +148,26 @@ def test_a_safe_link_stays():
             13,
             "'txt'|'text'",
         ),
-        ("```quiz q\nask: a\nright: b\nbecause: c\n```", 9, "misconception"),
+        ("```quiz q\nask: a\nright: b\nbecause: c\n```", 10, "'wrong' is missing"),
         ("```quiz q\nask: a\nright: b\nwrong: {b: tag}\nbecause: c\n```", 12, "right and wrong"),
         ("```quiz q\nask: a\nright: b\nwrong:\n  c: Not A Tag\nbecause: c\n```", 13, "not a valid tag"),
         ("```predict p\nask: a\nkind: number\nright: '9'\nfrom: '0'\nto: '5'\n```", 9, "not between"),
-        ("```explain\nask: a\nof: magic\nlinks: fault\n```", 11, "unknown effect 'magic'"),
-        (explain("[fault, luck]"), 12, "unknown link 'luck'; known links: command, fault"),
+        ("```explain\nask: a\nof: magic\nlinks: fault\nwrong: {A: b}\n```", 11, "unknown effect 'magic'"),
+        (explain("[fault, luck]"), 12, "unknown link 'luck'; known links: command, "),
         (explain("[fault, fault]"), 12, "each link once"),
         (explain("[fault]"), 12, "3 to 7 links with its effect, not 2"),
         (explain(wrong="{A: Yes., B: Yes., C: Yes., D: Yes.}"), 13, "must have 1 to 3 cards"),
-        (explain(wrong="{A: Yes.,\n  B: 'Near {pot}.'}"), 14, "unknown placeholder {pot}"),
+        (
+            explain(wrong="{A: Yes.,\n  B: 'Near {pot}.'}"),
+            14,
+            "unknown placeholder 'pot'; did you mean 'pod'",
+        ),
         (
             explain(wrong="{A: Yes.,\n  'It was {pod_bound}.': Yes.}"),
             14,
-            "known placeholders here: {pod}, {node}$",
+            "known placeholders: node, pod$",
         ),
-        (explain(wrong="{A: Yes.,\n  B: ''}"), 14, "'B' needs a reason"),
+        (explain(wrong="{A: Yes.,\n  B: ''}"), 14, "'B' is empty"),
         ("- ```quiz q\n  ask: a\n  ```", 9, "cannot be inside"),
         ("![p](https://a.example/p.png)", 9, "pictures are not allowed"),
         ("```quiz q\nask: [a\n```", 11, "not YAML"),
@@ -171,8 +185,9 @@ def test_invalid_fence_is_reported_with_its_line(body, line, message):
     [
         ("no front matter", "front matter"),
         ("---\ntitle: T\n", "does not end"),
-        ("---\ntitle: T\n---\n", "no 'minutes'"),
-        (FRONT.replace("goal: G", "gaol: G"), "unknown key 'gaol'"),
+        ("---\ntitle: T\n---\n", "'minutes' is missing"),
+        (FRONT.replace("goal: G", "gaol: G"), "unknown key 'gaol'; did you mean 'goal'"),
+        (FRONT.replace("cluster: small\n", ""), "'cluster' is missing"),
         (FRONT.replace("minutes: 5", "minutes: five"), "whole number"),
         (FRONT.replace("title: T", "title: T\nnumber: '0.2'"), "say 0.1"),
     ],

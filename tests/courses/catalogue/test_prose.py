@@ -6,7 +6,7 @@ import pytest
 from django.utils import translation
 
 from courses.catalogue import prose
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import Mistake
 from courses.templatetags.lessons import CACHED_LINE_MAX, line
 
 
@@ -49,7 +49,7 @@ def test_checking_a_line_refuses_what_rendering_refuses(read):
     for valid in ("http://example.org", "a@example.org", "&lt;ftp://a&gt;", "[a](/b)", "`<ftp://a>`"):
         read(valid, "a file", 1)
     for invalid in ("[a](ftp://b)", "<ftp://b>", "<a@example.org>", "![a](/b)", "[a](shape:!)"):
-        with pytest.raises(LessonError):
+        with pytest.raises(Mistake):
             read(invalid, "a file", 1)
 
 

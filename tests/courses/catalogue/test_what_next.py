@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 
 from courses import catalogue
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import LessonError
 from tests.courses.conftest import CONTENT
 
 pytestmark = pytest.mark.django_db

@@ -7,7 +7,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
-from courses.catalogue.lesson import Choice
+from courses.catalogue.questions import Choice
 from courses.classroom import roster
 from courses.insights.questions import Item, Tried
 from courses.learning import progress, reviews, tries

@@ -3,7 +3,7 @@
 import pytest
 
 from courses import catalogue
-from courses.catalogue.lesson import LessonError
+from courses.catalogue.document import LessonError
 from courses.learning import points, progress, reports
 from courses.models import Step
 from k8sarch.sandbox.checks import Located
@@ -75,8 +75,8 @@ def test_history_without_the_moment_skips_the_question(lesson, client):
     ("old", "new", "message"),
     [
         ("```task cut", "```text", "7: a point comes after the task"),
-        ("{fact: MachineWentDown}", "now", "9: 'moment' needs a 'fact'"),
-        ("machines/cp-*", "services/web", "11: 'services/web' matches no machine"),
+        ("{fact: MachineWentDown}", "now", "9: 'moment' must be keys and values"),
+        ("machines/cp-*", "services/web", "11: 'services/web' is not a machine"),
     ],
 )
 def test_mistake_is_named_with_its_line(own_content, old, new, message):

@@ -8,7 +8,7 @@ from django.test import Client
 from django.utils import timezone
 
 from courses.accounts import merging, retention
-from courses.catalogue.lesson import Choice
+from courses.catalogue.questions import Choice
 from courses.learning import progress, reviews
 from courses.limits import REVIEWS_PER_DAY
 from courses.models import Learner, LessonProgress, QuizAnswer, Review

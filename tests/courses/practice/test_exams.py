@@ -67,7 +67,8 @@ def test_draw_follows_the_weights_and_prefers_new_tasks(name, counts, settings):
 
 
 def test_domains_count_by_weight_and_not_by_their_number_of_tasks():
-    large, small = Domain("Large", 66, ()), Domain("Small", 34, ())
+    large = Domain(title="Large", percent="66", topics=())
+    small = Domain(title="Small", percent="34", topics=())
     score = exams.Score([exams.DomainScore(large, 1, 1), exams.DomainScore(small, 0, 9)], [])
 
     assert (score.percent, score.is_passed) == (66, True)

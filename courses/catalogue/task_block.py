@@ -1,0 +1,196 @@
+"""The block `task`: what the learner does in the cluster, in one or more parts."""
+
+from typing import Annotated, Any, Self
+
+from pydantic import AfterValidator, BeforeValidator, Discriminator, Tag, model_validator
+
+from courses.catalogue.document import Expected, Mistake, Model, NamedModel
+from courses.catalogue.fields import (
+    NOT_EMPTY,
+    REFERENCE,
+    Arguments,
+    CheckName,
+    Focus,
+    Line,
+    Lines,
+    ListOrText,
+    Number,
+    OneOf,
+    OneOrMore,
+    Scene,
+    ScriptLines,
+    Single,
+    Text,
+    YesOrNo,
+    check_arguments,
+    must_match,
+)
+from courses.catalogue.lesson import Hint, Task, TaskPart
+from k8sarch.sandbox.checks import CHECKS, EVENTS, OF, POD, POD_EVENTS, TIME, Named, is_subject
+from k8sarch.sandbox.checks import Part as JudgedPart
+
+STOP_WORDS_MAX = 12  # of a sentence that is read on the stage
+
+
+def _check_subject(subject: str) -> str:
+    if not is_subject(subject):
+        raise Mistake(f"{subject!r} is not a subject like pods/shop/web-*")
+    return subject
+
+
+def _check_seeds(text: str) -> str:
+    if not all(word.isdecimal() for word in text.split()):
+        raise Expected('numbers like "101 103"')
+    return text
+
+
+def _text_stands_for(key: str, model: type[Model]) -> BeforeValidator:
+    """Annotate a model for which an author can write only the text of one key."""
+
+    def expand(value: object) -> object:
+        return {key: value} if isinstance(value, str) else value
+
+    return BeforeValidator(expand, json_schema_input_type=str | model)
+
+
+Subject = Annotated[str, AfterValidator(_check_subject)]
+
+
+class WrittenPart(Model):
+    """One part of a task: the instruction, the `check` that the history must pass, and the `answer`."""
+
+    say: Text
+    how: Text = ""
+    check: CheckName
+    arguments: Arguments = {}
+    early: YesOrNo = False
+    status: OneOrMore[Subject] = ()
+    keep: dict[Subject, Line] = {}
+    instead: dict[str, Line] = {}
+    done: Text = ""
+    answer: ScriptLines = ()
+    mistakes: ScriptLines = ()
+    scene: Scene = ""
+    focus: Focus = ""
+
+    @model_validator(mode="after")
+    def _check_arguments(self) -> Self:
+        check_arguments(CHECKS, self.check, self.arguments, "check")
+        return self
+
+    def to_task_part(self) -> TaskPart:
+        judged = JudgedPart(
+            self.check,
+            self.arguments,
+            instead=tuple(self.instead.items()),
+            done=self.done,
+            answer=self.answer,
+            status=self.status,
+            keep=tuple(self.keep.items()),
+            is_early=self.early,
+        )
+        return TaskPart(self.say, self.how, judged, self.mistakes, self.scene, self.focus)
+
+
+class Stop(Model):
+    """A turning point at which the clock stops: an event (`on`), or some seconds `after` a `command`."""
+
+    on: Annotated[Text, OneOf("event", EVENTS)] = ""
+    after: Number | None = None
+    of: Text = ""
+    command: Text = ""
+    say: Text = ""
+    wait: Text = ""
+    disproves: Lines = ()
+    scene: Scene = ""
+    focus: Single[Line] = ""
+    names: Lines = ()
+
+    @model_validator(mode="after")
+    def _check_sentence(self) -> Self:
+        if self.after is None:
+            self.require("on")
+        else:
+            self.require("say", "command")
+        if self.disproves:
+            self.require("say")
+        if len(self.say.split()) > STOP_WORDS_MAX:
+            raise Mistake(f"a turning point has at most {STOP_WORDS_MAX} words", "say")
+        if POD in self.say and self.on not in POD_EVENTS:
+            raise Mistake(f"only these events have a {POD}: {', '.join(sorted(POD_EVENTS))}", "say")
+        return self
+
+    @model_validator(mode="after")
+    def _check_references(self) -> Self:
+        """A stop on an event can also refer to the subject of that event, and to its pod."""
+        placeholders = [OF] if self.on else []
+        if self.on in POD_EVENTS:
+            placeholders.append(POD)
+        for key, reference in [("focus", self.focus), *(("names", name) for name in self.names)]:
+            if reference and reference not in placeholders and not REFERENCE.fullmatch(reference):
+                raise Mistake(f"{reference!r} is not a reference like pods/shop/web-*", key)
+        return self
+
+    def to_turning_point(self) -> Named:
+        picture: dict[str, Any] = {"scene": self.scene, "focus": self.focus, "names": " ".join(self.names)}
+        if self.after is not None:
+            return Named(TIME, self.of, self.say, self.after, self.command, **picture)
+        return Named(self.on, self.of or "*", self.say, command=self.command, wait=self.wait, **picture)
+
+
+class Invitation(Model):
+    """A button on a machine in the picture."""
+
+    act: Annotated[Text, must_match(r"[a-z_]+(:[a-z0-9-]+){1,2}", "an act like power_off:worker-2")]
+    message: Text
+
+
+class TaskKeys(NamedModel):
+    """The keys of a task that do not belong to one of its parts."""
+
+    watch: Text = ""
+    hint: ListOrText[Annotated[Hint, _text_stands_for("say", Hint)]] = ()
+    stops: ListOrText[Annotated[Stop, _text_stands_for("on", Stop)]] = ()
+    invite: Invitation | None = None
+    another: ScriptLines = ()
+    wrong: ScriptLines = ()
+    seeds: Annotated[Text, AfterValidator(_check_seeds)] = ""
+
+    def build_task(self, name: str, parts: list[TaskPart], task_class: type[Task] = Task) -> Task:
+        """Return the task with these parts. Raises Mistake."""
+        if not any(part.judged.answer for part in parts):
+            raise Mistake("'answer' is missing", "answer")
+        return task_class(
+            name=name,
+            parts=tuple(parts),
+            watch=self.watch,
+            hints=self.hint,
+            another=self.another,
+            wrong=self.wrong,
+            invitation=(self.invite.act, self.invite.message) if self.invite else ("", ""),
+            turning_points=tuple(stop.to_turning_point() for stop in self.stops),
+            disproofs=tuple((tag, stop.say) for stop in self.stops for tag in stop.disproves),
+            seeds=tuple(int(seed) for seed in self.seeds.split()),
+        )
+
+
+class TaskWithParts(TaskKeys):
+    """A task whose `parts` are done one after the other."""
+
+    parts: Annotated[tuple[WrittenPart, ...], NOT_EMPTY]
+
+    def to_part(self, name: str) -> Task:
+        return self.build_task(name, [part.to_task_part() for part in self.parts])
+
+
+class OnePartTask(TaskKeys, WrittenPart):
+    """A task with one part, whose keys stand beside those of the task."""
+
+    def to_part(self, name: str) -> Task:
+        return self.build_task(name, [self.to_task_part()])
+
+
+TaskBlock = Annotated[
+    Annotated[TaskWithParts, Tag("with parts")] | Annotated[OnePartTask, Tag("one part")],
+    Discriminator(lambda data: "with parts" if "parts" in data else "one part"),
+]

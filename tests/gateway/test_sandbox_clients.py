@@ -5,10 +5,8 @@ from contextlib import asynccontextmanager
 
 import orjson
 import pytest
-import yaml
 from asgiref.sync import sync_to_async
 from channels.testing import HttpCommunicator
-from django.test import Client
 from django.utils import timezone
 
 from k8sarch.asgi import application
@@ -24,38 +22,21 @@ from k8sarch.sandbox.limits import (
     COMMANDS_BURST,
     MANIFEST_LINE_MAX,
 )
-from k8sarch.sandbox.models import SandboxRecord, TapeLine
+from k8sarch.sandbox.models import TapeLine
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import store
-from tests.sandbox.engine.actions.test_moments import client_of
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
 from tests.support.communicators import WebsocketCommunicator
-from tests.support.patience import PATIENCE
+from tests.support.gateway import fetch_kubeconfig, request
+from tests.support.sandboxes import Viewer, client_of, cookie_of, sandbox_of
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 NAMESPACES = "/api/v1/namespaces"
 NEW = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "mine"}}
 
 
-async def connected(record: SandboxRecord, cookie: str, **options) -> dict:
-    """The cluster and the user in the kubeconfig that "Connect kubectl" gives."""
-    headers = {"cookie": cookie, "host": "testserver"}
-    response = await sync_to_async(Client(headers=headers).post)(
-        f"/sandboxes/{record.id}/connect/", **options
-    )
-    content = yaml.safe_load(response.content)
-    return {**content["clusters"][0]["cluster"], **content["users"][0]["user"]}
-
-
-def request(method: str, server: str, path: str, body=None, token: str = "") -> HttpCommunicator:
-    headers = [(b"host", b"testserver"), (b"authorization", f"Bearer {token}".encode())]
-    content = orjson.dumps(body) if body is not None else b""
-    address = server.partition("testserver")[2] + path
-    return HttpCommunicator(application, method, address, content, headers)
-
-
 async def call(*request_of) -> tuple[int, dict]:
-    response = await request(*request_of).get_response(timeout=PATIENCE)
+    response = await request(*request_of).get_response(timeout=TIMEOUT)
     return response["status"], orjson.loads(response["body"])
 
 
@@ -66,7 +47,7 @@ async def open_page(owner: str):
     async with Viewer(f"/ws/sandboxes/{record.id}/", cookie) as viewer:
         await viewer.send({"do": "hello"})
         await viewer.receive("branches")
-        yield record, (await connected(record, cookie))["server"]
+        yield record, (await fetch_kubeconfig(record, cookie))["server"]
 
 
 async def lines() -> list[str]:
@@ -123,7 +104,7 @@ async def test_client_reads_are_shown_on_the_map():
     async with Viewer(f"/ws/sandboxes/{record.id}/", cookie) as viewer:
         await viewer.send({"do": "hello"})
         await viewer.receive("branches")
-        server = (await connected(record, cookie))["server"]
+        server = (await fetch_kubeconfig(record, cookie))["server"]
         assert (await call("GET", server, NAMESPACES))[0] == 200
 
         labels = []
@@ -136,15 +117,15 @@ async def test_watch_gets_changes_and_ends_when_the_key_is_revoked():
     async with open_page("a") as (record, server):
         watch = request("GET", server, f"{NAMESPACES}?watch=true")
         await watch.send_input({"type": "http.request", "body": b""})
-        assert (await watch.receive_output(PATIENCE))["status"] == 200
+        assert (await watch.receive_output(TIMEOUT))["status"] == 200
         await call("POST", server, NAMESPACES, NEW)
         chunk = b""
         while b'"mine"' not in chunk:
-            chunk = (await watch.receive_output(PATIENCE))["body"]
+            chunk = (await watch.receive_output(TIMEOUT))["body"]
         assert orjson.loads(chunk)["type"] == "ADDED"
 
         await (await client_of("a")).post(f"/sandboxes/{record.id}/disconnect/")
-        while (await watch.receive_output(PATIENCE)).get("more_body"):
+        while (await watch.receive_output(TIMEOUT)).get("more_body"):
             pass
         assert (await call("GET", server, NAMESPACES))[0] == 401
 
@@ -173,7 +154,7 @@ async def test_dangerous_bodies_are_refused(body, code):
         headers = [(b"host", b"testserver"), (b"content-type", APPLY_PATCH.encode())]
         address = f"{server.partition('testserver')[2]}{NAMESPACES}/mine?fieldManager=me"
         sent = HttpCommunicator(application, "PATCH", address, body, headers)
-        assert (await sent.get_response(timeout=PATIENCE))["status"] == code
+        assert (await sent.get_response(timeout=TIMEOUT))["status"] == code
 
 
 async def test_write_over_the_limit_of_manifests_is_forbidden(monkeypatch):
@@ -217,11 +198,11 @@ async def test_key_is_revoked_when_the_sandbox_changes_owner():
     async with open_page("a") as (_record, server):
         watch = request("GET", server, f"{NAMESPACES}?watch=true")
         await watch.send_input({"type": "http.request", "body": b""})
-        assert (await watch.receive_output(PATIENCE))["status"] == 200
+        assert (await watch.receive_output(TIMEOUT))["status"] == 200
 
         await sync_to_async(hand_over)(source="a", target="b")
 
-        while (await watch.receive_output(PATIENCE)).get("more_body"):
+        while (await watch.receive_output(TIMEOUT)).get("more_body"):
             pass
         assert (await call("GET", server, NAMESPACES))[0] == 401
 
@@ -232,11 +213,11 @@ async def test_disconnect_closes_an_open_shell():
         pod = f"{NAMESPACES}/shop/pods/{pods['items'][0]['metadata']['name']}"
         address = f"{server.partition('testserver')[2]}{pod}/exec?command=sh&stdin=true&tty=true"
         shell = WebsocketCommunicator(application, address, [(b"host", b"testserver")], ["v5.channel.k8s.io"])
-        assert (await shell.connect(PATIENCE))[0]
-        assert await shell.receive_from(PATIENCE) == b"\x01# "
+        assert (await shell.connect(TIMEOUT))[0]
+        assert await shell.receive_from(TIMEOUT) == b"\x01# "
 
         await (await client_of("a")).post(f"/sandboxes/{record.id}/disconnect/")
-        assert (await shell.receive_output(PATIENCE))["type"] == "websocket.close"
+        assert (await shell.receive_output(TIMEOUT))["type"] == "websocket.close"
 
 
 async def test_past_is_read_only():
@@ -273,7 +254,7 @@ async def test_key_works_for_one_sandbox_and_only_while_its_page_is_open():
 async def test_https_uses_a_bearer_token_and_evicts_the_oldest_key():
     async with open_page("a") as (record, server):
         cookie = await cookie_of("a")
-        kubeconfigs = [await connected(record, cookie, secure=True) for _ in range(CLIENT_KEYS_MAX)]
+        kubeconfigs = [await fetch_kubeconfig(record, cookie, secure=True) for _ in range(CLIENT_KEYS_MAX)]
         assert all(each["server"].endswith(str(record.id)) for each in kubeconfigs)
         newest = kubeconfigs[-1]
         assert (await call("GET", newest["server"], NAMESPACES, None, newest["token"]))[0] == 200

@@ -1,6 +1,5 @@
 """The pace of a class: free, gathered or locked, and pausing all clusters."""
 
-import asyncio
 import time
 from uuid import UUID
 
@@ -15,8 +14,9 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
+from tests.courses.classroom.class_state import Clock
 from tests.courses.sockets import open_lesson, open_socket, receive_kind
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -31,22 +31,6 @@ def record_of(nickname: str) -> SandboxRecord:
 def at(room: Classroom, lesson) -> Classroom:
     pace.choose_lesson(classroom=room, lesson=lesson)
     return room
-
-
-class Clock:
-    """What the page of a socket knows of its clock: a frame says only what has changed."""
-
-    def __init__(self, socket, projection: dict) -> None:
-        self.socket, self.state = socket, projection
-
-    async def comes_to(self, **wanted) -> None:
-        """Read frames until the clock is as `wanted`."""
-        try:
-            async with asyncio.timeout(PATIENCE):
-                while (known := {key: self.state.get(key) for key in wanted}) != wanted:
-                    self.state = {**self.state, **await receive_kind(self.socket, "frame")}
-        except TimeoutError:
-            raise AssertionError(f"the clock did not come to {wanted}, it stays at {known}") from None
 
 
 async def test_a_locked_class_has_its_instructors_clock(room, join, choice_lesson):
@@ -350,7 +334,7 @@ async def test_one_connected_instructor_is_enough_to_hold_the_clocks(
     presence.last_seen[room.pk] = float("-inf")
 
     socket = await open_socket(f"/ws/classes/{room.pk}/{page}", signed_in)
-    await socket.receive_from(PATIENCE)
+    await socket.receive_from(TIMEOUT)
     await sync_to_async(pace.release_if_abandoned)(room.pk)
 
     await room.arefresh_from_db()

@@ -14,9 +14,8 @@ from courses.catalogue.experiments import ExperimentKeys
 from courses.catalogue.fields import ScriptLines
 from courses.catalogue.lesson import Block
 from courses.catalogue.variant import Variant
-from k8sarch.sandbox.checks.detours import RUN
-from k8sarch.sandbox.checks.exercises import command_of
-from k8sarch.sandbox.checks.experiments import HEAL, MARK, Experiment, Recording
+from k8sarch.explain.script import Execute, Mark, parse_script
+from k8sarch.sandbox.checks.experiments import Experiment, Recording
 
 TYPING = "run 3s"  # after each command of a design
 PASS_SCORE = 60
@@ -52,7 +51,7 @@ class Challenge(Block, Situation, ExperimentKeys):
     @cached_property
     def experiment(self) -> Experiment:
         """The run that tests a design, as lines of a tape."""
-        prepare = (f"{RUN}{self.settle}s", *_tape_lines(self.prepare))
+        prepare = (f"run {self.settle}s", *_tape_lines(self.prepare))
         return Experiment(prepare, _tape_lines(self.run), self.series)
 
     @property
@@ -61,7 +60,7 @@ class Challenge(Block, Situation, ExperimentKeys):
 
     @property
     def events(self) -> list[str]:
-        return [line.removeprefix(MARK) for line in self.experiment.run if line.startswith(MARK)]
+        return [step.label for step in parse_script(self.experiment.run) if isinstance(step, Mark)]
 
     @property
     def prices(self) -> dict[str, str]:
@@ -97,6 +96,5 @@ class Challenge(Block, Situation, ExperimentKeys):
 
 def _tape_lines(lines: Iterable[str]) -> tuple[str, ...]:
     """Turn what is typed into the terminal into lines of a tape."""
-    return tuple(
-        line if line.startswith((RUN, MARK, HEAL, "fault ")) else command_of(line).line() for line in lines
-    )
+    steps = parse_script(lines, awaits=True)
+    return tuple(str(step.without_waiting() if isinstance(step, Execute) else step) for step in steps)

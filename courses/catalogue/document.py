@@ -4,13 +4,13 @@ Models and their validators know nothing of files. They raise `Mistake` or `Expe
 `Document.locate_mistakes` turns that, and pydantic's own errors, into a `LessonError`.
 """
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Hashable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from difflib import get_close_matches
 from functools import cache
 from pathlib import Path
-from typing import Annotated, Any, Self, TypeVar
+from typing import Annotated, Any, Self, TypeVar, cast
 
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter, ValidationError, model_validator
 from pydantic.json_schema import SkipJsonSchema
@@ -138,7 +138,7 @@ class Document:
     def validate(self, model: type[T], context: object = None) -> T:
         """Return the data as a `model`, whose validators get the `context`. Raises LessonError."""
         with self.locate_mistakes():
-            return get_adapter(model).validate_python(self.data, context=context)
+            return get_adapter(cast(Hashable, model)).validate_python(self.data, context=context)
 
     @contextmanager
     def locate_mistakes(self, *keys: Key) -> Iterator[None]:

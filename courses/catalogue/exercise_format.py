@@ -2,12 +2,13 @@
 
 from typing import Annotated, Any, Literal, Self
 
-from pydantic import AfterValidator, ConfigDict, model_validator
+from pydantic import ConfigDict, model_validator
 
 from courses.catalogue.document import Mistake, Model
 from courses.catalogue.fields import (
     NOT_EMPTY,
     Arguments,
+    CheckCall,
     CheckName,
     Focus,
     Lines,
@@ -21,28 +22,16 @@ from courses.catalogue.fields import (
     check_arguments,
 )
 from courses.catalogue.variant import Variant
-from k8sarch.cluster import PAST_MAX, WARM_UP_MAX, parse_duration, seconds, spec_from
+from k8sarch.cluster import PAST_MAX, WARM_UP_MAX, seconds, spec_from
+from k8sarch.explain.script import Execute, Wait, parse_script
 from k8sarch.sandbox.checks import CHECKS, Part
-from k8sarch.sandbox.checks.detours import RUN
-from k8sarch.sandbox.checks.exercises import SETUP_BEGINS, Criteria, Requirement, command_of
+from k8sarch.sandbox.checks.exercises import SETUP_BEGINS, Criteria, Requirement
 
 CLUSTER = {"control_planes": "1", "workers": "2", "zones": "1", "app": "none", "hidden": "machines"}
 SETTLE = 20  # seconds
 CHECK_KINDS = ("check", "never", "probe", "visitors")
 
 
-def _check_commands(lines: tuple[str, ...]) -> tuple[str, ...]:
-    """Return the lines without the white space around them. Raises ValueError."""
-    lines = tuple(line.strip() for line in lines)
-    for line in lines:
-        if line.startswith(RUN):
-            parse_duration(line.removeprefix(RUN))
-        else:
-            command_of(line)
-    return lines
-
-
-Commands = Annotated[ScriptLines, AfterValidator(_check_commands)]
 Value = str | dict[str, str]
 Values = dict[str, Annotated[tuple[Value, ...], NOT_EMPTY] | Value]
 """What each placeholder can stand for."""
@@ -53,7 +42,7 @@ class Check(Model):
 
     say: Text = ""
     harm: Text = ""
-    after: Commands = ()
+    after: ScriptLines = ()
     probe: str = ""
     prints: Lines | Literal[""] = ()
     lacks: Lines = ()
@@ -91,17 +80,10 @@ class Check(Model):
         )
 
 
-class DecisiveEvidence(Model):
+class DecisiveEvidence(CheckCall):
     """What a careful person looks at first in an incident."""
 
     say: Text
-    check: CheckName
-    arguments: Arguments = {}
-
-    @model_validator(mode="after")
-    def _check_arguments(self) -> Self:
-        check_arguments(CHECKS, self.check, self.arguments, "check")
-        return self
 
 
 class Picture(Model):
@@ -123,12 +105,12 @@ class Objective(Model):
 class RepairKeys(Model):
     """What is broken, how a repair is checked, and the ways to try one."""
 
-    setup: Commands = ()
+    setup: ScriptLines = ()
     checks: tuple[Check, ...] = ()
     hints: OneOrMore[Markdown] = ()
-    solution: Commands = ()
-    another: Commands = ()
-    wrong: Commands = ()
+    solution: ScriptLines = ()
+    another: ScriptLines = ()
+    wrong: ScriptLines = ()
 
 
 class Situation(RepairKeys):
@@ -160,12 +142,14 @@ class Situation(RepairKeys):
         """Return the cluster, with the setup as its past."""
         second = SETUP_BEGINS
         past = []
-        for line in self.setup:
-            if line.startswith(RUN):
-                second += parse_duration(line.removeprefix(RUN)) // seconds(1)
-            else:
-                past.append(f"@{second}s {command_of(line).line()}")
+        for step in parse_script(self.setup, awaits=True):
+            if isinstance(step, Wait):
+                second += step.duration // seconds(1)
+            elif isinstance(step, Execute) and not step.depends_on_cluster:
+                past.append(f"@{second}s {step.parse_command().line()}")
                 second += 1
+            else:
+                raise Mistake("the setup can have only 'run' and commands without placeholders", "setup")
         if len(past) > PAST_MAX or second > WARM_UP_MAX:
             raise Mistake(
                 f"the setup can have at most {PAST_MAX} commands, and take {WARM_UP_MAX} s", "setup"

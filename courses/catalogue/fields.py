@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from inspect import signature
-from typing import Annotated, Any, get_args
+from typing import Annotated, Any, Self, get_args
 
 from pydantic import (
     AfterValidator,
@@ -15,12 +15,14 @@ from pydantic import (
     GetPydanticSchema,
     ValidateAs,
     WithJsonSchema,
+    model_validator,
 )
 from pydantic_core import CoreSchema, core_schema
 
 from courses.catalogue import prose
-from courses.catalogue.document import Expected, Key, Mistake, T, require_known
+from courses.catalogue.document import Expected, Key, Mistake, Model, T, require_known
 from k8sarch.components import COMPONENTS
+from k8sarch.explain.script import parse_script
 from k8sarch.sandbox.checks import CHECKS, SCENES
 
 NUMBER = re.compile(r"\d{1,9}", re.ASCII)
@@ -80,6 +82,12 @@ def _strip_text(text: str) -> str:
     return text.strip()
 
 
+def _check_script(lines: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the lines without the white space around them. Raises CommandError, which is a ValueError."""
+    parse_script(lines, awaits=True)  # so that any line of the shell is valid
+    return tuple(line.strip() for line in lines)
+
+
 def _parse_number(value: object) -> int:
     if not isinstance(value, str) or not NUMBER.fullmatch(value.strip()):
         raise Expected("a whole number")
@@ -117,8 +125,8 @@ Single = Annotated[T, BeforeValidator(_unwrap_list)]
 
 Line = Annotated[str, NOT_EMPTY]
 Lines = OneOrMore[Line]
-ScriptLines = Lines
-"""Commands and waits that are played in a cluster."""
+ScriptLines = Annotated[Lines, AfterValidator(_check_script)]
+"""Lines in the language of `k8sarch.explain.script`."""
 Markdown = Annotated[Line, AfterValidator(prose.check_inline)]
 Text = Annotated[Markdown, AfterValidator(_strip_text)]
 """Markdown without the white space around it."""
@@ -138,3 +146,15 @@ ComponentKey = Annotated[str, OneOf("component", COMPONENTS)]
 CheckName = Annotated[Text, OneOf("check", CHECKS)]
 Arguments = Annotated[dict[str, Any], Field(alias="with")]
 """The arguments of a check, a measure or a gauge, by name."""
+
+
+class CheckCall(Model):
+    """The keys that name a check of the history, and its arguments."""
+
+    check: CheckName
+    arguments: Arguments = {}
+
+    @model_validator(mode="after")
+    def _check_arguments(self) -> Self:
+        check_arguments(CHECKS, self.check, self.arguments, "check")
+        return self

@@ -1,40 +1,38 @@
 """Explain technical terms: their first use in a lesson becomes a button that opens an explanation."""
 
 import re
-from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
+from typing import Annotated
 
 from django.utils.html import escape
 from markdown_it.token import Token
+from pydantic import ValidateAs
 
 from courses.catalogue.document import Document, Model
 from courses.catalogue.lesson import Word
 
 
-class GlossaryFile(Model):
-    """The sentence that explains each word."""
-
-    terms: dict[str, str]
-    everyday: dict[str, str]
+def _to_words(sentences: dict[str, str]) -> tuple[Word, ...]:
+    return tuple(Word(term, sentence) for term, sentence in sentences.items())
 
 
-@dataclass(frozen=True, slots=True)
-class Glossary:
+Words = Annotated[tuple[Word, ...], ValidateAs(dict[str, str], _to_words)]
+
+
+class Glossary(Model):
     """`terms` are explained at their first use, `everyday` words at their first use in bold."""
 
-    terms: tuple[Word, ...] = ()
-    everyday: tuple[Word, ...] = ()
+    terms: Words
+    everyday: Words
+
+
+NO_WORDS = Glossary.model_construct(terms=(), everyday=())
 
 
 def read(path: Path) -> Glossary:
     """Read the glossary in `path`. A missing file gives an empty one. Raises LessonError."""
-    if not path.exists():
-        return Glossary()
-    written = Document.read(path).validate(GlossaryFile)
-    terms = tuple(Word(term, message) for term, message in written.terms.items())
-    everyday = tuple(Word(term, message) for term, message in written.everyday.items())
-    return Glossary(terms, everyday)
+    return Document.read(path).validate(Glossary) if path.exists() else NO_WORDS
 
 
 def mark_terms(tokens: list[Token], glossary: Glossary) -> tuple[Word, ...]:

@@ -9,7 +9,7 @@ from courses.catalogue import CourseFile
 from courses.catalogue.components import ComponentsFile
 from courses.catalogue.document import get_adapter
 from courses.catalogue.exercise_format import WrittenExercise
-from courses.catalogue.glossary import GlossaryFile
+from courses.catalogue.glossary import Glossary
 from courses.catalogue.lesson_file import BLOCK_MODELS, FrontMatter
 from courses.catalogue.plans import PlansFile
 from courses.catalogue.term_plan import TermFile
@@ -21,7 +21,7 @@ FORMATS: dict[str, Any] = {
     "exercise": WrittenExercise,
     "components": ComponentsFile,
     "course": CourseFile,
-    "glossary": GlossaryFile,
+    "glossary": Glossary,
     "plans": PlansFile,
     "term": TermFile,
     "what-next": WhatNext,

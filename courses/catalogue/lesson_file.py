@@ -19,7 +19,7 @@ from courses.catalogue.document import Document, LessonError, Mistake, Model
 from courses.catalogue.explain_block import Explain
 from courses.catalogue.fields import Focus, Lines, Links, Number, Scene, Text, must_match
 from courses.catalogue.figure import Figure
-from courses.catalogue.glossary import Glossary, mark_terms
+from courses.catalogue.glossary import NO_WORDS, Glossary, mark_terms
 from courses.catalogue.lesson import File, Lesson, Part, Prose, Task
 from courses.catalogue.point import Point
 from courses.catalogue.questions import PredictBlock, QuizBlock
@@ -43,7 +43,6 @@ BLOCK_MODELS: dict[str, Any] = {
 }
 BLOCK_KINDS = {*BLOCK_MODELS, "exercise", "file"}
 KINDS_WITH_OPTIONAL_NAME = {"explain", "figure", "predict", "tour"}
-NO_WORDS = Glossary()
 BLOCK_NAME = re.compile(r"[a-z0-9]+([-_][a-z0-9]+)*", re.ASCII)
 MANIFEST_NAME = re.compile(r"[a-z0-9]+(-[a-z0-9]+)*\.yaml", re.ASCII)
 FILE_NAME = re.compile(r"(\d\d)-([a-z0-9]+(?:-[a-z0-9]+)*)", re.ASCII)

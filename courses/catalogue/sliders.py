@@ -10,9 +10,9 @@ from courses.catalogue.document import Derived, Expected, Mistake, Model, NamedM
 from courses.catalogue.experiments import ExperimentKeys
 from courses.catalogue.fields import NOT_EMPTY, Line, Lines, OneOrMore, Text, must_match
 from courses.limits import SLIDER_POSITIONS_MAX
-from k8sarch.cluster import ClusterSpec, SpecError, spec_from
+from k8sarch.cluster import ClusterSpec, CommandError, SpecError, spec_from
+from k8sarch.explain.script import attach_documents, parse_script
 from k8sarch.sandbox.checks.experiments import Experiment, Recording
-from k8sarch.sandbox.web.manifest import with_documents
 
 SMALL_CLUSTER = {"control_planes": "1", "workers": "2", "zones": "1"}
 VARIABLE = re.compile(r"\$([a-z]+)")
@@ -74,6 +74,8 @@ class Slider(NamedModel, ExperimentKeys):
         tuple[Setting, ...], ValidateAs(Annotated[dict[SettingName, Setting], NOT_EMPTY], _name_settings)
     ]
     cluster: dict[str, Any] = {}
+    prepare: Lines = ()  # these become scripts when their $settings are filled in
+    run: Lines
     files: dict[str, str] = {}
     solutions: OneOrMore[Annotated[Position, ValidateAs(Line, lambda text: tuple(text.split()))]]
     claims: Annotated[dict[str, dict[str, Bounds]], NOT_EMPTY] = {}
@@ -95,11 +97,16 @@ class Slider(NamedModel, ExperimentKeys):
             raise Mistake(f"{' '.join(position)!r} is not a position of this slider", *keys)
 
     @model_validator(mode="after")
-    def _check_cluster(self) -> Self:
+    def _check_start(self) -> Self:
         try:
             self._build_spec(self.start)
         except SpecError as error:
             raise Mistake(str(error), "cluster") from error
+        for key, lines in (("prepare", self.prepare), ("run", self.run)):
+            try:
+                parse_script((self._fill(line, self.start) for line in lines), awaits=True)
+            except CommandError as error:
+                raise Mistake(str(error), key) from error
         return self
 
     @property
@@ -118,8 +125,8 @@ class Slider(NamedModel, ExperimentKeys):
     def build_run(self, position: Position, lesson_files: dict[str, str]) -> tuple[ClusterSpec, Experiment]:
         """Return the cluster and the experiment for these values of the settings."""
         files = lesson_files | {name: self._fill(text, position) for name, text in self.files.items()}
-        prepare = tuple(with_documents(self._fill(line, position), files) for line in self.prepare)
-        run = tuple(with_documents(self._fill(line, position), files) for line in self.run)
+        prepare = tuple(attach_documents(self._fill(line, position), files) for line in self.prepare)
+        run = tuple(attach_documents(self._fill(line, position), files) for line in self.run)
         return self._build_spec(position), Experiment(prepare, run, self.series)
 
     def find_false_claims(self, position: Position, recording: Recording) -> list[str]:

@@ -8,8 +8,7 @@ from courses.catalogue.document import Expected, Mistake, Model, NamedModel
 from courses.catalogue.fields import (
     NOT_EMPTY,
     REFERENCE,
-    Arguments,
-    CheckName,
+    CheckCall,
     Focus,
     Line,
     Lines,
@@ -22,11 +21,10 @@ from courses.catalogue.fields import (
     Single,
     Text,
     YesOrNo,
-    check_arguments,
     must_match,
 )
 from courses.catalogue.lesson import Hint, Task, TaskPart
-from k8sarch.sandbox.checks import CHECKS, EVENTS, OF, POD, POD_EVENTS, TIME, Named, is_subject
+from k8sarch.sandbox.checks import EVENTS, OF, POD, POD_EVENTS, TIME, Named, is_subject
 from k8sarch.sandbox.checks import Part as JudgedPart
 
 STOP_WORDS_MAX = 12  # of a sentence that is read on the stage
@@ -56,13 +54,11 @@ def _text_stands_for(key: str, model: type[Model]) -> BeforeValidator:
 Subject = Annotated[str, AfterValidator(_check_subject)]
 
 
-class WrittenPart(Model):
+class WrittenPart(CheckCall):
     """One part of a task: the instruction, the `check` that the history must pass, and the `answer`."""
 
     say: Text
     how: Text = ""
-    check: CheckName
-    arguments: Arguments = {}
     early: YesOrNo = False
     status: OneOrMore[Subject] = ()
     keep: dict[Subject, Line] = {}
@@ -72,11 +68,6 @@ class WrittenPart(Model):
     mistakes: ScriptLines = ()
     scene: Scene = ""
     focus: Focus = ""
-
-    @model_validator(mode="after")
-    def _check_arguments(self) -> Self:
-        check_arguments(CHECKS, self.check, self.arguments, "check")
-        return self
 
     def to_task_part(self) -> TaskPart:
         judged = JudgedPart(

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from hashlib import sha256
-from typing import Annotated, ClassVar, Self
+from typing import Annotated, ClassVar, NamedTuple, Self
 
 from pydantic import Field, model_validator
 
@@ -21,7 +21,15 @@ from courses.catalogue.fields import (
 )
 from courses.catalogue.lesson import Block, Lesson
 from k8sarch.components import COMPONENTS, Component
-from k8sarch.sandbox.web.tour_shots import TYPED, Shot
+from k8sarch.explain.script import PROMPT
+
+
+class Shot(NamedTuple):
+    """The script of one step, and the scene that shows it."""
+
+    lines: tuple[str, ...]
+    scene: str
+    focus: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,7 +91,7 @@ class TourStep(Model):
     @property
     def typed(self) -> tuple[str, ...]:
         """The commands that the page shows in a terminal."""
-        return tuple(line for line in self.lines if line.startswith(TYPED))
+        return tuple(line for line in self.lines if line.startswith(PROMPT))
 
     @property
     def recall_choices(self) -> list[Component]:

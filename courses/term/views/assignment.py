@@ -12,14 +12,14 @@ from django.utils.translation import ngettext
 
 from courses import catalogue
 from courses.catalogue.exercises import Exercise
-from courses.classroom.access import not_for_assistants
+from courses.classroom.access import Role
 from courses.errors import Refused
 from courses.models import Assignment, Classroom, Extension, ScoreChange, ScoreComment
-from courses.models.authoring import AUTHORED
+from courses.models.authoring import AUTHORED_SLUG_PREFIX
 from courses.practice import authored
 from courses.term import assignments, extensions
 from courses.term.forms import AssignForm, AssignmentForm, ExtensionForm
-from courses.term.views.class_pages import FORM, class_view, form_page, posted, saving, to_term, user_of
+from courses.term.views.class_pages import FORM, form_page, posted, saving, term_view, to_term, user_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,8 +34,7 @@ class Choice:
     assigned: Assignment | None
 
 
-@not_for_assistants
-@class_view(*FORM)
+@term_view(*FORM, role=Role.INSTRUCTOR)
 def assign(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """The query can preselect `week`, `lessons` and `exercises`."""
     usable = authored.usable_by(request.user)
@@ -75,13 +74,12 @@ def _groups(
                 add(group, "lessons", lesson.number, f"{lesson.number} {lesson.title}", lesson.minutes)
     for slug, exercise in usable.items():
         needed = (modules[number] for number in reversed(modules) if number in exercise.lessons)
-        group = own if slug.startswith(AUTHORED) else next(needed, _("Other exercises"))
+        group = own if slug.startswith(AUTHORED_SLUG_PREFIX) else next(needed, _("Other exercises"))
         add(group, "exercises", slug, exercise.title, exercise.minutes)
     return [(title, rows, any(row.is_ticked for row in rows)) for title, rows in groups.items() if rows]
 
 
-@not_for_assistants
-@class_view(*FORM)
+@term_view(*FORM, role=Role.INSTRUCTOR)
 def change(request: HttpRequest, classroom: Classroom, assignment_id: int) -> HttpResponse:
     """Change or unassign a lesson or an exercise. Exams have their own pages."""
     row = get_object_or_404(classroom.assignments.exclude(lesson="", exercise=""), pk=assignment_id)
@@ -117,14 +115,13 @@ def change(request: HttpRequest, classroom: Classroom, assignment_id: int) -> Ht
     return form_page(request, classroom, "assignment", form, assignment=row, title=title)
 
 
-@not_for_assistants
-@class_view(*FORM)
+@term_view(*FORM, role=Role.INSTRUCTOR)
 def extend(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """List, give and withdraw extensions. The query can preselect `membership` and `rows`."""
     given = Extension.objects.filter(assignment__classroom=classroom)
     back = redirect("courses:extensions", classroom.pk)
     if "withdraw" in request.POST:
-        ids = [each for each in request.POST.getlist("withdraw") if each.isdecimal() and len(each) < 19]
+        ids = [text for text in request.POST.getlist("withdraw") if text.isdecimal() and len(text) < 19]
         given.filter(pk__in=ids).delete()
         assignments.announce(classroom)
         messages.success(request, _("The extension is withdrawn."))
@@ -137,8 +134,8 @@ def extend(request: HttpRequest, classroom: Classroom) -> HttpResponse:
             message = ngettext("%d assignment was extended.", "%d assignments were extended.", count)
             messages.success(request, message % count)
             return back
-    alike = defaultdict(list)
-    for each in given.select_related("assignment", "membership").order_by("assignment"):
-        key = (each.membership_id, each.due_at, each.extra_minutes, each.reason)
-        alike[key].append((each, assignments.title_of(each.assignment)))
-    return form_page(request, classroom, "extensions", form, given=list(alike.values()))
+    groups = defaultdict(list)
+    for extension in given.select_related("assignment", "membership").order_by("assignment"):
+        key = (extension.membership_id, extension.due_at, extension.extra_minutes, extension.reason)
+        groups[key].append((extension, assignments.title_of(extension.assignment)))
+    return form_page(request, classroom, "extensions", form, given=list(groups.values()))

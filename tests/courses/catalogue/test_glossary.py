@@ -16,7 +16,7 @@ FRONT = "---\ntitle: T\nminutes: 5\ncluster: small\nscene: cluster\ngoal: G\nsou
 
 
 def parse_lesson(body: str, *terms: Word, everyday: tuple[Word, ...] = ()):
-    words = Glossary(terms, everyday)
+    words = Glossary.model_construct(terms=terms, everyday=everyday)
     return lesson_file.parse(
         FRONT + body, path="lesson.md", number="0.1", slug="a", module_slug="m", glossary=words
     )

@@ -23,9 +23,10 @@ from ..kernel.impairments import DISK_FULL, MEMORY_PRESSURE
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from ..shell.call import Program
-from ..shell.commands.network import SERVER_STAGES
 from ..shell.credit import Credit
+from ..shell.log import Log, LogLine, Output
 from ..shell.tasks import Tasks
+from .commands.servers import SERVER_STAGES
 from .components import Shim, component_in
 from .container_config import DEFAULT, ContainerConfig
 from .container_states import ABSENT, CREATE, EXIT, EXITED, RUNNING, START, next_state
@@ -36,7 +37,6 @@ from .facts import ContainerStarted, ContainerStopped, ContainerThrottled, Sandb
 from .image import MEBIBYTE, Image
 from .image_store import FILE as IMAGES
 from .images import image_named
-from .log import Log, LogLine, Output
 from .lookups import Lookup, look_up, names_to_try
 from .messages import (
     ContainerExited,

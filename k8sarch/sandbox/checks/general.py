@@ -8,11 +8,11 @@ from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase
 from typing import Any
 
-from k8sarch.cluster import Change, CommandGiven, Document, RequestFailed, Solved, TerminalPrinted, value_at
-from k8sarch.explain.events import find_fact_class
+from k8sarch.cluster import Change, CommandGiven, Document, RequestFailed, Solved, value_at
+from k8sarch.explain.events import COMMAND_ENDED, Patterns, find_event, read_field
 from k8sarch.sandbox.checks import status
-from k8sarch.sandbox.checks.evidence import Evidence, F, PartState, Write, done, todo, working
-from k8sarch.sandbox.checks.history import first_instant, key_of, learners_commands, plural, stored, wait_of
+from k8sarch.sandbox.checks.evidence import Evidence, PartState, Write, done, todo, working
+from k8sarch.sandbox.checks.history import first_instant, learners_commands, plural, stored, wait_of
 from k8sarch.sandbox.projection.commands import is_read_only
 
 
@@ -20,22 +20,22 @@ def recorded(
     evidence: Evidence,
     since: int,
     fact: str,
-    where: Any = (),
+    where: Patterns = (),
     count: str = "1",
     each: str = "",
     counted: str = "",
 ) -> PartState:
-    """Facts of that class were recorded `count` times. `where`: their fields with a pattern for each. With
-    `each`, only facts that differ in this field count."""
+    """The event `fact` happened `count` times. `where`: its fields with a pattern for each. With
+    `each`, only events that differ in this field count."""
     first: dict[object, Change] = {}
-    for change in matching(evidence.of(find_fact_class(fact)), where):
+    for change in evidence.find(find_event(fact), where):
         if change.at >= since:
-            first.setdefault(getattr(change.fact, each) if each else change.number, change)
-    found = list(first.values())
-    if len(found) >= int(count):
-        last = found[int(count) - 1]
+            first.setdefault(read_field(change.fact, each) if each else change.number, change)
+    occurrences = list(first.values())
+    if len(occurrences) >= int(count):
+        last = occurrences[int(count) - 1]
         return done(last.at, f"{last.fact.describe()}.")
-    return todo(f"{counted}: {len(found)} of {count}." if counted else "")
+    return todo(f"{counted}: {len(occurrences)} of {count}." if counted else "")
 
 
 def object_has(
@@ -57,27 +57,29 @@ def object_has(
 
     def has_values(document: Document) -> bool:
         return all(
-            any(fnmatchcase(value_at(path, document), str(each)) for each in allowed)
+            any(fnmatchcase(value_at(path, document), str(pattern)) for pattern in allowed)
             for path, allowed in patterns.items()
         )
 
     history: list[tuple[int, bool]] = []
-    there: set[str] = set()
+    matching_keys: set[str] = set()
     for change in _writes(evidence, resource, name):
-        is_there = change.fact.verb != "deleted" and has_values(change.fact.document)
-        (there.add if is_there else there.discard)(key_of(change))
-        history.append((change.at, len(there) >= int(count)))
+        if change.fact.verb != "deleted" and has_values(change.fact.document):
+            matching_keys.add(change.fact.key)
+        else:
+            matching_keys.discard(change.fact.key)
+        history.append((change.at, len(matching_keys) >= int(count)))
     span = wait_of(seconds) if seconds != "0" else 0
     at = first_instant(_lasting(history, span, evidence.at), since)
     if at is not None:
         return done(at, f"{plural(int(count), resource.removesuffix('s'))} as asked.")
     documents = evidence.objects(resource, name)
-    found = sum(map(has_values, documents or ()))
+    present = sum(map(has_values, documents or ()))
     if counted and documents is not None:
-        message = f"{counted}: {min(found, int(count))} of {count}."
+        message = f"{counted}: {min(present, int(count))} of {count}."
     else:
         message = status.objects(evidence, resource, name)
-    if span and found >= int(count):
+    if span and present >= int(count):
         return working(f"{message} This has to last for {seconds} s.")
     return _not_yet(evidence, since, _writes(evidence, resource, name), message)
 
@@ -86,7 +88,7 @@ def object_gone(evidence: Evidence, since: int, resource: str, name: str) -> Par
     """An object was removed. `name`: a pattern for namespace/name."""
     for change in _writes(evidence, resource, name):
         if change.fact.verb == "deleted" and change.at >= since:
-            return done(change.at, f"{key_of(change)} is gone.")
+            return done(change.at, f"{change.fact.key} is gone.")
     message = status.objects(evidence, resource, name)
     return _not_yet(evidence, since, _writes(evidence, resource, name), message)
 
@@ -96,16 +98,20 @@ def printed(
 ) -> PartState:
     """The terminal printed `text` in answer to a command, `count` times. `line` and `exit_code`: patterns for
     the command and for how it ended."""
-    answers = [each for each in matching(evidence.of(TerminalPrinted), {"line": line}) if each.at >= since]
-    found = [each for each in matching(answers, {"exit_code": exit_code}) if text in each.fact.text]
-    if len(found) >= int(count):
-        return done(found[int(count) - 1].at, "You have read it.")
+    answers = [answer for answer in evidence.find(COMMAND_ENDED, {"line": line}) if answer.at >= since]
+    hits = [
+        answer
+        for answer in COMMAND_ENDED.select(answers, {"exit_code": exit_code})
+        if text in answer.fact.text
+    ]
+    if len(hits) >= int(count):
+        return done(hits[int(count) - 1].at, "You have read it.")
     if status.is_running(evidence, since, line):
         return working("Your command has not ended yet.")
-    if found:
-        return todo(f"Answers so far: {len(found)} of {count}.")
+    if hits:
+        return todo(f"Answers so far: {len(hits)} of {count}.")
     # A command that changes something was not an attempt to read it.
-    if tried := [each for each in answers if is_read_only(each.fact.line)]:
+    if tried := [answer for answer in answers if is_read_only(answer.fact.line)]:
         return todo(f"The answer to {status.quoted(tried[-1].fact.line)} is not what this step looks for.")
     return todo("The terminal has not shown what this step looks for.")
 
@@ -131,16 +137,8 @@ def solved(evidence: Evidence, since: int, criteria: object) -> PartState:
     return todo("No check of your work has passed yet.")
 
 
-def matching(changes: Iterable[Change[F]], where: Any) -> Iterator[Change[F]]:
-    """Yield the changes whose facts match the pattern for each of these fields."""
-    fields = dict(where)
-    for change in changes:
-        if all(fnmatchcase(str(getattr(change.fact, name, "")), str(fields[name])) for name in fields):
-            yield change
-
-
 def _writes(evidence: Evidence, resource: str, name: str) -> Iterator[Write]:
-    return (change for change in stored(evidence, resource) if fnmatchcase(key_of(change), name))
+    return (change for change in stored(evidence, resource) if fnmatchcase(change.fact.key, name))
 
 
 def _lasting(history: list[tuple[int, bool]], span: int, now: int) -> Iterator[tuple[int, bool]]:

@@ -52,10 +52,11 @@ def read(text: str) -> Exercise:
 
 def distinct_variants(exercise: Exercise) -> list[Variant]:
     """The variants that differ in more than their texts."""
-    found: dict[str, Variant] = {}
-    for each in map(exercise.variant, range(VARIANTS)):
-        found.setdefault(repr((each.spec, each.criteria, each.solution, each.another, each.wrong)), each)
-    return list(found.values())
+    distinct: dict[str, Variant] = {}
+    for variant in map(exercise.variant, range(VARIANTS)):
+        key = repr((variant.spec, variant.criteria, variant.solution, variant.another, variant.wrong))
+        distinct.setdefault(key, variant)
+    return list(distinct.values())
 
 
 def _check_keys(data: dict[str, Any]) -> None:
@@ -91,8 +92,10 @@ def _check_times(exercise: Exercise, number: int) -> None:
     variant = exercise.variant(number)
     durations = {
         "settle": variant.criteria.settle,
-        "checks": sum(each.visitors + _waited(each.after) for each in variant.criteria.requirements),
-        **{way: _waited(getattr(variant, way)) for way in ("solution", "another", "wrong")},
+        "checks": sum(
+            check.visitors + _seconds_waited(check.after) for check in variant.criteria.requirements
+        ),
+        **{way: _seconds_waited(getattr(variant, way)) for way in ("solution", "another", "wrong")},
     }
     for key, duration in durations.items():
         if duration > (most := limits.EXERCISE_SECONDS_MAX):
@@ -101,7 +104,7 @@ def _check_times(exercise: Exercise, number: int) -> None:
             )
 
 
-def _waited(commands: tuple[str, ...]) -> int:
+def _seconds_waited(commands: tuple[str, ...]) -> int:
     return sum_waits(parse_script(commands, awaits=True)) // seconds(1)
 
 

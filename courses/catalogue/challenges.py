@@ -51,8 +51,8 @@ class Challenge(Block, Situation, ExperimentKeys):
     @cached_property
     def experiment(self) -> Experiment:
         """The run that tests a design, as lines of a tape."""
-        prepare = (f"run {self.settle}s", *_tape_lines(self.prepare))
-        return Experiment(prepare, _tape_lines(self.run), self.series)
+        prepare = (f"run {self.settle}s", *_to_tape_lines(self.prepare))
+        return Experiment(prepare, _to_tape_lines(self.run), self.series)
 
     @property
     def summary(self) -> tuple[str, ...]:
@@ -78,7 +78,7 @@ class Challenge(Block, Situation, ExperimentKeys):
     @property
     def reference(self) -> Experiment:
         """The experiment, after the commands of the reference design."""
-        design = (line for command in _tape_lines(self.variant.solution) for line in (command, TYPING))
+        design = (line for command in _to_tape_lines(self.variant.solution) for line in (command, TYPING))
         return replace(self.experiment, prepare=(*design, *self.experiment.prepare))
 
     def score(self, own: Recording, reference: Recording) -> int:
@@ -94,7 +94,7 @@ class Challenge(Block, Situation, ExperimentKeys):
         return max(PASS_SCORE, round(100 * own_value / reference_value))
 
 
-def _tape_lines(lines: Iterable[str]) -> tuple[str, ...]:
+def _to_tape_lines(lines: Iterable[str]) -> tuple[str, ...]:
     """Turn what is typed into the terminal into lines of a tape."""
     steps = parse_script(lines, awaits=True)
     return tuple(str(step.without_waiting() if isinstance(step, Execute) else step) for step in steps)

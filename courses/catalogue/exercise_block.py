@@ -51,9 +51,13 @@ def cause_quiz(variant: Variant) -> Quiz:
 
 
 def _build_task(exercise: Exercise, seed: int) -> ExerciseTask:
-    variant, causes = exercise.variant(seed), len(exercise.causes)
-    done, answer = variant.criteria.done, _tape(variant.solution)
-    part = Part("solved", {"criteria": variant.criteria}, done=done, answer=answer, is_goal=True)
+    variant = exercise.variant(seed)
+    cause_count = len(exercise.causes)
+    answer = _to_tape_lines(variant.solution)
+    part = Part(
+        "solved", {"criteria": variant.criteria}, done=variant.criteria.done, answer=answer, is_goal=True
+    )
+    incident = Incident(variant.decisive, part, variant.within, variant.culprit) if variant.within else None
     return ExerciseTask(
         name=exercise.slug,
         kind="exercise",
@@ -62,16 +66,14 @@ def _build_task(exercise: Exercise, seed: int) -> ExerciseTask:
         parts=(TaskPart(variant.goal, "", part),),
         watch="",
         hints=tuple(Hint.model_construct(say=hint) for hint in variant.hints),
-        another=_tape(variant.another),
-        wrong=_tape(variant.wrong),
-        seeds=tuple(number for number in range(1, VARIANTS) if causes < 2 or number % causes)[:4],
-        incident=Incident(variant.decisive, part, variant.within, variant.culprit)
-        if variant.within
-        else None,
+        another=_to_tape_lines(variant.another),
+        wrong=_to_tape_lines(variant.wrong),
+        seeds=tuple(number for number in range(1, VARIANTS) if cause_count < 2 or number % cause_count)[:4],
+        incident=incident,
     )
 
 
-def _tape(commands: tuple[str, ...]) -> tuple[str, ...]:
+def _to_tape_lines(commands: tuple[str, ...]) -> tuple[str, ...]:
     lines: list[str] = []
     for step in parse_script(commands, awaits=True):
         lines += [step.without_waiting().line, TYPING] if isinstance(step, Execute) else [str(step)]

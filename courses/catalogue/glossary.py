@@ -46,7 +46,7 @@ def mark_terms(tokens: list[Token], glossary: Glossary) -> tuple[Word, ...]:
         if token.type == "inline" and (before is None or before.type != "heading_open")
     ]
     known = [(word, False) for word in glossary.terms] + [(word, True) for word in glossary.everyday]
-    longest_first = sorted(known, key=lambda each: -len(each[0].term))
+    longest_first = sorted(known, key=lambda pair: -len(pair[0].term))
     text = " ".join(token.content for token in inlines)
     marked = {
         word

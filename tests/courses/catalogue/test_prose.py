@@ -47,10 +47,10 @@ def test_fourth_component_of_a_paragraph_waits_for_the_next_one():
 @pytest.mark.parametrize("read", [prose.inline, prose.check_inline])
 def test_checking_a_line_refuses_what_rendering_refuses(read):
     for valid in ("http://example.org", "a@example.org", "&lt;ftp://a&gt;", "[a](/b)", "`<ftp://a>`"):
-        read(valid, "a file", 1)
+        read(valid)
     for invalid in ("[a](ftp://b)", "<ftp://b>", "<a@example.org>", "![a](/b)", "[a](shape:!)"):
         with pytest.raises(Mistake):
-            read(invalid, "a file", 1)
+            read(invalid)
 
 
 @pytest.mark.parametrize("padding", [0, CACHED_LINE_MAX])

@@ -1,35 +1,38 @@
 """Explain technical terms: their first use in a lesson becomes a button that opens an explanation."""
 
 import re
-from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
+from typing import Annotated
 
 from django.utils.html import escape
 from markdown_it.token import Token
+from pydantic import ValidateAs
 
-from courses.catalogue import keys
-from courses.catalogue.lesson import LessonError, Word
-
-SECTIONS = ("terms", "everyday")
+from courses.catalogue.document import Document, Model
+from courses.catalogue.lesson import Word
 
 
-@dataclass(frozen=True, slots=True)
-class Glossary:
+def _to_words(sentences: dict[str, str]) -> tuple[Word, ...]:
+    return tuple(Word(term, sentence) for term, sentence in sentences.items())
+
+
+Words = Annotated[tuple[Word, ...], ValidateAs(dict[str, str], _to_words)]
+
+
+class Glossary(Model):
     """`terms` are explained at their first use, `everyday` words at their first use in bold."""
 
-    terms: tuple[Word, ...] = ()
-    everyday: tuple[Word, ...] = ()
+    terms: Words
+    everyday: Words
+
+
+NO_WORDS = Glossary.model_construct(terms=(), everyday=())
 
 
 def read(path: Path) -> Glossary:
     """Read the glossary in `path`. A missing file gives an empty one. Raises LessonError."""
-    if not path.exists():
-        return Glossary()
-    data = keys.mapping_in(path)
-    if set(data) != set(SECTIONS):
-        raise LessonError(path, 1, f"a glossary must have the keys {' and '.join(SECTIONS)}")
-    return Glossary(*(tuple(Word(*each) for each in data[section].items()) for section in SECTIONS))
+    return Document.read(path).validate(Glossary) if path.exists() else NO_WORDS
 
 
 def mark_terms(tokens: list[Token], glossary: Glossary) -> tuple[Word, ...]:
@@ -43,7 +46,7 @@ def mark_terms(tokens: list[Token], glossary: Glossary) -> tuple[Word, ...]:
         if token.type == "inline" and (before is None or before.type != "heading_open")
     ]
     known = [(word, False) for word in glossary.terms] + [(word, True) for word in glossary.everyday]
-    longest_first = sorted(known, key=lambda each: -len(each[0].term))
+    longest_first = sorted(known, key=lambda pair: -len(pair[0].term))
     text = " ".join(token.content for token in inlines)
     marked = {
         word

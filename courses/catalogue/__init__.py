@@ -33,7 +33,7 @@ from courses.catalogue.lesson import Lesson, NumberedLessons
 from courses.catalogue.lesson_file import FILE_NAME
 from courses.catalogue.plans import Plan
 from courses.catalogue.what_next import WhatNext
-from k8sarch.cluster import NotYaml, SpecError, parse_yaml_documents, parse_spec
+from k8sarch.cluster import NotYaml, SpecError, parse_spec, parse_yaml_documents
 
 CONTENT = Path(__file__).parent.parent / "content"
 _catalogues: dict[Path, "Catalogue"] = {}  # by the folder of the content

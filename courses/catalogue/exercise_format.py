@@ -22,7 +22,7 @@ from courses.catalogue.fields import (
     check_arguments,
 )
 from courses.catalogue.variant import Variant
-from k8sarch.cluster import PAST_MAX, WARM_UP_MAX, seconds, parse_spec
+from k8sarch.cluster import PAST_MAX, WARM_UP_MAX, parse_spec, seconds
 from k8sarch.explain.script import Execute, Wait, parse_script
 from k8sarch.sandbox.checks import CHECKS, Part
 from k8sarch.sandbox.checks.exercises import SETUP_BEGINS, Criteria, Requirement

@@ -71,7 +71,9 @@ def sockets(call: Call) -> int:
         if running.component:
             bound = sockets_of(invocations[running.component])
         elif running.container and (process := running.container.process).config.has_host_network:
-            bound = [(ANY_ADDRESS, port) for port in process.ports or process.image.ports if process.is_serving]
+            bound = [
+                (ANY_ADDRESS, port) for port in process.ports or process.image.ports if process.is_serving
+            ]
         for address, port in bound:
             if not port or (wanted and port != int(wanted[1])):
                 continue

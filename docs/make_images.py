@@ -1,6 +1,6 @@
 """Make the images in `docs/images/` from a running site.
 
-    .venv/bin/python -m docs.make_images [recording] [class] [grades] [scenes]
+    .venv/bin/python -m docs.make_images [recording] [class] [grades] [diagrams] [scenes]
 
 Run `manage.py test --all` once before, which installs Pillow and Chromium. Look at the images before
 you commit.
@@ -19,6 +19,7 @@ import django
 from PIL import Image, ImageDraw
 from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
 
+from k8sarch.diagrams.layout import lay_out
 from tests.browser.people import sign_in
 from tests.browser.stage import Stage
 from tests.support.browsers import start_chromium
@@ -213,10 +214,17 @@ def make_scene_screenshots(browser: Browser, site: Server) -> None:
         page.close()
 
 
+def make_diagrams(browser: Browser, site: Server) -> None:
+    """Lay out the diagrams of ARCHITECTURE.md."""
+    for source in IMAGES.glob("*.dot"):
+        source.with_suffix(".svg").write_text(lay_out(source.read_text(encoding="utf-8")), encoding="utf-8")
+
+
 MAKERS: dict[str, Callable[[Browser, Server], None]] = {
     "recording": make_recording,
     "class": make_class_screenshots,
     "grades": make_grades_screenshot,
+    "diagrams": make_diagrams,
     "scenes": make_scene_screenshots,  # last: later commands would inherit the settings of the tests
 }
 

@@ -18,11 +18,6 @@ The path of `kubectl apply`:
    `controllers/replicaset.py` its pods.
 8. `scheduler/scheduler.py` binds each pod to a node. There `kubelet/pod_actions.py` starts its containers.
 9. kubectl's output is the fact `TerminalPrinted`. The sandbox sends it to the page as `printed`.
-
-A line with pipes or files is a `Script` (`terminal/script.py`). It runs in the shell of `shell/`, where
-kubectl is one more program. `shell/credit.py` says how much of a script runs in one event. ssh starts another
-shell with the files of a machine (`terminal/session.py`). The page sends each line of a session as
-`ssh cp-1 -S 1 LINE`, so the tape has only ordinary commands.
 """
 
 from .api.conditions import condition_status, find_condition

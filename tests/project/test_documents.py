@@ -93,8 +93,11 @@ def test_every_command_is_in_the_reference():
 
 
 @pytest.mark.slow
-def test_every_name_in_the_architecture_is_defined():
-    quoted, paths = words_of("ARCHITECTURE.md")
+@pytest.mark.parametrize(
+    "document", ["ARCHITECTURE.md", "docs/how-to/extend.md", "docs/reference/vocabulary.md"]
+)
+def test_every_name_in_a_document_about_the_code_is_defined(document):
+    quoted, paths = words_of(document)
 
     assert not sorted({word for word in quoted - paths if NAME.fullmatch(word)} - defined_names())
 

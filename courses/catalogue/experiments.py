@@ -9,6 +9,7 @@ from pydantic import Field, model_validator
 
 from courses.catalogue.document import Mistake, Model, require_known
 from courses.catalogue.fields import NOT_EMPTY, Arguments, Number, OneOf, ScriptLines, Text
+from k8sarch.explain.script import PROMPT
 from k8sarch.sandbox.checks.experiments import STATISTICS, Metric, Series
 from k8sarch.sandbox.checks.gauges import GAUGES
 
@@ -56,7 +57,8 @@ class ExperimentKeys(Model):
 
     @model_validator(mode="after")
     def _check_waits(self) -> Self:
-        waits = [line for line in (*self.prepare, *self.run) if line.startswith("run ")]
+        """An experiment has a fixed length, so it cannot wait for an event or for the end of a command."""
+        waits = [line for line in (*self.prepare, *self.run) if line.startswith(("run ", "until ", PROMPT))]
         if not all(WAIT.fullmatch(line) for line in (*waits, self.run[-1])):
             raise Mistake("a wait is like 'run 30s', and 'run' ends with one", "run")
         return self

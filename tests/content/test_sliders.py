@@ -56,6 +56,7 @@ def test_false_claims_are_named():
     ("old", "new", "error"),
     [
         ("run 1s", "run 1h", ":4: a wait is like"),
+        ("run 1s", "until pod_bound, run 1s", ":4: a wait is like"),
         ("machines", "racks", ":5: unknown gauge 'racks'"),
         ("name:", "named:", ":5: 'machines' cannot be used"),
         ("of: up", "of: down", ":6: unknown series name 'down'; known series names: up"),

@@ -36,12 +36,12 @@ def read(text: str) -> Exercise:
         raise LessonError(
             PATH, text.count("\n", 0, control.start()) + 1, "control characters are not allowed"
         )
+    deadline = time.thread_time() + limits.EXERCISE_READING_MAX
     document = Document.parse(text, PATH)
     with document.locate_mistakes():
         _check_sizes(document.data)
         exercise = exercises.from_document(document, slug="")
         _check_keys(document.data)
-        deadline = time.thread_time() + limits.EXERCISE_READING_MAX
         for number in range(VARIANTS):
             if time.thread_time() > deadline:
                 raise Mistake("the Markdown of these texts is too complex", "goal")

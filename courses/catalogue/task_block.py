@@ -24,6 +24,7 @@ from courses.catalogue.fields import (
     must_match,
 )
 from courses.catalogue.lesson import Hint, Task, TaskPart
+from k8sarch.explain.script import parse_script
 from k8sarch.sandbox.checks import EVENTS, OF, POD, POD_EVENTS, TIME, Named, is_subject
 from k8sarch.sandbox.checks import Part as JudgedPart
 
@@ -34,6 +35,12 @@ def _check_subject(subject: str) -> str:
     if not is_subject(subject):
         raise Mistake(f"{subject!r} is not a subject like pods/shop/web-*")
     return subject
+
+
+def _check_answer(lines: tuple[str, ...]) -> tuple[str, ...]:
+    """The commands of an answer are not awaited, so a line without "$ " must begin with a known program."""
+    parse_script(lines)
+    return lines
 
 
 def _check_seeds(text: str) -> str:
@@ -64,7 +71,7 @@ class WrittenPart(CheckCall):
     keep: dict[Subject, Line] = {}
     instead: dict[str, Line] = {}
     done: Text = ""
-    answer: ScriptLines = ()
+    answer: Annotated[ScriptLines, AfterValidator(_check_answer)] = ()
     mistakes: ScriptLines = ()
     scene: Scene = ""
     focus: Focus = ""

@@ -2,12 +2,11 @@
 
 from typing import get_type_hints
 
-import orjson
 import pytest
 
 from k8sarch.cluster import ClusterSpec
 from k8sarch.explain.scenes import SCENES
-from tests.support.protocol import mismatches
+from tests.support.protocol import find_mismatches
 from tests.support.workers import clone_warm_cluster
 
 
@@ -18,6 +17,6 @@ def test_rows_match_their_types(hides):
 
     for scene, focus in [(name, "") for name in SCENES] + opened_parts:
         build_tables = SCENES[scene]
-        sent = orjson.loads(orjson.dumps(build_tables(cluster, focus, hides=hides)))
+        tables = build_tables(cluster, focus, hides=hides)
 
-        assert list(mismatches(sent, get_type_hints(build_tables)["return"], scene)) == []
+        assert find_mismatches(tables, get_type_hints(build_tables)["return"]) == [], scene

@@ -43,8 +43,12 @@ class LogEntryRow(TypedDict):
     verb: str  # that of a write, or "empty" (a leader's first entry), "compact", "raise", "disarm", "member"
 
 
-class LogWriteRow(LogEntryRow, EtcdObject):
-    """An entry that writes an object."""
+class LogWriteRow(LogEntryRow):
+    """An entry that writes an object, with the fields of `EtcdObject`."""
+
+    kind: str
+    name: str
+    key: str
 
 
 def read_log_from_disk(machine: Machine) -> RaftLog:

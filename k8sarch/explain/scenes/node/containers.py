@@ -59,8 +59,8 @@ class ProbeHistory(TypedDict):
     changes: list[tuple[int, int, bool]]
 
 
-class ContainerDetails(TypedDict):
-    """What only the machine knows about a container."""
+class ContainerRow(ReportedContainerRow):
+    """The actual state of a container, with what only its machine knows."""
 
     message: str  # why it waits
     memory: ResourceBounds  # in MiB
@@ -71,10 +71,6 @@ class ContainerDetails(TypedDict):
     retry: int | None  # when its back-off ends
     probe_failure: str  # the message of the last probe that failed, unless all pass again
     probes: list[ProbeHistory]
-
-
-class ContainerRow(ReportedContainerRow, ContainerDetails):
-    """The actual state of a container."""
 
 
 def list_containers(subject: Subject) -> list[ContainerWorker]:

@@ -1118,18 +1118,6 @@ export interface NodeTables {
   shutdown?: Record<string, ShutdownRow>;
 }
 
-export interface ContainerDetails {
-  message: string;
-  memory: ResourceBounds;
-  cpu: ResourceBounds;
-  runs: Array<ContainerRun>;
-  pulls: Array<number>;
-  failed_pulls: number;
-  retry: number | null;
-  probe_failure: string;
-  probes: Array<ProbeHistory>;
-}
-
 export interface PodRouting {
   routed: number;
   unrouted: number | null;

@@ -4,14 +4,14 @@ import { rowOf, rowsOf } from '../../state/projection.js';
 import { hostsOf, machineRow, machinesOf } from '../kit/machines.js';
 import { matchesReference } from '../kit/references.js';
 
-/** @import { ContainerDetails, ContainerRow, NodeSubjectRow } from '../../connection/protocol.js' */
+/** @import { ContainerRow, NodeSubjectRow, ReportedContainerRow } from '../../connection/protocol.js' */
 /** @import { Input } from '../index.js' */
 
 /** @typedef {ReturnType<typeof buildSubject>} Subject */
 /** @typedef {ContainerRow & {name: string}} Container */
 /** @typedef {Subject & {pod: NonNullable<Subject['pod']>, container: Container}} PodSubject */
 
-/** @type {ContainerDetails} For a cluster that hides them. */
+/** @type {Omit<ContainerRow, keyof ReportedContainerRow>} For a cluster that hides these fields. */
 const NO_DETAILS = {
   message: '',
   memory: { request: 0, limit: 0 },

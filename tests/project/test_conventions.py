@@ -470,7 +470,7 @@ def test_every_class_in_a_style_sheet_is_used():
         for path in (ROOT / "static" / "css").rglob("*.css")
         for selector in re.findall(r"([^{};]+)\{", re.sub(r"(?s)/\*.*?\*/", "", path.read_text("utf-8")))
         for name in re.findall(r"\.([a-z][\w-]*)", selector)
-        if not is_used(name)
+        if not is_used(name) and not name.startswith("xterm")  # xterm.js sets those
     }
 
     assert sorted(unused) == []

@@ -145,11 +145,11 @@ class Situation(RepairKeys):
         for step in parse_script(self.setup, awaits=True):
             if isinstance(step, Wait):
                 second += step.duration // seconds(1)
-            elif isinstance(step, Execute) and not step.depends_on_cluster:
+            elif isinstance(step, Execute):
                 past.append(f"@{second}s {step.parse_command().line()}")
                 second += 1
             else:
-                raise Mistake("the setup can have only 'run' and commands without placeholders", "setup")
+                raise Mistake("the setup can have only 'run' and commands", "setup")
         if len(past) > PAST_MAX or second > WARM_UP_MAX:
             raise Mistake(
                 f"the setup can have at most {PAST_MAX} commands, and take {WARM_UP_MAX} s", "setup"

@@ -1,7 +1,6 @@
 """Judges the tasks of an exam that is over, and stores the verdicts. A stored verdict is not replaced,
 because another release may compute another one."""
 
-from contextlib import suppress
 from dataclasses import asdict, replace
 from functools import partial
 from uuid import UUID
@@ -32,17 +31,20 @@ async def judge(
         raise sandboxes.JobFailed(_("The exercise no longer exists."))
     (source, tape), criteria = work, (await sync_to_async(attempts.variant_of)(attempt)).criteria
     assess = partial(sandboxes.assess_tape, criteria=criteria, source=source, owner=owner, network=network)
-    found, later = await assess(tape), tape.lines[-1][0] + AFTER_LAST_COMMAND
-    if not found.is_passed and tape.end < later:
-        with suppress(sandboxes.JobFailed):
-            settled = await assess(replace(tape, end=later))
-            found = settled if settled.is_passed else found
+    assessment = await assess(tape)
+    settled_at = tape.lines[-1][0] + AFTER_LAST_COMMAND
     doubt = {}
-    if not found.is_passed and tape.release != release():
+    if not assessment.is_passed and tape.end < settled_at:
+        try:
+            settled = await assess(replace(tape, end=settled_at))
+            assessment = settled if settled.is_passed else assessment
+        except sandboxes.JobFailed as error:
+            doubt["failure"] = str(error)
+    if not assessment.is_passed and tape.release != release():
         doubt["failure"] = _(
             "The site was updated before this was checked. The commands may have had another effect then."
         )
-    await sync_to_async(_store)(attempt, found, **doubt)
+    await sync_to_async(_store)(attempt, assessment, **doubt)
 
 
 def give_up(attempt: ExerciseAttempt, reason: str = "") -> None:
@@ -50,13 +52,13 @@ def give_up(attempt: ExerciseAttempt, reason: str = "") -> None:
     _store(attempt, Assessment(False, _("This task could not be checked."), ()), failure=reason)
 
 
-def _store(attempt: ExerciseAttempt, found: Assessment, **more: str) -> None:
+def _store(attempt: ExerciseAttempt, assessment: Assessment, **more: str) -> None:
     assert attempt.exam is not None, "only the tasks of exams get verdicts"
     # The list of practice tasks shows `solved_at`, which would tell the result of a class's exam.
     is_mock = attempt.exam.class_exam_id is None
-    solved = timezone.now() if found.is_passed and is_mock else None
-    message = found.message.removeprefix("Not yet. ")
-    result = {**asdict(found), "message": message, "release": release(), **more}
+    solved = timezone.now() if assessment.is_passed and is_mock else None
+    message = assessment.message.removeprefix("Not yet. ")
+    result = {**asdict(assessment), "message": message, "release": release(), **more}
     unchanged = Sitting.objects.filter(pk=attempt.exam.pk, ends_at=attempt.exam.ends_at)  # not reopened
     waiting = ExerciseAttempt.objects.filter(pk=attempt.pk, result={}, exam__in=unchanged)
     waiting.update(result=result, solved_at=solved)

@@ -252,7 +252,7 @@ class Person:
     def class_faults(self) -> list[int]:
         """The instants of the instructor's commands in this cluster."""
         points = self.stage.tables.get("turning_points", {}).values()
-        return sorted(row["at"] for row in points if row.get("message", "").startswith("The instructor"))
+        return sorted(row["at"] for row in points if row.get("sender") == "instructor")
 
     async def do_blocks(self, blocks: tuple[Block, ...]) -> None:
         for block in blocks:

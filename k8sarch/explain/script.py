@@ -242,7 +242,7 @@ class Runner:
                 for line in self._expand(step.line):
                     command = Execute(line, step.is_awaited).parse_command()
                     if step.is_awaited:
-                        output += self._execute_and_wait(command, timeout, is_polled=step.is_polled)
+                        output += self.execute_and_wait(command, timeout, is_polled=step.is_polled)
                     else:
                         self.execute(command)
         return output
@@ -323,8 +323,9 @@ class Runner:
             and fnmatchcase(machine.name, name)
         ]
 
-    def _execute_and_wait(self, command: Command, timeout: int, *, is_polled: bool) -> str:
-        """Return the output of the command, or "" if it was interrupted or runs in the background."""
+    def execute_and_wait(self, command: Command, timeout: int, *, is_polled: bool) -> str:
+        """Execute a command, and return its output, or "" if it was interrupted after `timeout` microseconds
+        or runs in the background. For `is_polled`, see `Execute`. Raises CommandError."""
         cluster, typed = self.cluster, typed_in(command.line())
         deadline = cluster.now + timeout
         changes = self.execute(command)

@@ -293,12 +293,14 @@ TAPE_FILE_INSTANT_MAX = 24 * 3_600_000_000  # a day of cluster time (microsecond
 JOB_CPU_SECONDS_MAX = 60.0  # an hour of a cluster with 3+4 machines takes three or four, and most checks one
 # Real seconds, for a job that hangs without computing. It is long, because the server may be busy.
 JOB_TIMEOUT = 600.0
-JOB_MEMORY_MAX = 2 * 1024**3  # bytes of a worker process, on Linux
+JOB_MEMORY_MAX = 768 * 1024 * 1024  # bytes of a worker process, on Linux; a new one takes a tenth
 JOB_NICENESS = 5  # of a worker process, so that live clusters go first
 JOB_SLOTS = 2  # checks that compute at the same time, and as many other jobs; each needs a worker process
 VISITORS_JOB_SLOTS = 1  # those of them that visitors can use, so that a class never waits for visitors
 JOBS_WAITING_MAX = 20  # of visitors, and as many of all others, not counting checks
 JOBS_PER_NETWORK = 5  # of visitors
+CHECKS_WAITING_MAX = 200  # of visitors, and as many of all others
+CHECKS_PER_NETWORK = 40  # of visitors; a room of them may share one address
 FINISHED_JOB_TTL = 600.0  # real seconds in which a page may ask for the result of a job
 FINISHED_JOBS_MAX = 1000
 JOB_RESULTS_MAX = 1000  # in the cache, most of some kB; more than the sliders of the course have positions

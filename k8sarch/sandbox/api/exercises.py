@@ -2,6 +2,7 @@
 
 import asyncio
 from dataclasses import replace
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -19,7 +20,7 @@ from k8sarch.sandbox.checks.exercises import Assessment, Criteria
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs import replays
-from k8sarch.sandbox.engine.jobs.pool import JobError, jobs
+from k8sarch.sandbox.engine.jobs.pool import Job, JobError, JobFailed, jobs
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.protocol.requests import RequestError
@@ -61,19 +62,12 @@ async def assess(sandbox_id: UUID, criteria: Criteria, owner: str, network: str)
     nothing is hidden any more. Raises RequestError."""
     sandbox = await host.open(sandbox_id, network=network)
     await sandbox.wait_for_arrival()
-    await host.wait_for_turn(sandbox)
-    if sandbox.stopped:
-        raise RequestError(_(sandbox.stopped))
     branch = sandbox.branch
-    tape, checkpoint = host.worker.answer(sandbox, _capture_shown_instant, sandbox)
-    if _is_before_task(tape):
-        message = _("You went back to before the task began. Return to the present, or start over.")
-        return Assessment(is_passed=False, message=message, results=())
     try:
-        packed = await asyncio.to_thread(checkpoint.pack)
-        assessment = await jobs.run(
-            replays.assess_tape, tape, packed, criteria, owner=owner, network=network, is_check=True
+        job = jobs.start(
+            partial(_assess_shown_instant, sandbox, criteria), owner=owner, network=network, is_check=True
         )
+        assessment = await jobs.take_result(job)
     except JobError as error:
         raise RequestError(str(error)) from error
     if assessment.is_passed and host.worker.is_open(sandbox) and sandbox.branch is branch:
@@ -91,9 +85,21 @@ async def assess_tape(
     if _is_before_task(tape):
         return Assessment(is_passed=False, message=_("You went back to before the task began."), results=())
     checkpoint = await sync_to_async(checkpoints.read)(source)
-    return await jobs.run(
-        replays.assess_tape, tape, checkpoint, criteria, owner=owner, network=network, is_check=True
-    )
+    return await jobs.run(replays.assess_tape, tape, checkpoint, criteria, owner=owner, network=network)
+
+
+async def _assess_shown_instant(sandbox: Sandbox, criteria: Criteria, job: Job[Assessment]) -> Assessment:
+    await host.wait_for_turn(sandbox)
+    if sandbox.stopped:
+        raise JobFailed(_(sandbox.stopped))
+    try:
+        tape, checkpoint = host.worker.answer(sandbox, _capture_shown_instant, sandbox)
+    except RequestError as error:
+        raise JobFailed(str(error)) from error
+    if _is_before_task(tape):
+        message = _("You went back to before the task began. Return to the present, or start over.")
+        return Assessment(is_passed=False, message=message, results=())
+    return await job.compute(replays.assess_tape, tape, await asyncio.to_thread(checkpoint.pack), criteria)
 
 
 def _capture_shown_instant(sandbox: Sandbox) -> tuple[Tape, Checkpoint]:

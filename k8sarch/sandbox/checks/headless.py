@@ -12,13 +12,14 @@ from k8sarch.cluster import (
     ClusterSpec,
     CommandError,
     RequestFailed,
+    Script,
     TerminalPrinted,
     WorldSnapshot,
     parse_spec,
     seconds,
 )
 from k8sarch.explain import Scope
-from k8sarch.explain.script import Execute, Runner, Wait, parse_script
+from k8sarch.explain.script import Runner, Wait, parse_script
 from k8sarch.sandbox.checks.evidence import DONE, Evidence
 from k8sarch.sandbox.checks.exercises import SETUP_BEGINS, Assessment, Criteria, Requirement
 from k8sarch.sandbox.checks.parts import Part
@@ -139,7 +140,7 @@ class HeadlessCluster:
 
     def _probe(self, requirement: Requirement) -> bool:
         script = f'(\n{requirement.probe.strip()}\n)\necho "{EXIT_STATUS}$?"'
-        text = self.runner.play(Execute(script, is_awaited=True, is_polled=True), PROBE_TIMEOUT)
+        text = self.runner.execute_and_wait(Script(script), PROBE_TIMEOUT, is_polled=True)
         output, _, status = text.rpartition(EXIT_STATUS)
         return status.isdecimal() and len(status) <= 3 and requirement.accepts(output.strip(), int(status))
 

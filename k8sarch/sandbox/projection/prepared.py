@@ -40,7 +40,7 @@ def prepared_of(projection: Projection, cluster: Cluster, lines: list[str]) -> t
         if (row := tables["workloads"].get(f"{NAMESPACE}/{app}")) is not None
     }
     commands = (row for row in projection.turning_points.rows.values() if row["event"] == COMMAND)
-    found: list[tuple[str, Any]] = [(CHANGED, any(row["message"].startswith("You ") for row in commands))]
+    found: list[tuple[str, Any]] = [(CHANGED, any(row["sender"] == "learner" for row in commands))]
     if not wanted:
         return tuple(found)
     affected = _affected_workers(tables["machines"], lines)

@@ -8,6 +8,7 @@
     after   microseconds since the last command that changed the cluster
     message a sentence of at most 12 words
     line    that command, without its objects
+    sender  who gave the command, only in its own row
     pod     the key of the pod, if it happened to one
     timeout the microseconds of the grace period or toleration that ran out, if one did
 
@@ -160,6 +161,8 @@ def _as_told(row: Row, stop: Named) -> TurningPointRow:
     }
     if "line" in row:
         shown["line"] = row["line"]
+    if "sender" in row:
+        shown["sender"] = row["sender"]
     if stop.wait:
         shown["wait"] = stop.wait
     return shown
@@ -302,6 +305,7 @@ class TurningPoints:
                 self.seen, self.begun, self.is_failing = set(), change.at, False
                 self.line = shortened(abbreviate_line(typed_in(fact.line) or fact.line)[0], LINE_LENGTH_MAX)
                 self.add(change, COMMAND, Point("", f"{fact.describes}."))
+                self.rows[str(change.number)]["sender"] = fact.sender
             return
         self.now = change.at
         if self.command in change.because:

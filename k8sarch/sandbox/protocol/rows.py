@@ -219,6 +219,7 @@ class TurningPointRow(StopPicture):
     after: int
     message: str
     line: NotRequired[str]
+    sender: NotRequired[str]  # of a command: learner or instructor
     wait: NotRequired[str]
     pod: NotRequired[str]
 

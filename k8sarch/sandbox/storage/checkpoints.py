@@ -20,7 +20,7 @@ from k8sarch.sandbox.timeline.checkpoint import Restored, restore_checkpoint
 
 log = logging.getLogger(__name__)
 SIGNATURE_BYTES = 32
-LAYOUT = b"2"  # of a packed checkpoint
+LAYOUT = b"3"  # of a packed checkpoint
 
 
 def write(sandbox_id: UUID, packed: bytes) -> None:

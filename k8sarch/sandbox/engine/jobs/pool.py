@@ -13,7 +13,7 @@ from concurrent.futures.process import BrokenProcessPool
 from contextlib import AsyncExitStack, asynccontextmanager
 from ctypes import c_double
 from threading import Thread
-from typing import Any, Generic, NamedTuple, TypeVar, TypeVarTuple
+from typing import Any, Generic, NamedTuple, TypeVar, TypeVarTuple, cast
 from uuid import NAMESPACE_OID, UUID, uuid4, uuid5
 
 from asgiref.sync import ThreadSensitiveContext
@@ -44,7 +44,7 @@ class JobError(Exception):
 
 
 class ServerBusy(JobError):
-    """The job was not started. It can be tried again later."""
+    """The job was refused, or its process was stopped from outside. It can be tried again later."""
 
 
 class JobFailed(JobError):
@@ -78,19 +78,29 @@ class WorkerProcess:
 
     async def call(self, function: Callable[..., Result], arguments: tuple[Any, ...]) -> Result:
         """Return `function(*arguments)`. Raises its exception, TimeoutError if it has exceeded a time limit,
-        and ProcessExpired or BrokenProcessPool if the process has ended for another reason."""
-        if not self._pool.active:
+        ProcessExpired if the process has died of it, and BrokenProcessPool if it was ended or did not
+        start."""
+        if not self._pool.active:  # this also starts it
             raise BrokenProcessPool
         self.progress.value = 0
         call = (function, arguments, translation.get_language(), limits.JOB_CPU_SECONDS_MAX)
+        future = asyncio.wrap_future(self._pool.schedule(worker_process.call, call))
         try:
-            return await asyncio.wrap_future(
-                self._pool.schedule(worker_process.call, call, timeout=limits.JOB_TIMEOUT)
-            )
+            # Pebble's own timeout misses a call that no process has taken, and one to a pool that just broke.
+            async with asyncio.timeout(limits.JOB_TIMEOUT):
+                while not future.done() and self._pool.active:
+                    await asyncio.wait([future], timeout=1)
+            if not future.done():
+                raise BrokenProcessPool
+            return future.result()
         except ProcessExpired as error:
             if error.exitcode == OUT_OF_CPU_TIME:
                 raise TimeoutError from error
+            if abs(error.exitcode) == signal.SIGTERM:
+                raise BrokenProcessPool from error
             raise
+        finally:
+            future.cancel()
 
     def stop(self) -> None:
         """End the process, without waiting for that."""
@@ -124,7 +134,7 @@ class Job(Generic[Result]):
         self.network = network  # only of a visitor who is in no class
         self.is_check = is_check
         self.result: Result | None = None
-        self.error = ""
+        self.exception: JobError | None = None
         self.task: asyncio.Task[None] | None = None  # while it runs
         self._pool = pool
         self._worker: WorkerProcess | None = None  # while it computes
@@ -133,6 +143,11 @@ class Job(Generic[Result]):
     @property
     def is_done(self) -> bool:
         return self.task is None
+
+    @property
+    def error(self) -> str:
+        """Why it has no result, or ""."""
+        return str(self.exception or "")
 
     @property
     def percent(self) -> int:
@@ -145,7 +160,7 @@ class Job(Generic[Result]):
         self, function: Callable[[*Arguments], Value], *arguments: *Arguments, cached: bool = False
     ) -> Value:
         """Return `function(*arguments)` from a worker process. If `cached`, arguments with the same `repr`
-        share one result. Raises JobFailed."""
+        share one result. Raises JobError."""
         pool = self._pool
         key = make_key(function, *arguments) if cached else None
         if key in pool.cache:
@@ -160,27 +175,33 @@ class Job(Generic[Result]):
         return value
 
     async def _call_or_explain(self, function: Callable[..., Value], arguments: tuple[Any, ...]) -> Value:
-        """Call the function in a worker. Raises JobFailed with a text for the user."""
+        """Call the function in a worker. Raises JobError with a text for the user."""
+        idle_workers = self._pool.idle_workers
         try:
             try:
-                return await self._call(function, arguments)
+                return await self._call(
+                    idle_workers.pop() if idle_workers else WorkerProcess(), function, arguments
+                )
             except (ProcessExpired, BrokenProcessPool) as error:  # perhaps it was killed from outside
                 log.warning("a worker process has ended (%r); its job is tried once more", error)
-                return await self._call(function, arguments)
+                return await self._call(WorkerProcess(), function, arguments)
         except CommandError as error:
             raise JobFailed(str(error)) from error
         except TimeoutError as error:
             raise JobFailed(_("This needs more computing time than this server allows.")) from error
         except MemoryError as error:
             raise JobFailed(_("This needs more memory than this server allows.")) from error
-        except Exception as error:  # a bug in the job, or the second end of its process
+        except Exception as error:
             log.exception("the job %s failed", function.__qualname__)
+            if isinstance(error, BrokenProcessPool | OSError) and not isinstance(error, ProcessExpired):
+                raise ServerBusy(_("The server cannot compute this now. Try again in a minute.")) from error
             raise JobFailed(_("A bug stopped the simulation. Nothing was changed.")) from error
 
-    async def _call(self, function: Callable[..., Value], arguments: tuple[Any, ...]) -> Value:
-        """Call the function in an idle or a new worker. One that may be damaged is not used again."""
-        idle_workers = self._pool.idle_workers
-        worker = self._worker = idle_workers.pop() if idle_workers else WorkerProcess()
+    async def _call(
+        self, worker: WorkerProcess, function: Callable[..., Value], arguments: tuple[Any, ...]
+    ) -> Value:
+        """Call the function in this worker. Afterwards it is idle, or stopped if it may be damaged."""
+        self._worker = worker
         is_reusable = False
         try:
             value = await worker.call(function, arguments)
@@ -192,7 +213,7 @@ class Job(Generic[Result]):
         finally:
             self._worker = None
             if is_reusable:
-                idle_workers.append(worker)
+                self._pool.idle_workers.append(worker)
             else:
                 worker.stop()
 
@@ -214,7 +235,6 @@ class JobPool:
         *arguments: *Arguments,
         owner: str,
         network: str = "",
-        is_check: bool = False,
         cached: bool = False,
     ) -> Result:
         """Start a job that computes `function(*arguments)`, and return its result. Raises JobError."""
@@ -225,14 +245,17 @@ class JobPool:
             lambda job: job.compute(function, *arguments, cached=cached),
             owner=owner,
             network=network,
-            is_check=is_check,
             job_id=key,
         )
+        return await self.take_result(job)
+
+    async def take_result(self, job: Job[Result]) -> Result:
+        """Wait for the end of a job, forget it, and return its result. Raises its JobError."""
         await self.wait(job, timeout=None)
         self.forget(job)
-        if job.error:
-            raise JobFailed(job.error)
-        return job.result  # type: ignore[return-value]
+        if job.exception is not None:
+            raise job.exception
+        return cast(Result, job.result)
 
     def start(
         self,
@@ -271,7 +294,7 @@ class JobPool:
             await asyncio.wait([job.task], timeout=timeout)
 
     def _admit(self, job: Job[Any]) -> None:
-        """Raise ServerBusy if the job may not wait now. Checks are limited only by their owners."""
+        """Raise ServerBusy if the job may not wait now."""
         others = [other for other in self.running.values() if other.is_check == job.is_check]
         if any(other.owner == job.owner for other in others):
             if job.is_check:
@@ -279,27 +302,25 @@ class JobPool:
             raise ServerBusy(
                 _("One of your tapes is already being replayed. Wait until it has ended, then try again.")
             )
-        if job.is_check:
-            return
-        message = _("{count} tapes are already waiting, the maximum. Try again in a minute.")
+        network_max = limits.CHECKS_PER_NETWORK if job.is_check else limits.JOBS_PER_NETWORK
+        total_max = limits.CHECKS_WAITING_MAX if job.is_check else limits.JOBS_WAITING_MAX
         networks = [other.network for other in others if bool(other.network) == bool(job.network)]
-        if job.network and networks.count(job.network) >= limits.JOBS_PER_NETWORK:
-            raise ServerBusy(message.format(count=limits.JOBS_PER_NETWORK))
-        if len(networks) >= limits.JOBS_WAITING_MAX:
-            raise ServerBusy(message.format(count=limits.JOBS_WAITING_MAX))
+        is_network_full = job.network and networks.count(job.network) >= network_max
+        if is_network_full or len(networks) >= total_max:
+            raise ServerBusy(_("Too many people are waiting for the server. Try again in a minute."))
 
     @staticmethod
     async def _run(job: Job[Result], work: Callable[[Job[Result]], Awaitable[Result]], language: str) -> None:
         translation.activate(language)
-        error_text = _(NOT_WRITTEN)  # after a database error or a bug, which `spawn` logs
+        exception: JobError | None = ServerBusy(_(NOT_WRITTEN))  # after an error that `spawn` logs
         try:
             async with ThreadSensitiveContext():  # its own thread: others wait in theirs for this job
                 job.result = await work(job)
-            error_text = ""
+            exception = None
         except JobError as error:
-            error_text = str(error)
+            exception = type(error)(str(error))  # without its traceback, which holds the arguments
         finally:
-            job.error = error_text
+            job.exception = exception
 
     def _finish(self, job: Job[Any]) -> None:
         job.task = None

@@ -9,6 +9,7 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 from ctypes import c_double
+from pathlib import Path
 from typing import Any, TypeVar
 
 import django
@@ -35,6 +36,8 @@ def initialize(progress: c_double, translation_settings: dict[str, Any]) -> None
         os.nice(JOB_NICENESS)
         with suppress(ValueError, OSError):  # the limit is lower already, or this system has none
             resource.setrlimit(resource.RLIMIT_DATA, (JOB_MEMORY_MAX, JOB_MEMORY_MAX))
+    with suppress(OSError):  # if Linux runs out of memory, it ends this process rather than the server
+        Path("/proc/self/oom_score_adj").write_text("1000")
     settings.configure(**translation_settings)
     django.setup()
     gc.freeze()

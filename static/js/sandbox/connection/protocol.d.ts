@@ -178,6 +178,7 @@ export interface TurningPointRow {
   after: number;
   message: string;
   line?: string;
+  sender?: string;
   wait?: string;
   pod?: string;
 }

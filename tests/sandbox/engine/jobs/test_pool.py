@@ -81,10 +81,18 @@ async def test_runaway_job_fails_alone(monkeypatch, call, changed_limits, messag
 
 
 @pytest.mark.slow
-async def test_killed_worker_is_replaced():
-    os.kill(await jobs.run(os.getpid, owner="a"), signal.SIGKILL)
+async def test_killed_workers_are_replaced():
+    pids = await asyncio.gather(*(jobs.run(os.getpid, owner=owner) for owner in "ab"))
+    for pid in pids:
+        os.kill(pid, signal.SIGKILL)
 
-    assert await jobs.run(abs, -1, owner="a") == 1
+    assert [await jobs.run(abs, -1, owner="a") for _ in pids] == [1, 1]
+
+
+@pytest.mark.slow
+async def test_job_whose_workers_are_terminated_can_be_tried_again():
+    with pytest.raises(ServerBusy):
+        await jobs.run(signal.raise_signal, signal.SIGTERM, owner="a")
 
 
 @pytest.mark.slow
@@ -102,7 +110,8 @@ async def test_checks_and_members_do_not_wait_for_the_replays_of_visitors():
         of_visitor = jobs.start(lambda job: job.compute(abs, -1), owner="a", network="another network")
         assert await jobs.run(abs, -2, owner="member") == 2
         async with jobs.other_slots.acquire(""):
-            assert await jobs.run(abs, -3, owner="member", is_check=True) == 3
+            check = jobs.start(lambda job: job.compute(abs, -3), owner="member", is_check=True)
+            assert await jobs.take_result(check) == 3
         assert not of_visitor.is_done
     await jobs.wait(of_visitor)
 
@@ -118,8 +127,8 @@ async def test_waiting_jobs_are_limited_by_owner_by_network_and_in_total(monkeyp
 
     for owner, network, message in (
         ("a", "", "already being"),
-        ("d", "here", "2 tapes"),
-        ("d", "new", "3 tapes"),
+        ("d", "here", "Too many"),
+        ("d", "new", "Too many"),
     ):
         with pytest.raises(ServerBusy, match=message):
             pool.start(wait_forever, owner=owner, network=network)

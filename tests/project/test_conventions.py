@@ -193,9 +193,14 @@ def test_every_module_has_a_docstring():
 
 
 def test_no_class_uses_multiple_inheritance():
+    """Except the declarations of formats, which only combine sets of keys."""
+    formats = [
+        ROOT / name for name in ("courses/catalogue", "k8sarch/explain/scenes", "k8sarch/sandbox/protocol")
+    ]
     broken = [
         f"{place(path, node)} {node.name}"
         for path in python_files("k8sarch", "courses")
+        if not any(map(path.is_relative_to, formats))
         for node in ast.walk(tree(path))
         if isinstance(node, ast.ClassDef)
         if sum(not ast.unparse(base).startswith("Generic[") for base in node.bases) > 1

@@ -193,9 +193,14 @@ def test_every_module_has_a_docstring():
 
 
 def test_no_class_uses_multiple_inheritance():
+    """Except the declarations of formats, which only combine sets of keys."""
+    formats = [
+        ROOT / name for name in ("courses/catalogue", "k8sarch/explain/scenes", "k8sarch/sandbox/protocol")
+    ]
     broken = [
         f"{place(path, node)} {node.name}"
         for path in python_files("k8sarch", "courses")
+        if not any(map(path.is_relative_to, formats))
         for node in ast.walk(tree(path))
         if isinstance(node, ast.ClassDef)
         if sum(not ast.unparse(base).startswith("Generic[") for base in node.bases) > 1
@@ -470,7 +475,7 @@ def test_every_class_in_a_style_sheet_is_used():
         for path in (ROOT / "static" / "css").rglob("*.css")
         for selector in re.findall(r"([^{};]+)\{", re.sub(r"(?s)/\*.*?\*/", "", path.read_text("utf-8")))
         for name in re.findall(r"\.([a-z][\w-]*)", selector)
-        if not is_used(name)
+        if not is_used(name) and not name.startswith("xterm")  # xterm.js sets those
     }
 
     assert sorted(unused) == []

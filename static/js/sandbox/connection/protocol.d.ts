@@ -178,6 +178,7 @@ export interface TurningPointRow {
   after: number;
   message: string;
   line?: string;
+  sender?: string;
   wait?: string;
   pod?: string;
 }
@@ -1116,18 +1117,6 @@ export interface NodeTables {
   samples?: Record<string, MemorySampleRow>;
   settings?: Record<string, SettingRow>;
   shutdown?: Record<string, ShutdownRow>;
-}
-
-export interface ContainerDetails {
-  message: string;
-  memory: ResourceBounds;
-  cpu: ResourceBounds;
-  runs: Array<ContainerRun>;
-  pulls: Array<number>;
-  failed_pulls: number;
-  retry: number | null;
-  probe_failure: string;
-  probes: Array<ProbeHistory>;
 }
 
 export interface PodRouting {

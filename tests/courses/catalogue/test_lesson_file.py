@@ -133,7 +133,7 @@ def test_a_safe_link_stays():
         ("```task t\nsay: a\ncheck: c\ntodo: It runs.\nanswer: run 1s\n```", 12, "unknown key 'todo'"),
         ("```task t\nsay: a\ncheck: c\nanswer: run 1s\nstops: dawn\n```", 13, "unknown event 'dawn'"),
         (
-            f"```task t\nsay: a\ncheck: c\nanswer: ls\nstops: [{{on: node_ready, say: {'a ' * 13}}}]\n```",
+            f"```task t\nsay: a\ncheck: c\nanswer: heal\nstops: [{{on: node_ready, say: {'a ' * 13}}}]\n```",
             13,
             "12 words",
         ),

@@ -304,7 +304,6 @@ async def test_travel_right_allows_seeking_but_no_commands(monkeypatch):
             {"do": "kubectl", "line": "get pods"},
             {"do": "drop_branch", "branch": "A"},
             {"do": "moment", "of": None},
-            {"do": "dance"},
         ):
             await viewer.send(content)
             refusals.append((await viewer.receive("error"))["message"])

@@ -356,7 +356,7 @@ async def test_moment_with_an_invalid_reference_is_refused():
             await viewer.send({"do": "moment", "of": of})
             response = await viewer.receive("error", "moment")
 
-            assert "or not valid" in response.get("message", ""), of
+            assert response.get("message", "").startswith("of "), of
 
 
 async def test_only_the_owner_can_delete_a_moment():

@@ -60,7 +60,7 @@ def test_members_get_the_first_slice_and_networks_take_turns():
         sandbox.playback.target = seconds(100_000)
 
     list(host.worker.run_in_slices([*crowd, alone, member], 0.0))
-    turns = host.worker._in_turn([*crowd, alone])
+    turns = host.worker._take_turns([*crowd, alone])
     slices = Counter(next(turns).id for _ in range(12))
 
     assert member.last_turn and not any(each.last_turn for each in (*crowd, alone))

@@ -95,7 +95,9 @@ def _refresh(classroom_id: int, learner_groups: list[str] | None) -> None:
 
 
 def _refresh_here(classroom_id: int, learner_groups: list[str] | None) -> None:
-    _count(group_of(classroom_id), *([] if learner_groups is None else [learners_group_of(classroom_id)]))
+    _assign_number(
+        group_of(classroom_id), *([] if learner_groups is None else [learners_group_of(classroom_id)])
+    )
     _notify(group_of(classroom_id), "progress.changed")
     for group in learner_groups or ():
         _notify(group, "class.changed")
@@ -109,7 +111,7 @@ def _receive(classroom_id: int, learner_groups: list[str] | None) -> None:
 broadcast.on("notice", _receive)
 
 
-def _count(*groups: str) -> None:
+def _assign_number(*groups: str) -> None:
     global latest
     with lock:
         latest += 1

@@ -22,7 +22,7 @@ class CoursesPolicy:
     @staticmethod
     def is_hidden_from(record: SandboxRecord, user: User | AnonymousUser) -> bool:
         """Only the team of its class sees an exam. An assistant of another class may be writing it too."""
-        class_id = attempts.examining_class(record)
+        class_id = attempts.find_exam_class_id(record)
         return class_id is not None and not rights.taught_by(user).filter(pk=class_id).exists()
 
     @staticmethod

@@ -47,31 +47,31 @@ def add_to_account(*, entry: Membership, user: User, browser: str) -> Membership
 
 def link_refusal(membership: Membership, by: User) -> str:
     """Why this instructor may not have a link for this member, or "". Instructors could use it themselves."""
-    words = {"name": membership.display_name}
+    params = {"name": membership.display_name}
     if membership.is_rehearsal:
-        return _("%(name)s is a simulated learner.") % words
+        return _("%(name)s is a simulated learner.") % params
     if membership.learner.user_id is not None:
         message = _(
             "%(name)s has an account, which no link of yours can open. They sign in as before, or come from "
             "your LMS. The operator can reset a password."
         )
-        return message % words
+        return message % params
     if membership.learner.memberships.exclude(classroom__in=rights.managed_by(by).values("id")).exists():
         message = _(
             "%(name)s is also in a class that you do not teach, which a link would open too. Somebody who is "
             "an instructor in all their classes can make one."
         )
-        return message % words
+        return message % params
     return ""
 
 
-def link_for(membership: Membership, by: User) -> OneTimeLink:
+def get_or_create_link(membership: Membership, by: User) -> OneTimeLink:
     """A personal link. One that was handed out before stays the same, and lasts longer. Raises Refused."""
     if refusal := link_refusal(membership, by):
         raise Refused(refusal)
-    own = links.valid().filter(membership=membership, made_by=by)
-    own.update(expires_at=timezone.now() + timedelta(days=LINK_DAYS))
-    return own.first() or links.create(
+    own_links = links.valid().filter(membership=membership, made_by=by)
+    own_links.update(expires_at=timezone.now() + timedelta(days=LINK_DAYS))
+    return own_links.first() or links.create(
         kind=LinkKind.LEARNER, made_by=by, classroom=membership.classroom, membership=membership
     )
 

@@ -102,12 +102,14 @@ def _check_other_classes(member: Membership, by: User) -> None:
 def are_different_people(one: str, other: str) -> bool:
     """Whether a roster lists these learners as two people."""
     others = {
-        each.classroom_id: each for each in Membership.objects.filter(learner=other) if each.is_on_roster
+        member.classroom_id: member
+        for member in Membership.objects.filter(learner=other)
+        if member.is_on_roster
     }
     return any(
-        each.is_on_roster
-        and not (each.email and each.email.lower() == others[each.classroom_id].email.lower())
-        for each in Membership.objects.filter(learner=one, classroom__in=others)
+        member.is_on_roster
+        and not (member.email and member.email.lower() == others[member.classroom_id].email.lower())
+        for member in Membership.objects.filter(learner=one, classroom__in=others)
     )
 
 
@@ -152,8 +154,8 @@ def merge(*, source: str, target: str) -> None:
         new.save(update_fields=["nickname"])
     if new.user_id is None:
         old.merged.update(into=new)
-        kept = {"into": new, "code_number": old.code_number, "own_access": old.own_access}
-        MergedLearner.objects.update_or_create(id=source, defaults=kept)
+        defaults = {"into": new, "code_number": old.code_number, "own_access": old.own_access}
+        MergedLearner.objects.update_or_create(id=source, defaults=defaults)
     old.delete()
     classrooms = list(new.memberships.values_list("classroom_id", flat=True))
     transaction.on_commit(partial(pace.apply_to_learner, target))
@@ -192,25 +194,25 @@ def merge_progress(progress: LessonProgress, new: Learner) -> None:
         other.hints, other.hint_opened_at = progress.hints, progress.hint_opened_at
     other.looked = [*other.looked, *(target for target in progress.looked if target not in other.looked)]
     for key, state in progress.blocks.items():
-        kept = other.blocks[key] = merge_block(other.blocks.get(key, state), state)
-        if "token" in kept:  # it names the row, and that of `progress` is deleted
-            kept["token"] = challenges.token_of(other)
+        merged_state = other.blocks[key] = merge_block(other.blocks.get(key, state), state)
+        if "token" in merged_state:  # it names the row, and that of `progress` is deleted
+            merged_state["token"] = challenges.token_of(other)
     other.active_seconds += progress.active_seconds
     other.progressed_at = max(other.progressed_at, progress.progressed_at)
-    finished = [each for each in (other.finished_at, progress.finished_at) if each is not None]
-    other.finished_at = min(finished, default=None)
+    finish_times = [time for time in (other.finished_at, progress.finished_at) if time is not None]
+    other.finished_at = min(finish_times, default=None)
     other.save()
     LessonProgress.objects.filter(pk=other.pk).update(opened_at=min(other.opened_at, progress.opened_at))
 
 
 def merge_block(*states: dict[str, Any]) -> dict[str, Any]:
     """The better state, with the times of both, so that work that was in time stays so."""
-    kept = max(states, key=block_rank).copy()
-    if times := [each["done_at"] for each in states if "done_at" in each]:
-        kept["done_at"] = min(times)
-    if records := {tuple(record) for each in states for record in each.get("records", ())}:
-        kept["records"] = sorted(records)
-    return kept
+    best_state = max(states, key=block_rank).copy()
+    if times := [state["done_at"] for state in states if "done_at" in state]:
+        best_state["done_at"] = min(times)
+    if records := {tuple(record) for state in states for record in state.get("records", ())}:
+        best_state["records"] = sorted(records)
+    return best_state
 
 
 def block_rank(state: dict[str, Any]) -> tuple[bool, int, int]:
@@ -229,11 +231,13 @@ def move_membership(membership: Membership, new: Learner) -> None:
     last_visit = max(filter(None, (existing.last_visited_at, membership.last_visited_at)), default=None)
     entry = {field: getattr(existing, field) or getattr(membership, field) for field in roster.FIELDS}
     Membership.objects.filter(pk=existing.pk).update(joined_at=joined, last_visited_at=last_visit, **entry)
-    for given in membership.extensions.all():
-        if kept := existing.extensions.filter(assignment=given.assignment_id).first():
-            kept.due_at = max(filter(None, (kept.due_at, given.due_at)), default=None)
-            kept.extra_minutes = max(kept.extra_minutes, given.extra_minutes)
-            kept.save()
+    for old_extension in membership.extensions.all():
+        if new_extension := existing.extensions.filter(assignment=old_extension.assignment_id).first():
+            new_extension.due_at = max(
+                filter(None, (new_extension.due_at, old_extension.due_at)), default=None
+            )
+            new_extension.extra_minutes = max(new_extension.extra_minutes, old_extension.extra_minutes)
+            new_extension.save()
     for model, name, rows in related_rows(membership):
         for row in rows:
             try:
@@ -252,20 +256,23 @@ def merge_on_sign_in(*, browser: str, user: User) -> str:
     id for the session.
     """
     User.objects.select_for_update().get(pk=user.pk)  # two browsers may sign in at different processes
-    of_account = Learner.objects.filter(user=user).first()
-    of_browser = Learner.objects.filter(id=browser).first()
-    if of_browser is not None and of_browser.user_id not in (None, user.pk):  # belongs to another account
+    account_learner = Learner.objects.filter(user=user).first()
+    browser_learner = Learner.objects.filter(id=browser).first()
+    if browser_learner is not None and browser_learner.user_id not in (
+        None,
+        user.pk,
+    ):  # belongs to another account
         browser = uuid4().hex
-    if of_account is None:
+    if account_learner is None:
         Learner.objects.update_or_create(id=browser, defaults={"user": user})
         if (
-            of_browser is not None and of_browser.user_id is None
+            browser_learner is not None and browser_learner.user_id is None
         ):  # from now on only the password gives access
             personal_codes.end_other_access(browser)
         return browser
-    if of_account.id != browser and not are_different_people(browser, of_account.id):
-        merge(source=browser, target=of_account.id)
-    return of_account.id
+    if account_learner.id != browser and not are_different_people(browser, account_learner.id):
+        merge(source=browser, target=account_learner.id)
+    return account_learner.id
 
 
 class UnknownCode(Refused):

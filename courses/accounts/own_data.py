@@ -46,7 +46,7 @@ def export_data(*, owner: str, user: Person) -> dict[str, Any]:
         "account": account_data(user),
         "learner": row_data(learner, without="user") if learner else None,
         "lessons": related_data(learner, without=(Membership,)) if learner else {},
-        "classes": [membership_data(each) for each in memberships(learner)] if learner else [],
+        "classes": [membership_data(membership) for membership in memberships(learner)] if learner else [],
         **sandboxes.export_data(owner),
     }
 
@@ -68,10 +68,10 @@ def account_data(user: Person) -> dict[str, Any] | None:
         "made": user.date_joined,
         "last_sign_in": user.last_login,
         "exercises": [
-            {**row_data(each), "versions": [row_data(version) for version in each.versions.all()]}
-            for each in user.exercises.all()
+            {**row_data(exercise), "versions": [row_data(version) for version in exercise.versions.all()]}
+            for exercise in user.exercises.all()
         ],
-        "teaches": [str(each) for each in user.classrooms.all()],
+        "teaches": [str(classroom) for classroom in user.classrooms.all()],
     }
 
 
@@ -114,7 +114,9 @@ def related_data(
                 assignment__in=ClassExam.objects.filter(released_at=None).values("assignment")
             )
         if model not in without:
-            data[str(model._meta.verbose_name_plural)] = [row_data(each, without=name) for each in rows]
+            data[str(model._meta.verbose_name_plural)] = [
+                row_data(related_row, without=name) for related_row in rows
+            ]
     if isinstance(row, Learner):
         _add_exams(data, row)
     for question in data.get("chain attempts", ()):
@@ -132,18 +134,20 @@ def related_data(
 def _add_exams(data: dict[str, list[dict[str, Any]]], learner: Learner) -> None:
     """Add the tapes of released exams. Of the others, leave out the tasks and the results."""
     withheld = set(exams.withheld(learner.pk).values_list("pk", flat=True))
-    tasks = set(learner.exercise_attempts.filter(exam__in=withheld).values_list("pk", flat=True))
-    data["exercise attempts"] = [each for each in data["exercise attempts"] if each["id"] not in tasks]
+    withheld_attempts = set(learner.exercise_attempts.filter(exam__in=withheld).values_list("pk", flat=True))
+    data["exercise attempts"] = [
+        attempt for attempt in data["exercise attempts"] if attempt["id"] not in withheld_attempts
+    ]
     for sitting in data["sittings"]:
         if sitting["id"] in withheld:
             sitting["share"] = "withheld until the results are released"
     tapes = Submission.objects.filter(
         attempt__learner=learner, attempt__exam__class_exam__released_at__isnull=False
     )
-    data["submissions"] = [row_data(each) for each in tapes]
+    data["submissions"] = [row_data(submission) for submission in tapes]
 
 
-def counts_of(owner: str) -> dict[str, int]:
+def count_data(owner: str) -> dict[str, int]:
     """How much is stored about a learner, by kind."""
     counts = sandboxes.count_data(owner)
     learner = Learner.objects.filter(id=owner).first()
@@ -188,6 +192,11 @@ def remove(*, owner: str, user: Person) -> None:
 
 def _identities_of(user: User) -> list[dict[str, Any]]:
     return [
-        {"issuer": each.provider, "subject": each.uid, "made": each.date_joined, "last_used": each.last_login}
-        for each in SocialAccount.objects.filter(user=user).order_by("pk")
+        {
+            "issuer": account.provider,
+            "subject": account.uid,
+            "made": account.date_joined,
+            "last_used": account.last_login,
+        }
+        for account in SocialAccount.objects.filter(user=user).order_by("pk")
     ]

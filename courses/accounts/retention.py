@@ -3,7 +3,7 @@
 Every table with data about a person or a class belongs to exactly one rule; a test checks this. 0 days means
 forever. `manage.py remove_old` applies the rules in this order.
 
-For a class with assignments, no period starts before its term has ended (`terms_since`).
+For a class with assignments, no period starts before its term has ended (`classes_in_term_since`).
 """
 
 from collections import Counter
@@ -136,13 +136,13 @@ class Rule:
         return list(self.old(timezone.now() - timedelta(days=self.days))) if self.days else []
 
 
-def terms_since(before: datetime) -> QuerySet[Classroom]:
+def classes_in_term_since(before: datetime) -> QuerySet[Classroom]:
     """The classes whose term had not ended by then, or is still being graded.
 
     A term ends with its last deadline or extension. One without any deadline ends with its last visit.
     """
     before = min(before, timezone.now() - timedelta(days=TERM_GRACE_DAYS))
-    assigned = Assignment.objects.filter(classroom=OuterRef("pk"))
+    assignments = Assignment.objects.filter(classroom=OuterRef("pk"))
     visits = Membership.objects.filter(classroom=OuterRef("pk"), last_visited_at__gte=before)
     is_later = (
         Q(created_at__gte=before)
@@ -150,16 +150,16 @@ def terms_since(before: datetime) -> QuerySet[Classroom]:
         | Q(due_at__gte=before)
         | Q(extensions__due_at__gte=before)
     )
-    has_no_end = Exists(assigned) & ~Exists(assigned.exclude(due_at=None))
-    return Classroom.objects.filter(Exists(assigned.filter(is_later)) | (has_no_end & Exists(visits)))
+    has_no_end = Exists(assignments) & ~Exists(assignments.exclude(due_at=None))
+    return Classroom.objects.filter(Exists(assignments.filter(is_later)) | (has_no_end & Exists(visits)))
 
 
-def graded_since(before: datetime) -> QuerySet[Learner]:
-    return Learner.objects.filter(memberships__classroom__in=terms_since(before))
+def learners_in_term_since(before: datetime) -> QuerySet[Learner]:
+    return Learner.objects.filter(memberships__classroom__in=classes_in_term_since(before))
 
 
 def old_sandboxes(before: datetime) -> Iterator[Expired]:
-    graded = set(graded_since(before).values_list("pk", flat=True))
+    graded = set(learners_in_term_since(before).values_list("pk", flat=True))
     for record in sandboxes.list_unused_since(before):
         if record.owner in graded and record.kind in (record.LESSON, record.AGAIN, record.EXERCISE):
             continue
@@ -175,8 +175,10 @@ def remove_idle_visitors() -> None:
     """
     before = timezone.now() - timedelta(seconds=VISITOR_IDLE_SECONDS)
     members = MEMBERS.filter(pk=OuterRef("owner"))
-    found = sandboxes.filter_untouched_since(before).exclude(Exists(members)).values_list("pk", "owner")
-    while batch := list(found[:VISITORS_REMOVED_AT_ONCE]):
+    idle_sandboxes = (
+        sandboxes.filter_untouched_since(before).exclude(Exists(members)).values_list("pk", "owner")
+    )
+    while batch := list(idle_sandboxes[:VISITORS_REMOVED_AT_ONCE]):
         with transaction.atomic():
             sandboxes.remove_unloaded([sandbox_id for sandbox_id, _owner in batch])
             inactive_learners(before).filter(pk__in=[owner for _sandbox_id, owner in batch]).delete()
@@ -215,17 +217,17 @@ def find_surplus_visitors(count_max: int, bytes_max: int, links_max: int) -> lis
     rows: list[tuple[str, datetime, int]] = [
         *clusters.annotate(latest=Max("used_at"), kept=Sum(Length("branches__lines__line"), default=0)),
         *links.annotate(latest=Max("created_at"), kept=Sum("size")),
-        *((pk, used, 0) for pk, used in learners.values_list("pk", "latest")),
+        *((pk, used_at, 0) for pk, used_at in learners.values_list("pk", "latest")),
     ]
-    for owner, used, kept in rows:
-        sizes[owner] += kept
-        latest[owner] = max(used, latest.get(owner, used))
+    for owner, used_at, size in rows:
+        sizes[owner] += size
+        latest[owner] = max(used_at, latest.get(owner, used_at))
     latest_first = sorted(latest, key=latest.__getitem__, reverse=True)
     counts = Counter(dict(links.annotate(count=Count("*"))))
 
-    def within(most: int, amounts: Counter[str]) -> int:
-        """Return how many of the latest visitors store at most `most` together."""
-        return sum(total <= most for total in accumulate(amounts[owner] for owner in latest_first))
+    def within(limit: int, amounts: Counter[str]) -> int:
+        """Return how many of the latest visitors store at most `limit` together."""
+        return sum(total <= limit for total in accumulate(amounts[owner] for owner in latest_first))
 
     return latest_first[min(count_max, within(bytes_max, sizes), within(links_max, counts)) :]
 
@@ -260,7 +262,7 @@ def inactive_learners(before: datetime) -> QuerySet[Learner]:
         | Q(finished_at__isnull=False)
         | Q(progressed_at__gte=before)
     )
-    return Learner.objects.filter(~Exists(made_progress), *(~each for each in has_rows), user=None)
+    return Learner.objects.filter(~Exists(made_progress), *(~has_row for has_row in has_rows), user=None)
 
 
 def old_moments(before: datetime) -> Iterator[Expired]:
@@ -271,9 +273,11 @@ def old_moments(before: datetime) -> Iterator[Expired]:
 
 def old_actions(before: datetime) -> Iterator[Expired]:
     """One entry for each learner, because there are many actions."""
-    found = LearnerAction.objects.filter(done_at__lt=before).exclude(learner__in=graded_since(before))
-    for learner in Learner.objects.filter(Exists(found.filter(learner=OuterRef("pk")))):
-        yield Expired(f"what {learner} did, step by step", found.filter(learner=learner).delete)
+    actions = LearnerAction.objects.filter(done_at__lt=before).exclude(
+        learner__in=learners_in_term_since(before)
+    )
+    for learner in Learner.objects.filter(Exists(actions.filter(learner=OuterRef("pk")))):
+        yield Expired(f"what {learner} did, step by step", actions.filter(learner=learner).delete)
 
 
 # Events of a class, which session replays read: (table, path to the class, time). The age of a class fault
@@ -294,8 +298,8 @@ def old_class_events(before: datetime) -> Iterator[Expired]:
     A session without an end was running when the server stopped, so its start counts.
     """
     is_old = Q(ended_at__lt=before) | Q(ended_at=None, started_at__lt=before)
-    found = ClassSession.objects.filter(is_old).exclude(classroom__in=terms_since(before))
-    for session in found.select_related("classroom"):
+    old_sessions = ClassSession.objects.filter(is_old).exclude(classroom__in=classes_in_term_since(before))
+    for session in old_sessions.select_related("classroom"):
         yield Expired(str(session), session.delete)
     for table in CLASS_EVENTS:
         yield from old_rows(before, *table)
@@ -307,14 +311,14 @@ def old_notes(before: datetime) -> Iterator[Expired]:
 
 def old_rows(before: datetime, model: type[Model], class_path: str, time_field: str) -> Iterator[Expired]:
     """One entry for each class, because there are many such rows."""
-    found = model._default_manager.filter(**{f"{time_field}__lt": before})
-    for classroom in Classroom.objects.filter(pk__in=found.values(class_path)).exclude(
-        pk__in=terms_since(before)
+    expired_rows = model._default_manager.filter(**{f"{time_field}__lt": before})
+    for classroom in Classroom.objects.filter(pk__in=expired_rows.values(class_path)).exclude(
+        pk__in=classes_in_term_since(before)
     ):
-        rows = found.filter(**{class_path: classroom})
+        rows = expired_rows.filter(**{class_path: classroom})
         count = rows.count()
-        named = model._meta.verbose_name if count == 1 else model._meta.verbose_name_plural
-        yield Expired(f"{count} {named} of {classroom}", partial(remove_rows, rows))
+        noun = model._meta.verbose_name if count == 1 else model._meta.verbose_name_plural
+        yield Expired(f"{count} {noun} of {classroom}", partial(remove_rows, rows))
 
 
 @transaction.atomic
@@ -330,10 +334,12 @@ def old_memberships(before: datetime) -> Iterator[Expired]:
     for link in OneTimeLink.objects.filter(expires_at__lt=timezone.now()):
         yield Expired(str(link), link.delete)
     recent = LessonProgress.objects.filter(learner=OuterRef("learner"), progressed_at__gte=before)
-    found = (
+    memberships = (
         Membership.objects.filter(joined_at__lt=before).exclude(Exists(recent)).select_related("classroom")
     )
-    for membership in found.exclude(last_visited_at__gte=before).exclude(classroom__in=terms_since(before)):
+    for membership in memberships.exclude(last_visited_at__gte=before).exclude(
+        classroom__in=classes_in_term_since(before)
+    ):
         leave = partial(classes.leave, owner=membership.learner_id, classroom_id=membership.classroom_id)
         yield Expired(str(membership), leave)
 
@@ -347,8 +353,8 @@ def old_classes(before: datetime) -> Iterator[Expired]:
         Membership.objects.filter(**of_class, last_visited_at__gte=before),
         ClassSession.objects.filter(**of_class, started_at__gte=before),
     )
-    found = Classroom.objects.filter(created_at__lt=before).exclude(pk__in=terms_since(before))
-    for classroom in found.filter(*(~Exists(rows) for rows in recent)):
+    classrooms = Classroom.objects.filter(created_at__lt=before).exclude(pk__in=classes_in_term_since(before))
+    for classroom in classrooms.filter(*(~Exists(rows) for rows in recent)):
         yield Expired(
             f"class {classroom}, made {classroom.created_at:%Y-%m-%d}", partial(team.end, classroom=classroom)
         )
@@ -356,13 +362,13 @@ def old_classes(before: datetime) -> Iterator[Expired]:
 
 def old_learners(before: datetime) -> Iterator[Expired]:
     """Learners without account and class who made no progress and used no sandbox since."""
-    found = (
+    learners = (
         Learner.objects.filter(user=None)
         .exclude(Exists(Membership.objects.filter(learner=OuterRef("pk"))))
         .annotate(latest=latest_activity())
         .filter(latest__lt=before)
     )
-    for learner in found:
+    for learner in learners:
         if not sandboxes.has_used_since(learner.pk, before):
             yield Expired(f"{learner}, last seen {learner.latest:%Y-%m-%d}", partial(remove_person, learner))
 

@@ -21,8 +21,10 @@ BACKEND = "django.contrib.auth.backends.ModelBackend"
 SIGNED_IN_AT = "signed_in_at"
 # Signing out here does not end the session at an identity provider. With this cookie, the provider is told to
 # ask for the password again, so that the next person at the computer does not get the same account.
-SIGNED_OUT = f"{settings.COOKIE_PREFIX}k8sarch_signed_out"
-EARLIER = "earlier"  # the owner id and ACCESS that the session had before, until the person has decided
+SIGNED_OUT_COOKIE = f"{settings.COOKIE_PREFIX}k8sarch_signed_out"
+EARLIER_OWNER_KEY = (
+    "earlier"  # the owner id and ACCESS that the session had before, until the person has decided
+)
 
 
 def sign_in_as(request: HttpRequest, user: User, *, merges: bool = True) -> None:
@@ -31,7 +33,7 @@ def sign_in_as(request: HttpRequest, user: User, *, merges: bool = True) -> None
     If `merges`, that learner takes over this browser's progress. Pages that are already open reconnect with
     the new rights.
     """
-    before = open_sockets.session_name(request.session)
+    old_session_name = open_sockets.session_name(request.session)
     if request.user == user:  # login() would keep the key
         request.session.cycle_key()
     login(request, user, BACKEND)
@@ -40,7 +42,7 @@ def sign_in_as(request: HttpRequest, user: User, *, merges: bool = True) -> None
     browser = owner_of(request.session) if merges else new_owner()
     request.session[OWNER] = merging.merge_on_sign_in(browser=browser, user=user)
     open_sockets.give_own_name(request.session)
-    open_sockets.end([before])
+    open_sockets.end([old_session_name])
 
 
 def sign_in_and_ask(request: HttpRequest, user: User, target: str) -> HttpResponseRedirect:
@@ -51,8 +53,8 @@ def sign_in_and_ask(request: HttpRequest, user: User, target: str) -> HttpRespon
     owner = None if request.user.is_authenticated else known_owner(request.session)
     access = request.session.get(personal_codes.ACCESS, "")
     sign_in_as(request, user, merges=False)
-    if owner and (users.is_member(owner=owner) or any(own_data.counts_of(owner).values())):
-        request.session[EARLIER] = [owner, access]
+    if owner and (users.is_member(owner=owner) or any(own_data.count_data(owner).values())):
+        request.session[EARLIER_OWNER_KEY] = [owner, access]
     if earlier_owner(request):
         target = f"{reverse('courses:earlier_progress')}?{urlencode({'next': target})}"
     return HttpResponseRedirect(target)
@@ -60,7 +62,11 @@ def sign_in_and_ask(request: HttpRequest, user: User, target: str) -> HttpRespon
 
 def earlier_owner(request: HttpRequest) -> str | None:
     """The owner id that this browser had before `sign_in_and_ask`, if it may still claim that progress."""
-    current = personal_codes.current_access(*request.session[EARLIER]) if EARLIER in request.session else None
+    current = (
+        personal_codes.current_access(*request.session[EARLIER_OWNER_KEY])
+        if EARLIER_OWNER_KEY in request.session
+        else None
+    )
     if current is None or Learner.objects.filter(pk=current[0], user__isnull=False).exists():
         return None
     return None if merging.are_different_people(current[0], owner_of(request.session)) else current[0]

@@ -54,7 +54,7 @@ def _set_draft(row: AuthoredExercise, text: str, latest: ExerciseVersion | None)
         variants = texts.distinct_variants(exercise)
         row.draft, row.proofs = (
             text,
-            [{"variant": each.number, "seed": each.spec["seed"]} for each in variants],
+            [{"variant": variant.number, "seed": variant.spec["seed"]} for variant in variants],
         )
 
 
@@ -68,8 +68,8 @@ def resume(author_id: int) -> asyncio.Task[None]:
 
 async def _prove_all(author_id: int) -> None:
     with suppress(sandboxes.ServerBusy):  # the server is busy, and the page asks again
-        while found := await database_sync_to_async(_next_variant)(author_id):
-            row, variant, title = found
+        while next_variant := await database_sync_to_async(_next_variant)(author_id):
+            row, variant, title = next_variant
             proof = await run_proof(variant, f"author/{author_id}", is_thorough=True)
             await database_sync_to_async(_save_proof)(row, variant, title, proof)
 
@@ -78,7 +78,7 @@ def _next_variant(author_id: int) -> tuple[AuthoredExercise, Variant, str] | Non
     for row in AuthoredExercise.objects.filter(author=author_id).exclude(draft="").order_by("-changed_at"):
         if row.is_being_proved:
             exercise = exercises.parse(row.draft)
-            number = next(each["variant"] for each in row.proofs if "problem" not in each)
+            number = next(proof["variant"] for proof in row.proofs if "problem" not in proof)
             return row, exercise.variant(number), exercise.title
     return None
 
@@ -88,8 +88,10 @@ def _save_proof(proved: AuthoredExercise, variant: Variant, title: str, proof: P
     row = AuthoredExercise.objects.select_for_update().filter(pk=proved.pk, draft=proved.draft).first()
     if row is None:  # it was changed or deleted meanwhile, or another process was faster
         return
-    row.proofs = [each | asdict(proof) if each["variant"] == variant.number else each for each in row.proofs]
-    if all(each.get("problem") == "" for each in row.proofs):
+    row.proofs = [
+        entry | asdict(proof) if entry["variant"] == variant.number else entry for entry in row.proofs
+    ]
+    if all(entry.get("problem") == "" for entry in row.proofs):
         row.versions.create(number=row.versions.count() + 1, text=row.draft)
         row.title, row.draft = title, ""
         Assignment.objects.filter(exercise=row.slug).update(title=title)

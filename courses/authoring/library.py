@@ -47,6 +47,6 @@ def remove(row: AuthoredExercise) -> None:
         row.save()
         return
     practised = ExerciseAttempt.objects.filter(exercise=row.slug)
-    sandboxes.remove(list(filter(None, map(attempts.sandbox_of, practised))))
+    sandboxes.remove(list(filter(None, map(attempts.find_sandbox, practised))))
     practised.delete()
     row.delete()

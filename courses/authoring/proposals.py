@@ -50,26 +50,34 @@ def propose_checks(broken: HeadlessCluster, repaired: HeadlessCluster, solution:
     A check that would reveal the cause is preselected only if there is no other.
     """
     before, after = objects_in(broken.cluster), objects_in(repaired.cluster)
-    works = list(islice(_behaviour(before, after, repaired), CANDIDATES_MAX))
+    works = list(islice(_behaviour_checks(before, after, repaired), CANDIDATES_MAX))
     state = list(islice(_state(before, after, solution), CANDIDATES_MAX))
-    found = [Proposal(group=WORKS, check=each, is_ticked="kube-system/" not in each["say"]) for each in works]
-    found += [Proposal(group=STATE, check=each, is_ticked=is_asked) for each, is_asked in state]
+    proposals = [
+        Proposal(group=WORKS, check=check, is_ticked="kube-system/" not in check["say"]) for check in works
+    ]
+    proposals += [Proposal(group=STATE, check=check, is_ticked=is_ticked) for check, is_ticked in state]
     new_pod = Proposal(
         group=WORKS, check={"say": "A new Deployment gets its pod.", "probe": NEW_POD}, is_ticked=False
     )
-    found.append(new_pod)
+    proposals.append(new_pod)
     for copy, expected in ((repaired, True), (broken, False)):
-        assessment = copy.assess(Criteria(tuple(_requirement(each["check"]) for each in found), "", 0))
-        found = [
-            each for each, (_say, is_met) in zip(found, assessment.results, strict=True) if is_met == expected
+        assessment = copy.assess(
+            Criteria(tuple(_requirement(proposal["check"]) for proposal in proposals), "", 0)
+        )
+        proposals = [
+            proposal
+            for proposal, (_say, is_met) in zip(proposals, assessment.results, strict=True)
+            if is_met == expected
         ]
     # It would refuse a repair of the one workload that the task is about, such as a toleration.
-    new_pod["is_ticked"] = not any(each["is_ticked"] and each["group"] == WORKS for each in found)
-    if not any(each["is_ticked"] for each in found):
-        for each in found:
-            each["is_ticked"] = True
-    harms = islice(_harms(before, after), CANDIDATES_MAX)
-    return found + [Proposal(group=HARM, check=each, is_ticked=False) for each in harms]
+    new_pod["is_ticked"] = not any(
+        proposal["is_ticked"] and proposal["group"] == WORKS for proposal in proposals
+    )
+    if not any(proposal["is_ticked"] for proposal in proposals):
+        for proposal in proposals:
+            proposal["is_ticked"] = True
+    harms = islice(_harm_checks(before, after), CANDIDATES_MAX)
+    return proposals + [Proposal(group=HARM, check=check, is_ticked=False) for check in harms]
 
 
 def _requirement(check: Check) -> Requirement:
@@ -81,61 +89,65 @@ def _requirement(check: Check) -> Requirement:
 
 def _is_named_by_a_person(document: Document) -> bool:
     metadata = document["metadata"]
-    has_owner = any(each["kind"] != "Node" for each in metadata.get("ownerReferences") or ())
+    has_owner = any(owner["kind"] != "Node" for owner in metadata.get("ownerReferences") or ())
     is_automatic = AUTOMATIC.fullmatch(f"{document['kind']}/{metadata['name']}")
     return not (has_owner or is_automatic or metadata.get("generateName"))
 
 
-def _get(document: Document, path: str) -> str:
+def _get_command(document: Document, path: str) -> str:
     return f"kubectl get {arguments_for(document)} -o jsonpath={shlex.quote(f'{{{path}}}')}"
 
 
-def _behaviour(before: Objects, after: Objects, repaired: HeadlessCluster) -> Iterator[Check]:
+def _behaviour_checks(before: Objects, after: Objects, repaired: HeadlessCluster) -> Iterator[Check]:
     yield {"say": "The API server answers.", "probe": "kubectl get namespace default --request-timeout=5s"}
     if repaired.cluster.spec.app == "shop":
         yield {"say": "The shop answers its visitors.", "visitors": 10}
-    for key, each in after.items():
+    for key, document in after.items():
         kind, namespace, _name = key
-        if not _is_named_by_a_person(each) or (
+        if not _is_named_by_a_person(document) or (
             not before and (namespace.startswith("kube-") or "Role" in kind)
         ):
             continue
-        if each.get("status") != before.get(key, {}).get("status"):
-            yield from _health(each)
-        if kind == "Service" and each["spec"].get("selector") and namespace != "kube-system":
-            yield from _service(each)
+        if document.get("status") != before.get(key, {}).get("status"):
+            yield from _health_checks(document)
+        if kind == "Service" and document["spec"].get("selector") and namespace != "kube-system":
+            yield from _service_checks(document)
         if kind in ("RoleBinding", "ClusterRoleBinding"):
-            reference = each["roleRef"]
+            reference = document["roleRef"]
             role = (reference["kind"], namespace if reference["kind"] == "Role" else "", reference["name"])
-            if role in after and (each, after[role]) != (before.get(key), before.get(role)):
-                yield from islice(_permissions(each, after[role]), 6)
+            if role in after and (document, after[role]) != (before.get(key), before.get(role)):
+                yield from islice(_permission_checks(document, after[role]), 6)
 
 
-def _health(document: Document) -> Iterator[Check]:
+def _health_checks(document: Document) -> Iterator[Check]:
     kind, name, arguments = document["kind"], name_of(document), arguments_for(document)
     if kind in WORKLOADS and (count := document.get("status", {}).get(WORKLOADS[kind])):
         rolled_out = f"kubectl rollout status {arguments} --timeout=5s >/dev/null"
         yield {
             "say": f"The {name} is rolled out, with {count} ready pod{'s' * (count > 1)}.",
-            "probe": f"{rolled_out} && {_get(document, f'.status.{WORKLOADS[kind]}')}",
+            "probe": f"{rolled_out} && {_get_command(document, f'.status.{WORKLOADS[kind]}')}",
             "prints": str(count),
         }
     elif condition := CONDITIONS.get(kind):
         probe = f"kubectl wait --for=condition={condition} {arguments} --timeout=5s"
         yield {"say": f"The {name} is {condition.lower()}.", "probe": probe}
     elif kind == "PersistentVolumeClaim":
-        yield {"say": f"The {name} is bound.", "probe": _get(document, ".status.phase"), "prints": "Bound"}
-
-
-def _service(service: Document) -> Iterator[Check]:
-    for each in service["spec"].get("ports", ())[:2]:
         yield {
-            "say": f"The {name_of(service)} accepts connections on port {each['port']}.",
-            "probe": f"ssh cp-1 nc -z -w 2 $({_get(service, '.spec.clusterIP')}) {each['port']}",
+            "say": f"The {name} is bound.",
+            "probe": _get_command(document, ".status.phase"),
+            "prints": "Bound",
         }
 
 
-def _permissions(binding: Document, role: Document) -> Iterator[Check]:
+def _service_checks(service: Document) -> Iterator[Check]:
+    for port in service["spec"].get("ports", ())[:2]:
+        yield {
+            "say": f"The {name_of(service)} accepts connections on port {port['port']}.",
+            "probe": f"ssh cp-1 nc -z -w 2 $({_get_command(service, '.spec.clusterIP')}) {port['port']}",
+        }
+
+
+def _permission_checks(binding: Document, role: Document) -> Iterator[Check]:
     namespace = key_of(binding)[1]
     for subject, rule in product(binding.get("subjects") or (), role.get("rules") or ()):
         name = subject["name"]
@@ -151,29 +163,35 @@ def _permissions(binding: Document, role: Document) -> Iterator[Check]:
 
 def _state(before: Objects, after: Objects, solution: str) -> Iterator[tuple[Check, bool]]:
     """Yield each check, and whether it is about an object that was created or deleted."""
-    typed = set(WORD.findall(solution))
-    for key, each in (before | after).items() if before and after else ():
-        if before.get(key) == after.get(key) or not _is_named_by_a_person(each):
+    solution_words = set(WORD.findall(solution))
+    for key, document in (before | after).items() if before and after else ():
+        if before.get(key) == after.get(key) or not _is_named_by_a_person(document):
             continue
-        get = f"kubectl get {arguments_for(each)}"
-        if each["kind"] == "Pod" and each["metadata"].get("ownerReferences"):  # it mirrors a static pod
+        get = f"kubectl get {arguments_for(document)}"
+        if document["kind"] == "Pod" and document["metadata"].get(
+            "ownerReferences"
+        ):  # it mirrors a static pod
             continue
         if key not in after:
             yield (
-                {"say": f"The {name_of(each)} is gone.", "probe": f"{get} --ignore-not-found", "lacks": "?*"},
+                {
+                    "say": f"The {name_of(document)} is gone.",
+                    "probe": f"{get} --ignore-not-found",
+                    "lacks": "?*",
+                },
                 True,
             )
         elif key not in before:
-            yield {"say": f"The {name_of(each)} exists.", "probe": get}, True
-            for path, value in _fields(each):
-                if value in typed and value != key[2]:  # the others are defaults
-                    yield _field_check(each, path, value, is_there=True), True
+            yield {"say": f"The {name_of(document)} exists.", "probe": get}, True
+            for path, value in _fields(document):
+                if value in solution_words and value != key[2]:  # the others are defaults
+                    yield _field_check(document, path, value, is_there=True), True
         else:
-            old, new = _fields(before[key]), _fields(each)
+            old, new = _fields(before[key]), _fields(document)
             for path, value in old | new:
-                is_replaced = "[*]" not in path and value_at(path, each) not in ("", value)
+                is_replaced = "[*]" not in path and value_at(path, document) not in ("", value)
                 if ((path, value) in old) != ((path, value) in new) and not is_replaced:
-                    yield _field_check(each, path, value, is_there=(path, value) in new), False
+                    yield _field_check(document, path, value, is_there=(path, value) in new), False
     machines = dict.fromkeys(re.findall(r"\bssh ((?:cp|worker)-\d+)", solution))
     for machine, unit in product(machines, ("kubelet", "containerd")):
         for state in ("active", "enabled"):
@@ -183,16 +201,16 @@ def _state(before: Objects, after: Objects, solution: str) -> Iterator[tuple[Che
 
 def _fields(document: Document) -> dict[tuple[str, str], None]:
     """The (JSONPath, value) of all that a person can set, in order."""
-    own = {
+    settable = {
         key: value
         for key, value in document.items()
         if key not in ("apiVersion", "kind", "status", "writtenBy")
     }
-    own["metadata"] = {key: document["metadata"].get(key, {}) for key in ("labels", "annotations")}
+    settable["metadata"] = {key: document["metadata"].get(key, {}) for key in ("labels", "annotations")}
     if taints := value_at(".spec.taints[*].key", document).split():  # without those that follow its state
-        kept = [{"key": key} for key in taints if not key.startswith("node.kubernetes.io/")]
-        own["spec"] = {**own["spec"], "taints": kept}
-    return dict.fromkeys(each for each in _leaves(own, "") if not GENERATED_FIELD.search(each[0]))
+        user_taints = [{"key": key} for key in taints if not key.startswith("node.kubernetes.io/")]
+        settable["spec"] = {**settable["spec"], "taints": user_taints}
+    return dict.fromkeys(leaf for leaf in _leaves(settable, "") if not GENERATED_FIELD.search(leaf[0]))
 
 
 def _leaves(value: Any, path: str) -> Iterator[tuple[str, str]]:
@@ -200,14 +218,14 @@ def _leaves(value: Any, path: str) -> Iterator[tuple[str, str]]:
         for key in filter(re.compile(r"[\w./-]+").fullmatch, value):
             yield from _leaves(value[key], f"{path}." + key.replace(".", r"\."))
     elif isinstance(value, list | tuple):
-        for each in value:
-            name = str(each.get("name", "")) if isinstance(each, dict) and path.endswith(".env") else ""
+        for item in value:
+            name = str(item.get("name", "")) if isinstance(item, dict) and path.endswith(".env") else ""
             if WORD.fullmatch(name):
-                yield from _leaves({**each, "name": None}, f'{path}[?(@.name=="{name}")]')
-            elif path.endswith(".containers") and isinstance(each, dict):  # any name will do
-                yield from _leaves({**each, "name": None}, f"{path}[*]")
+                yield from _leaves({**item, "name": None}, f'{path}[?(@.name=="{name}")]')
+            elif path.endswith(".containers") and isinstance(item, dict):  # any name will do
+                yield from _leaves({**item, "name": None}, f"{path}[*]")
             else:
-                yield from _leaves(each, f"{path}[*]")
+                yield from _leaves(item, f"{path}[*]")
     elif value is not None and 0 < len(text := str(value).strip()) <= 100 and text.isprintable():
         yield path, text.lower() if isinstance(value, bool) else text
 
@@ -218,17 +236,17 @@ def _field_check(document: Document, path: str, value: str, *, is_there: bool) -
         '[?(@.name=="', "."
     )
     say = f"The {name_of(document)} {'has' if is_there else 'no longer has'} `{field}: {value}`."
-    probe, pattern = _get(document, path), escape(value)
+    probe, pattern = _get_command(document, path), escape(value)
     if "[*]" in path:
         probe = f"kubectl get {arguments_for(document)} -o jsonpath={shlex.quote(f'( {{{path}}} )')}"
         pattern = f"(* {pattern} *)"
     return {"say": say, "probe": probe, "prints" if is_there else "lacks": pattern}
 
 
-def _harms(before: Objects, after: Objects) -> Iterator[Check]:
-    for key, each in before.items():
+def _harm_checks(before: Objects, after: Objects) -> Iterator[Check]:
+    for key, document in before.items():
         kind, namespace, name = key
-        is_kept = key in after and after[key]["metadata"].get("uid") == each["metadata"].get("uid")
+        is_kept = key in after and after[key]["metadata"].get("uid") == document["metadata"].get("uid")
         if is_kept and kind in WORTH_KEEPING and not namespace.startswith("kube-"):
             arguments = {"resource": WORTH_KEEPING[kind], "name": f"{namespace}/{name}"}
-            yield {"harm": f"you deleted the {name_of(each)}", "never": "object_gone", "with": arguments}
+            yield {"harm": f"you deleted the {name_of(document)}", "never": "object_gone", "with": arguments}

@@ -12,7 +12,7 @@ from courses.authoring import commands
 from courses.authoring.objects import objects_in
 from courses.authoring.proposals import Proposal, propose_checks
 from courses.authoring.texts import CLUSTER_KEYS
-from courses.catalogue.exercise_format import SETTLE
+from courses.catalogue.exercise_format import SETTLE_SECONDS
 from k8sarch.cluster import (
     INTERRUPTED,
     Change,
@@ -24,17 +24,17 @@ from k8sarch.cluster import (
     ProcessStopped,
     Tape,
     TerminalPrinted,
-    command_from,
+    extract_typed_text,
+    parse_command,
     seconds,
     split_session_line,
-    typed_in,
 )
 from k8sarch.explain.script import POLL_INTERVAL, Wait
 from k8sarch.sandbox.checks import is_read_only
 from k8sarch.sandbox.checks.exercises import SETUP_BEGINS
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 
-EFFECTS_SHOW = seconds(65)  # after each button; a silent node is not ready after 50 s
+EFFECTS_WAIT = seconds(65)  # after each button; a silent node is not ready after 50 s
 WAIT_MAX = 400  # seconds; by then, its pods are evicted
 BACK_OFF = 300  # seconds; the longest of the kubelet
 MARGIN = seconds(3)  # for clusters with other seeds
@@ -78,8 +78,8 @@ def analyse_tape(tape: Tape, count: int, start: int, end: int) -> Recorded:
     setup_commands = rewriter.replay(tape.lines[:count], start)
     broken = repaired.copy()
     solution_commands = rewriter.replay(tape.lines[count:], end)
-    broken.runner.play(Wait(EFFECTS_SHOW))
-    repaired.runner.play(Wait(EFFECTS_SHOW))
+    broken.runner.play(Wait(EFFECTS_WAIT))
+    repaired.runner.play(Wait(EFFECTS_WAIT))
     back_off = BACK_OFF if solution_commands and _depends_on_retry(broken, repaired) else 0
     repaired.runner.play(Wait(seconds(back_off)))
     setup, setup_wait = _make_script(setup_commands, broken)
@@ -95,7 +95,7 @@ def analyse_tape(tape: Tape, count: int, start: int, end: int) -> Recorded:
         },
         setup=setup,
         solution=solution,
-        settle=SETTLE + max(settle, back_off),
+        settle=SETTLE_SECONDS + max(settle, back_off),
         proposals=propose_checks(broken, repaired, "\n".join(solution)) if solution else [],
     )
 
@@ -113,33 +113,37 @@ class Rewriter:
         for at, line in lines:
             runner.run_until(at)
             rewritten = self._rewrite(line)
-            [command_given, *_effects] = runner.execute(command_from(line))
+            [command_given, *_effects] = runner.execute(parse_command(line))
             if rewritten:
-                recorded.append(RecordedCommand(command_given.number, at, typed_in(line), rewritten))
+                recorded.append(
+                    RecordedCommand(command_given.number, at, extract_typed_text(line), rewritten)
+                )
         runner.run_until(until)
         return recorded
 
     def _rewrite(self, line: str) -> str:
         """Return the line for an exercise, or "" if it needs none."""
-        typed, cluster = typed_in(line), self.headless.cluster
+        typed, cluster = extract_typed_text(line), self.headless.cluster
         session, inner = SESSION.match(typed), split_session_line(typed)[1]
         if session and session["is_new"]:
             self.exports.pop(session["name"], None)
         if is_read_only(line) and not CHANGES_SHELL.search(inner):
             return ""
         if session is None:
-            return commands.portable(typed, cluster) if typed else line
+            return commands.make_portable(typed, cluster) if typed else line
         exports = self.exports.setdefault(session["name"], [])
         if re.match(r"(cd|export)\b|\w+=\S*$", inner) and not OPERATOR.search(inner):
             if not inner.startswith("cd"):
                 exports.append(inner)
             return ""
         outputs = reversed(self.headless.printed)
-        of_session = (output for output in outputs if output.line.replace("-MS", "-S").startswith(session[0]))
-        directory = next((output.directory for output in of_session if output.directory), commands.HOME)
-        inner = commands.on_machine(inner, session["machine"], directory, cluster)
+        session_outputs = (
+            output for output in outputs if output.line.replace("-MS", "-S").startswith(session[0])
+        )
+        directory = next((output.directory for output in session_outputs if output.directory), commands.HOME)
+        inner = commands.rewrite_file_edit(inner, session["machine"], directory, cluster)
         change_directory = [] if directory == commands.HOME else [f"cd {directory}"]
-        return commands.with_ssh(session["machine"], [*exports, *change_directory, inner])
+        return commands.wrap_in_ssh(session["machine"], [*exports, *change_directory, inner])
 
 
 def _depends_on_retry(broken: HeadlessCluster, repaired: HeadlessCluster) -> bool:
@@ -163,10 +167,10 @@ def _make_script(recorded: list[RecordedCommand], headless: HeadlessCluster) -> 
         *(write for write in evidence.of(ObjectStored) if write.fact.resource not in ("events", "leases")),
         *evidence.of(ProcessStarted, ProcessStopped, LeadershipAcquired, FileChanged),
     ]
-    kept = [command for command in recorded if not _has_failed(command, headless, changes)]
-    ends = [*(command.at for command in kept[1:]), headless.cluster.now]
+    successful = [command for command in recorded if not _has_failed(command, headless, changes)]
+    ends = [*(command.at for command in successful[1:]), headless.cluster.now]
     lines, wait = [], 0
-    for command, until in zip(kept, ends, strict=False):
+    for command, until in zip(successful, ends, strict=False):
         if wait > 1:
             lines.append(str(Wait(seconds(wait))))
         output = _find_output(command, headless)
@@ -174,7 +178,7 @@ def _make_script(recorded: list[RecordedCommand], headless: HeadlessCluster) -> 
             lines.append(f"timeout {ceil((output.at - command.at) / seconds(1)) or 1} {command.line}")
         else:
             lines.append(command.line)
-        last = max(_find_last_news(changes, command.at, until), output.at if output else 0)
+        last = max(_find_last_new_change(changes, command.at, until), output.at if output else 0)
         margin = MARGIN if last - command.at > POLL_INTERVAL / 2 else 0  # one interval passes anyway
         wait = min(ceil((min(last + margin, until) - command.at) / seconds(1)), WAIT_MAX)
     return lines, wait
@@ -194,7 +198,7 @@ def _has_failed(command: RecordedCommand, headless: HeadlessCluster, changes: li
     return is_refused or not any(command.number < change.number < output.number for change in changes)
 
 
-def _find_last_news(changes: list[Change], since: int, until: int) -> int:
+def _find_last_new_change(changes: list[Change], since: int, until: int) -> int:
     """Return the last instant at which something happened for the first time. A crash loop repeats itself."""
     first_instants: dict[str, int] = {}
     for change in changes:

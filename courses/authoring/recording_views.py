@@ -42,12 +42,12 @@ SMALL_CLUSTER = {"control_planes": 1, "workers": 2, "zones": 1, "shop": False}
 def new(request: HtmxRequest) -> HttpResponse:
     author, owner = library.instructor_or_403(request), owner_of(request.session)
     form = NewSandboxForm(request.POST or None, initial={**SMALL_CLUSTER, "name": _("New exercise")})
-    own = [
-        each
-        for each in SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.OWN)
-        if not any(map(each.spec.get, ("objects", "past", "accidents", "role")))
+    own_sandboxes = [
+        record
+        for record in SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.OWN)
+        if not any(map(record.spec.get, ("objects", "past", "accidents", "role")))
     ]
-    chosen = next((each for each in own if str(each.id) == request.POST.get("sandbox")), None)
+    chosen = next((record for record in own_sandboxes if str(record.id) == request.POST.get("sandbox")), None)
     if chosen or form.is_valid():
         try:
             row = drafts.create(author)
@@ -64,7 +64,7 @@ def new(request: HtmxRequest) -> HttpResponse:
         row.recording = {"sandbox": str(sandbox)}
         row.save()
         return redirect("courses:authored_sandbox", row.slug)
-    context = {"form": form, "sandboxes": own}
+    context = {"form": form, "sandboxes": own_sandboxes}
     return render(request, "courses/authoring/new.html", context, status=400 if form.errors else 200)
 
 
@@ -74,7 +74,7 @@ def new(request: HtmxRequest) -> HttpResponse:
 def sandbox(request: HtmxRequest, authored: str) -> HttpResponse:
     row = library.own_or_404(request, authored)
     try:
-        record = _sandbox_of(request, row)
+        record = _load_sandbox(request, row)
     except Refused as refusal:
         messages.error(request, str(refusal))
         return redirect(row.url)
@@ -87,12 +87,12 @@ def sandbox(request: HtmxRequest, authored: str) -> HttpResponse:
 def start(request: HtmxRequest, authored: str) -> HttpResponse:
     row = library.own_or_404(request, authored)
     try:
-        tape, at = _shown(request, row)
+        tape, at = _load_shown_tape(request, row)
     except (Refused, RequestError) as refusal:
-        return _bar(request, row, str(refusal))
+        return _render_bar(request, row, str(refusal))
     mark = {"at": at, "count": len(tape.lines), "digest": _digest(tape, len(tape.lines))}
-    _remember(row, start=None if "undo" in request.POST else mark)
-    return _bar(request, row)
+    _update_recording(row, start=None if "undo" in request.POST else mark)
+    return _render_bar(request, row)
 
 
 @login_required
@@ -100,18 +100,18 @@ def start(request: HtmxRequest, authored: str) -> HttpResponse:
 async def solved(request: HtmxRequest, authored: str) -> HttpResponse:
     row = await sync_to_async(library.own_or_404)(request, authored)
     try:
-        (tape, at), mark = await sync_to_async(_shown)(request, row), row.recording.get("start")
+        (tape, at), mark = await sync_to_async(_load_shown_tape)(request, row), row.recording.get("start")
         if not mark or mark["digest"] != _digest(tape, mark["count"]):
-            await sync_to_async(_remember)(row, start=None)
+            await sync_to_async(_update_recording)(row, start=None)
             raise Refused(_("You went back to before the start, or started over. Mark the start again."))
-        begun = min([mark["at"], at, *(instant for instant, _line in tape.lines[mark["count"] :])])
-        recorded = await analyse(tape, mark["count"], begun, at, f"recording/{row.author_id}")
+        start_at = min([mark["at"], at, *(instant for instant, _line in tape.lines[mark["count"] :])])
+        recorded = await analyse(tape, mark["count"], start_at, at, f"recording/{row.author_id}")
     except (Refused, RequestError) as refusal:
-        return await sync_to_async(_bar)(request, row, str(refusal))
+        return await sync_to_async(_render_bar)(request, row, str(refusal))
     answers = {
-        key: each for key, each in row.recording.get("answers", {}).items() if key in TaskForm.base_fields
+        key: answer for key, answer in row.recording.get("answers", {}).items() if key in TaskForm.base_fields
     }
-    await sync_to_async(_remember)(row, recorded=recorded, answers=answers)
+    await sync_to_async(_update_recording)(row, recorded=recorded, answers=answers)
     url = reverse("courses:authored_task", args=[row.slug])
     return HttpResponseClientRedirect(url) if request.htmx else redirect(url)
 
@@ -126,7 +126,7 @@ def task(request: HtmxRequest, authored: str) -> HttpResponse:
     initial = {"title": "" if row.title == _("New exercise") else row.title, **row.recording["answers"]}
     form = TaskForm(request.POST or None, row.recording["recorded"], initial)
     if form.is_valid():
-        _remember(row, answers=form.cleaned_data)
+        _update_recording(row, answers=form.cleaned_data)
         try:
             drafts.save(row, form.text())
         except (LessonError, Refused) as error:
@@ -137,16 +137,16 @@ def task(request: HtmxRequest, authored: str) -> HttpResponse:
     return render(request, "courses/authoring/task.html", context, status=400 if form.errors else 200)
 
 
-def _sandbox_of(request: HtmxRequest, row: AuthoredExercise) -> SandboxRecord:
+def _load_sandbox(request: HtmxRequest, row: AuthoredExercise) -> SandboxRecord:
     record = sandboxes.load_record(UUID(row.recording["sandbox"])) if row.recording else None
     if record is None or not sandboxes.may_drive(request, record.id):
         raise Refused(_("The sandbox of this exercise no longer exists."))
     return record
 
 
-def _shown(request: HtmxRequest, row: AuthoredExercise) -> tuple[Tape, int]:
+def _load_shown_tape(request: HtmxRequest, row: AuthoredExercise) -> tuple[Tape, int]:
     """The history up to the instant that the sandbox shows. Raises Refused and RequestError."""
-    record = _sandbox_of(request, row)
+    record = _load_sandbox(request, row)
     position = sandboxes.load_position(record.id)
     assert position is not None, "the record exists"
     return sandboxes.load_tape(record.id, position), position.at
@@ -156,12 +156,12 @@ def _digest(tape: Tape, count: int) -> str:
     return sha256(repr(tape.lines[:count]).encode()).hexdigest()
 
 
-def _remember(row: AuthoredExercise, **entries: Any) -> None:
+def _update_recording(row: AuthoredExercise, **entries: Any) -> None:
     row.recording |= entries
     AuthoredExercise.objects.filter(pk=row.pk).update(recording=row.recording)
 
 
-def _bar(request: HtmxRequest, row: AuthoredExercise, refusal: str = "") -> HttpResponse:
+def _render_bar(request: HtmxRequest, row: AuthoredExercise, refusal: str = "") -> HttpResponse:
     return render(request, "courses/authoring/_bar.html", {"row": row, "refusal": refusal})
 
 

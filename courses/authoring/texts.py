@@ -29,9 +29,9 @@ ENTRIES_MAX = {"causes": VARIANTS, "checks": 30, "hints": 10}
 
 def read(text: str) -> Exercise:
     """Read an exercise with all its variants, and check its limits. Raises LessonError."""
-    encoded, most = text.encode(errors="replace"), limits.EXERCISE_BYTES_MAX
-    if len(encoded) > most:
-        raise LessonError(PATH, encoded.count(b"\n", 0, most) + 1, f"the text is longer than {most} bytes")
+    encoded, limit = text.encode(errors="replace"), limits.EXERCISE_BYTES_MAX
+    if len(encoded) > limit:
+        raise LessonError(PATH, encoded.count(b"\n", 0, limit) + 1, f"the text is longer than {limit} bytes")
     if control := CONTROL.search(text):
         raise LessonError(
             PATH, text.count("\n", 0, control.start()) + 1, "control characters are not allowed"
@@ -74,10 +74,10 @@ def _check_sizes(value: Any, name: str = "", keys: tuple[Key, ...] = ()) -> None
     if isinstance(value, str):
         if CONTROL.search(value):
             raise Mistake("control characters are not allowed", *keys)
-        if len(value) > (most := CHARACTERS_MAX.get(name, limits.EXERCISE_COMMAND_MAX)):
-            raise Mistake(f"a text in {name!r} can have at most {most} characters", *keys)
-    elif len(value) > (most := ENTRIES_MAX.get(name, limits.EXERCISE_ENTRIES_MAX)):
-        raise Mistake(f"{name!r} can have at most {most} entries", *keys)
+        if len(value) > (limit := CHARACTERS_MAX.get(name, limits.EXERCISE_COMMAND_MAX)):
+            raise Mistake(f"a text in {name!r} can have at most {limit} characters", *keys)
+    elif len(value) > (limit := ENTRIES_MAX.get(name, limits.EXERCISE_ENTRIES_MAX)):
+        raise Mistake(f"{name!r} can have at most {limit} entries", *keys)
     elif isinstance(value, dict):
         for key, entry in value.items():
             _check_sizes(key, "", (*keys, key))
@@ -95,12 +95,12 @@ def _check_times(exercise: Exercise, number: int) -> None:
         "checks": sum(
             check.visitors + _seconds_waited(check.after) for check in variant.criteria.requirements
         ),
-        **{way: _seconds_waited(getattr(variant, way)) for way in ("solution", "another", "wrong")},
+        **{script: _seconds_waited(getattr(variant, script)) for script in ("solution", "another", "wrong")},
     }
     for key, duration in durations.items():
-        if duration > (most := limits.EXERCISE_SECONDS_MAX):
+        if duration > (limit := limits.EXERCISE_SECONDS_MAX):
             raise Mistake(
-                f"{key!r} can wait at most {most} s, not {duration} s", *exercise.find_key(key, number)
+                f"{key!r} can wait at most {limit} s, not {duration} s", *exercise.find_key(key, number)
             )
 
 

@@ -28,7 +28,7 @@ from courses.term import assignments
 from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.site.htmx import HtmxRequest
 
-LIBRARY_PAGE = 50
+LIBRARY_PAGE_SIZE = 50
 
 
 @never_cache
@@ -41,9 +41,9 @@ def overview(request: HtmxRequest) -> HttpResponse:
         try:
             return redirect(drafts.create(author, form.cleaned_data["file"]).url)
         except (LessonError, Refused) as error:
-            form.add_error("file", _described(error))
-    listed = AuthoredExercise.objects.filter(sharing=Sharing.LIBRARY, versions__number=1).exclude(author=None)
-    pages = Paginator(listed.select_related("author").order_by("title", "pk"), LIBRARY_PAGE)
+            form.add_error("file", _describe_error(error))
+    shared = AuthoredExercise.objects.filter(sharing=Sharing.LIBRARY, versions__number=1).exclude(author=None)
+    pages = Paginator(shared.select_related("author").order_by("title", "pk"), LIBRARY_PAGE_SIZE)
     context = {
         "form": form,
         "own": author.exercises.annotate(version=Max("versions__number")).order_by("-changed_at"),
@@ -57,7 +57,7 @@ def overview(request: HtmxRequest) -> HttpResponse:
 @require_safe
 def page(request: HtmxRequest, authored: str) -> HttpResponse:
     row = library.readable_or_404(request, authored)
-    is_own, latest = row.author_id == request.user.pk, attempts.exercise_of(row.slug)
+    is_own, latest = row.author_id == request.user.pk, attempts.find_exercise(row.slug)
     shown = exercises.parse(row.draft) if is_own and row.draft else latest
     assigned = dict(Assignment.objects.filter(exercise=row.slug).values_list("classroom", "pk"))
     classrooms = rights.managed_by(request.user).order_by("-created_at").prefetch_related("weeks")
@@ -94,14 +94,14 @@ async def proof(request: HtmxRequest, authored: str) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def edit(request: HtmxRequest, authored: str) -> HttpResponse:
     row, excerpt = library.own_or_404(request, authored), []
-    text = row.draft if row.draft and "version" not in request.GET else _text_of(request, row)
+    text = row.draft if row.draft and "version" not in request.GET else _load_version_text(request, row)
     form = TextForm(request.POST or None, initial={"text": text})
     if form.is_valid():
         try:
             drafts.save(row, form.cleaned_data["text"])
             return redirect(row.url)
         except (LessonError, Refused) as error:
-            form.add_error(None, _described(error))
+            form.add_error(None, _describe_error(error))
             line = getattr(error, "line", 0)
             excerpt = form.cleaned_data["text"].split("\n")[line - 1 : line]
     context = {"row": row, "form": form, "excerpt": excerpt}
@@ -115,7 +115,7 @@ def download(request: HtmxRequest, authored: str) -> HttpResponse:
     row = library.readable_or_404(request, authored)
     headers = {"Content-Disposition": f'attachment; filename="{slugify(row.title) or "exercise"}.yaml"'}
     return HttpResponse(
-        _text_of(request, row), content_type="application/yaml; charset=utf-8", headers=headers
+        _load_version_text(request, row), content_type="application/yaml; charset=utf-8", headers=headers
     )
 
 
@@ -124,10 +124,10 @@ def download(request: HtmxRequest, authored: str) -> HttpResponse:
 def copy(request: HtmxRequest, authored: str) -> HttpResponse:
     row = library.readable_or_404(request, authored)
     try:
-        row = drafts.create(library.instructor_or_403(request), _text_of(request, row))
+        row = drafts.create(library.instructor_or_403(request), _load_version_text(request, row))
         messages.success(request, _("This is your copy. Changes to the original do not affect it."))
     except (LessonError, Refused) as error:
-        messages.error(request, _described(error))
+        messages.error(request, _describe_error(error))
     return redirect(row.url)
 
 
@@ -182,7 +182,7 @@ def delete(request: HtmxRequest, authored: str) -> HttpResponse:
     return redirect(row.url)
 
 
-def _text_of(request: HtmxRequest, row: AuthoredExercise) -> str:
+def _load_version_text(request: HtmxRequest, row: AuthoredExercise) -> str:
     """The latest version, or for the author the one that the query names. Raises Http404."""
     number = request.GET.get("version", "") if row.author_id == request.user.pk else ""
     version = (
@@ -193,7 +193,7 @@ def _text_of(request: HtmxRequest, row: AuthoredExercise) -> str:
     return version.text
 
 
-def _described(error: LessonError | Refused) -> str:
+def _describe_error(error: LessonError | Refused) -> str:
     if isinstance(error, Refused):
         return str(error)
     return _("Line %(line)d: %(message)s") % {"line": max(error.line, 1), "message": error.message[:400]}

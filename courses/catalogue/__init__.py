@@ -201,7 +201,7 @@ def reload(content: Path) -> Catalogue:
 
 
 def _read(content: Path) -> Catalogue:
-    clusters = clusters_in(content)
+    clusters = read_clusters(content)
     terms = glossary.read(content / "glossary.yaml")
     courses = tuple(_read_course(path.parent, terms) for path in sorted(content.glob("*/course.yaml")))
     if not courses:
@@ -229,7 +229,7 @@ def _read_synonyms(content: Path) -> dict[str, tuple[str, ...]]:
     return Document.read(path).validate(dict[str, Lines]) if path.exists() else {}
 
 
-def clusters_in(content: Path) -> dict[str, dict[str, Any]]:
+def read_clusters(content: Path) -> dict[str, dict[str, Any]]:
     """Read the clusters that lessons under `content` start with. Raises LessonError."""
     return {path.stem: _read_cluster(path) for path in sorted((content / "clusters").glob("*.yaml"))}
 

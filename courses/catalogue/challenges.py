@@ -9,7 +9,7 @@ from typing import ClassVar, Self
 from pydantic import model_validator
 
 from courses.catalogue.document import Mistake
-from courses.catalogue.exercise_format import Situation
+from courses.catalogue.exercise_format import ExerciseBase
 from courses.catalogue.experiments import ExperimentKeys
 from courses.catalogue.fields import ScriptLines
 from courses.catalogue.lesson import Block
@@ -17,11 +17,11 @@ from courses.catalogue.variant import Variant
 from k8sarch.explain.script import Execute, Mark, parse_script
 from k8sarch.sandbox.checks.experiments import Experiment, Recording
 
-TYPING = "run 3s"  # after each command of a design
+TYPING_PAUSE = "run 3s"  # after each command of a design
 PASS_SCORE = 60
 
 
-class Challenge(Block, Situation, ExperimentKeys):
+class Challenge(Block, ExerciseBase, ExperimentKeys):
     """A design challenge. The `checks` are its rules, and the `solution` is the reference design. The first
     two `figures` are the availability and the cost. `cheat` is a design that breaks a rule."""
 
@@ -78,7 +78,9 @@ class Challenge(Block, Situation, ExperimentKeys):
     @property
     def reference(self) -> Experiment:
         """The experiment, after the commands of the reference design."""
-        design = (line for command in _to_tape_lines(self.variant.solution) for line in (command, TYPING))
+        design = (
+            line for command in _to_tape_lines(self.variant.solution) for line in (command, TYPING_PAUSE)
+        )
         return replace(self.experiment, prepare=(*design, *self.experiment.prepare))
 
     def score(self, own: Recording, reference: Recording) -> int:

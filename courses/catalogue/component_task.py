@@ -10,7 +10,7 @@ from courses.catalogue.document import Derived, Mistake, Model
 from courses.catalogue.fields import NOT_EMPTY, Focus, Line, Number, OneOrMore, Scene, Text
 from courses.catalogue.lesson import Task, TaskPart
 from courses.catalogue.task_block import TaskKeys, WrittenPart
-from k8sarch.cluster import CommandError, command_from
+from k8sarch.cluster import CommandError, parse_command
 from k8sarch.sandbox.checks import Part as JudgedPart
 
 
@@ -27,7 +27,7 @@ class ComponentTask(Task):
 def _format_move(move: str) -> str:
     """Return the line of a tape for a move, such as "bind worker-3". Raises Mistake."""
     try:
-        return command_from(f"move {move}").line()
+        return parse_command(f"move {move}").line()
     except CommandError as error:
         raise Mistake(f"{move!r} is not a move") from error
 

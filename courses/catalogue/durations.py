@@ -18,9 +18,19 @@ from courses.catalogue.questions import Predict, Quiz
 
 TOLERANCE, TOLERANCE_OF_ABOUT = 0.05, 0.1  # how far the run may differ from "5 s" and "about 5 s"
 UNITS = {"ms": 1_000, "millisecond": 1_000, "s": 1_000_000, "second": 1_000_000, "minute": 60_000_000}
-WORDS = {"half a": 0.5, "a": 1, "one": 1, "two": 2, "three": 3, "four": 4, "five": 5, "six": 6, "seven": 7}
-WORDS |= {"eight": 8, "nine": 9, "ten": 10, "eleven": 11, "twelve": 12}
-NUMBER = rf"(?:\d+(?:\.\d+)?|{'|'.join(WORDS)})"
+NUMBER_WORDS = {
+    "half a": 0.5,
+    "a": 1,
+    "one": 1,
+    "two": 2,
+    "three": 3,
+    "four": 4,
+    "five": 5,
+    "six": 6,
+    "seven": 7,
+}
+NUMBER_WORDS |= {"eight": 8, "nine": 9, "ten": 10, "eleven": 11, "twelve": 12}
+NUMBER = rf"(?:\d+(?:\.\d+)?|{'|'.join(NUMBER_WORDS)})"
 DURATION = re.compile(
     rf"(?P<how>about |less than |within )?\b(?P<numbers>{NUMBER}(?:(?:, and | and |, | to ){NUMBER})*)"
     r"[ -](?P<unit>ms|s|(?:millisecond|second|minute)s?)\b(?! ago)",
@@ -47,8 +57,8 @@ def durations_in(text: str) -> Iterator[Duration]:
     for match in DURATION.finditer(NO_DURATION.sub("", " ".join(text.split()))):
         qualifier, unit = (match["how"] or "").strip().lower(), match["unit"].lower()
         size = UNITS.get(unit) or UNITS[unit.removesuffix("s")]
-        for each in re.split(", and | and |, ", match["numbers"].lower()):
-            numbers = tuple((WORDS.get(word) or float(word)) * size for word in each.split(" to "))
+        for span in re.split(", and | and |, ", match["numbers"].lower()):
+            numbers = tuple((NUMBER_WORDS.get(word) or float(word)) * size for word in span.split(" to "))
             shortest, most = numbers[0], numbers[-1]
             if qualifier in ("less than", "within"):
                 shortest = most / 2
@@ -60,10 +70,10 @@ def durations_in(text: str) -> Iterator[Duration]:
 
 def numbers_in(texts: Iterable[str]) -> set[float]:
     """The numbers of all durations in these texts."""
-    return {number for text in texts for each in durations_in(text) for number in each.numbers}
+    return {number for text in texts for duration in durations_in(text) for number in duration.numbers}
 
 
-def unproven(lesson: Lesson, took: Iterable[int]) -> list[str]:
+def find_unproven(lesson: Lesson, took: Iterable[int]) -> list[str]:
     """Return a sentence for each duration that is not proven. `took` comes from `Trial.durations`."""
     sourced = numbers_in(lesson.sources)
     judged = lesson.task.judged if lesson.task else ()
@@ -75,7 +85,7 @@ def unproven(lesson: Lesson, took: Iterable[int]) -> list[str]:
 
     def is_proven(duration: Duration) -> bool:
         return sourced.issuperset(duration.numbers) or any(
-            duration.least <= each <= duration.most for each in took
+            duration.least <= elapsed <= duration.most for elapsed in took
         )
 
     return [
@@ -105,12 +115,12 @@ def texts_of(lesson: Lesson) -> Iterator[str]:
                     yield from (choice.text for choice in question.choices if choice.is_right)
                 yield part.because
             case Task():
-                for each in part.parts:
+                for task_part in part.parts:
                     yield from (
-                        each.say,
-                        each.details,
-                        each.judged.done,
-                        *dict(each.judged.instead).values(),
+                        task_part.say,
+                        task_part.details,
+                        task_part.judged.done,
+                        *dict(task_part.judged.instead).values(),
                     )
                 yield from (part.watch, *(hint.say for hint in part.hints))
                 yield from (point.message for point in part.turning_points)

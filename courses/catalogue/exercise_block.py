@@ -6,14 +6,14 @@ from hashlib import sha256
 from courses.catalogue import exercises, scenes
 from courses.catalogue.document import Document
 from courses.catalogue.exercises import Exercise
-from courses.catalogue.lesson import CAUSE, Hint, Lesson, Task, TaskPart
+from courses.catalogue.lesson import CAUSE_QUIZ, Hint, Lesson, Task, TaskPart
 from courses.catalogue.questions import Choice, Quiz
 from courses.catalogue.variant import VARIANTS, Variant
 from k8sarch.cluster import Solved
 from k8sarch.explain.script import Execute, parse_script
 from k8sarch.sandbox.checks import Incident, Part
 
-TYPING = "run 5s"  # after each command, when a solution is played as a tape
+TYPING_PAUSE = "run 5s"  # after each command, when a solution is played as a tape
 OTHER_VARIANT = "same-symptom-same-cause"
 
 
@@ -44,10 +44,10 @@ def with_variant(lesson: Lesson, seed: int) -> Lesson:
 def cause_quiz(variant: Variant) -> Quiz:
     """The question that follows the repair of an incident."""
     choices = [Choice(variant.cause, is_right=True)]
-    for cause, tag in variant.other_causes.items():
-        choices.append(Choice(cause, is_right=False, misconception=tag or OTHER_VARIANT))
+    for cause, misconception in variant.other_causes.items():
+        choices.append(Choice(cause, is_right=False, misconception=misconception or OTHER_VARIANT))
     choices.sort(key=lambda choice: sha256(choice.text.encode()).digest())
-    return Quiz(CAUSE, "What was the cause?", tuple(choices), "The post-mortem below has the details.")
+    return Quiz(CAUSE_QUIZ, "What was the cause?", tuple(choices), "The post-mortem below has the details.")
 
 
 def _build_task(exercise: Exercise, seed: int) -> ExerciseTask:
@@ -76,5 +76,5 @@ def _build_task(exercise: Exercise, seed: int) -> ExerciseTask:
 def _to_tape_lines(commands: tuple[str, ...]) -> tuple[str, ...]:
     lines: list[str] = []
     for step in parse_script(commands, awaits=True):
-        lines += [step.without_waiting().line, TYPING] if isinstance(step, Execute) else [str(step)]
+        lines += [step.without_waiting().line, TYPING_PAUSE] if isinstance(step, Execute) else [str(step)]
     return (*lines, Solved.verb) if lines else ()

@@ -28,7 +28,7 @@ from k8sarch.sandbox.checks import CHECKS, Part
 from k8sarch.sandbox.checks.exercises import SETUP_BEGINS, Criteria, Requirement
 
 CLUSTER = {"control_planes": "1", "workers": "2", "zones": "1", "app": "none", "hidden": "machines"}
-SETTLE = 20  # seconds
+SETTLE_SECONDS = 20  # seconds
 CHECK_KINDS = ("check", "never", "probe", "visitors")
 
 
@@ -86,7 +86,7 @@ class DecisiveEvidence(CheckCall):
     say: Text
 
 
-class Picture(Model):
+class SceneFocus(Model):
     """A scene, and what it is about."""
 
     scene: Scene = ""
@@ -113,13 +113,13 @@ class RepairKeys(Model):
     wrong: ScriptLines = ()
 
 
-class Situation(RepairKeys):
+class ExerciseBase(RepairKeys):
     """The keys that an exercise and a challenge share."""
 
     cluster: dict[str, Any] = {}
     goal: Text
     done: Text
-    settle: Number = SETTLE
+    settle: Number = SETTLE_SECONDS
 
     def build_variant(self) -> Variant:
         """Return the variant that these keys describe. Raises Mistake."""
@@ -166,7 +166,7 @@ class VaryingKeys(RepairKeys):
     values: Values = {}
     explanation: Text = ""
     decisive: tuple[DecisiveEvidence, ...] = ()
-    shown_in: Picture | None = None
+    shown_in: SceneFocus | None = None
 
 
 class Cause(VaryingKeys):
@@ -177,7 +177,7 @@ class Cause(VaryingKeys):
     say: Text = ""
 
 
-class WrittenExercise(Situation, VaryingKeys, Picture):
+class WrittenExercise(ExerciseBase, VaryingKeys, SceneFocus):
     """A prepared cluster and a goal. <name> in any text stands for an entry of that list in `values`."""
 
     title: Text = ""

@@ -211,12 +211,12 @@ def _validate_variant(exercise: Exercise, number: int) -> WrittenExercise:
     replaced_keys = [key for key in REPLACED_BY_CAUSE if key in data["causes"][0]]
     for key in replaced_keys:
         data.pop(key, None)  # it can have placeholders that only other causes define
-    shared = replace(exercise.document, data=data).validate(WrittenExercise)
-    [cause] = shared.causes
+    base_exercise = replace(exercise.document, data=data).validate(WrittenExercise)
+    [cause] = base_exercise.causes
     changes = {key: getattr(cause, key) for key in replaced_keys}
-    changes |= {key: getattr(shared, key) + getattr(cause, key) for key in ADDED_BY_CAUSE}
-    explanations = [text for text in (shared.explanation, cause.explanation) if text]
-    return shared.replace(explanation="\n\n".join(explanations), **changes)
+    changes |= {key: getattr(base_exercise, key) + getattr(cause, key) for key in ADDED_BY_CAUSE}
+    explanations = [text for text in (base_exercise.explanation, cause.explanation) if text]
+    return base_exercise.replace(explanation="\n\n".join(explanations), **changes)
 
 
 def _describe_causes(exercise: Exercise, number: int) -> list[str]:

@@ -27,7 +27,11 @@ from k8sarch.sandbox.checks import CHECKS, SCENES
 
 NUMBER = re.compile(r"\d{1,9}", re.ASCII)
 REFERENCE = re.compile(r"[a-zA-Z0-9*][a-zA-Z0-9./*_-]*", re.ASCII)
-GIVEN = ("evidence", "since", "causes")  # arguments of checks and links that do not come from the lesson
+INJECTED_ARGUMENTS = (
+    "evidence",
+    "since",
+    "causes",
+)  # arguments of checks and links that do not come from the lesson
 
 
 @dataclass(frozen=True, eq=False)
@@ -69,9 +73,9 @@ def check_arguments(
 ) -> None:
     """Raise a Mistake at `keys` unless the check or measure `name` takes these arguments."""
     call = signature(functions[name])
-    given = [None for parameter in call.parameters if parameter in GIVEN]
+    injected = [None for parameter in call.parameters if parameter in INJECTED_ARGUMENTS]
     try:
-        call.bind(*given, **arguments)
+        call.bind(*injected, **arguments)
     except TypeError as error:
         raise Mistake(f"{name!r} cannot be used like this: {error}", *keys) from error
 

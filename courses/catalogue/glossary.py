@@ -27,12 +27,12 @@ class Glossary(Model):
     everyday: Words
 
 
-NO_WORDS = Glossary.model_construct(terms=(), everyday=())
+EMPTY_GLOSSARY = Glossary.model_construct(terms=(), everyday=())
 
 
 def read(path: Path) -> Glossary:
     """Read the glossary in `path`. A missing file gives an empty one. Raises LessonError."""
-    return Document.read(path).validate(Glossary) if path.exists() else NO_WORDS
+    return Document.read(path).validate(Glossary) if path.exists() else EMPTY_GLOSSARY
 
 
 def mark_terms(tokens: list[Token], glossary: Glossary) -> tuple[Word, ...]:
@@ -45,8 +45,8 @@ def mark_terms(tokens: list[Token], glossary: Glossary) -> tuple[Word, ...]:
         for before, token in pairs
         if token.type == "inline" and (before is None or before.type != "heading_open")
     ]
-    known = [(word, False) for word in glossary.terms] + [(word, True) for word in glossary.everyday]
-    longest_first = sorted(known, key=lambda pair: -len(pair[0].term))
+    entries = [(word, False) for word in glossary.terms] + [(word, True) for word in glossary.everyday]
+    longest_first = sorted(entries, key=lambda pair: -len(pair[0].term))
     text = " ".join(token.content for token in inlines)
     marked = {
         word
@@ -67,11 +67,11 @@ def _pattern(term: str) -> re.Pattern[str]:
 def _mark_first(token: Token, word: Word, *, bold: bool) -> bool:
     """Turn the first use of `word` in `token` into a button. Returns whether there was one."""
     pattern = _pattern(word.term)
-    links = strongs = 0
+    link_depth = bold_depth = 0
     for index, child in enumerate(token.children or ()):
-        links += child.nesting if child.type.startswith("link_") else 0
-        strongs += child.nesting if child.type.startswith("strong_") else 0
-        if child.type != "text" or links or (bold and not strongs):
+        link_depth += child.nesting if child.type.startswith("link_") else 0
+        bold_depth += child.nesting if child.type.startswith("strong_") else 0
+        if child.type != "text" or link_depth or (bold and not bold_depth):
             continue
         match = pattern.search(child.content)
         if match is None:

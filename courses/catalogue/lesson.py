@@ -18,7 +18,7 @@ from courses.catalogue.variant import Variant
 from k8sarch.sandbox.checks import Incident, Named
 from k8sarch.sandbox.checks import Part as JudgedPart
 
-CAUSE = "the-cause"  # the name of the quiz that asks for the cause of an incident
+CAUSE_QUIZ = "the-cause"  # the name of the quiz that asks for the cause of an incident
 FORMS = {
     "tour": (_("Guided tour"), "route"),
     "incident": (_("Incident"), "siren"),
@@ -319,7 +319,7 @@ class Lesson:
     @property
     def general_quizzes(self) -> tuple[Quiz, ...]:
         """The quizzes that can be answered without the lesson's cluster."""
-        return tuple(quiz for quiz in self.quizzes if quiz.name != CAUSE)
+        return tuple(quiz for quiz in self.quizzes if quiz.name != CAUSE_QUIZ)
 
     def quiz(self, name: str) -> Quiz | None:
         return next((quiz for quiz in self.quizzes if quiz.name == name), None)

@@ -19,7 +19,7 @@ from courses.catalogue.document import Document, LessonError, Mistake, Model
 from courses.catalogue.explain_block import Explain
 from courses.catalogue.fields import Focus, Lines, Links, Number, Scene, Text, must_match
 from courses.catalogue.figure import Figure
-from courses.catalogue.glossary import NO_WORDS, Glossary, mark_terms
+from courses.catalogue.glossary import EMPTY_GLOSSARY, Glossary, mark_terms
 from courses.catalogue.lesson import File, Lesson, Part, Prose, Task
 from courses.catalogue.point import Point
 from courses.catalogue.questions import PredictBlock, QuizBlock
@@ -67,7 +67,7 @@ class FrontMatter(Model):
     speaks: dict[str, Annotated[str, must_match(prose.SHAPE, "the name of a shape")]] = {}
 
 
-def read(path: Path, glossary: Glossary = NO_WORDS) -> Lesson:
+def read(path: Path, glossary: Glossary = EMPTY_GLOSSARY) -> Lesson:
     """Read the lesson in `path`, which has the form NN-module/NN-slug.md. Raises LessonError."""
     file_match, module = FILE_NAME.fullmatch(path.stem), FILE_NAME.fullmatch(path.parent.name)
     if file_match is None or module is None:
@@ -86,7 +86,13 @@ def read(path: Path, glossary: Glossary = NO_WORDS) -> Lesson:
 
 
 def parse(
-    text: str, *, path: Path | str, number: str, slug: str, module_slug: str, glossary: Glossary = NO_WORDS
+    text: str,
+    *,
+    path: Path | str,
+    number: str,
+    slug: str,
+    module_slug: str,
+    glossary: Glossary = EMPTY_GLOSSARY,
 ) -> Lesson:
     """Parse the lesson in `text`. `path` appears in error messages. Raises LessonError."""
     document, body, lines_before = _split_front_matter(text, path)
@@ -94,7 +100,7 @@ def parse(
     tokens = _parse_markdown(body, path, lines_before)
     prose.link_shapes(tokens, front_matter.speaks)
     prose.link_components(tokens)
-    words = mark_terms(tokens, glossary)
+    glossary_terms = mark_terms(tokens, glossary)
     parts = tuple(_complete_parts(_read_parts(tokens, path, lines_before), front_matter))
     variants = [part.variant for part in parts if isinstance(part, Task | Challenge) and part.variant]
     own_cluster = variants[0].spec if variants else None
@@ -119,7 +125,7 @@ def parse(
         parts=parts,
         scene=front_matter.scene,
         focus=front_matter.focus,
-        words=words,
+        words=glossary_terms,
     )
 
 

@@ -14,7 +14,7 @@ from k8sarch.sandbox.checks.experiments import Recording
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 
 USUAL_SCRIPTS = ("solution", "nothing", "another", "wrong", "cheat")
-WAITING = ("run 6m",)  # until the pods of a lost node are replaced
+WAITING_SCRIPT = ("run 6m",)  # until the pods of a lost node are replaced
 
 
 class Outcome(StrEnum):
@@ -98,7 +98,7 @@ def _list_scripts(
         "another": (variant.another, Outcome.PASSES),
         "wrong": (variant.wrong, poor_outcome),
         "cheat": (challenge.cheat if challenge else (), Outcome.FAILS),
-        "waiting": (WAITING, poor_outcome),
+        "waiting": (WAITING_SCRIPT, poor_outcome),
     }
 
 

@@ -46,7 +46,9 @@ def _highlight(code: str, language: str, attributes: str) -> str:
 MARKDOWN = LessonMarkdown("commonmark", {"html": False, "highlight": _highlight}).enable("table")
 
 
-def _code(renderer: RendererHTML, tokens: Sequence[Token], index: int, options: object, env: object) -> str:
+def _render_code(
+    renderer: RendererHTML, tokens: Sequence[Token], index: int, options: object, env: object
+) -> str:
     """Render inline code. A browser may break a line after any hyphen, except in short words such as "-n" and
     "--replicas=5" and in the names of options.
     """
@@ -54,28 +56,30 @@ def _code(renderer: RendererHTML, tokens: Sequence[Token], index: int, options: 
     return f"<code>{words}</code>"
 
 
-def _text(renderer: RendererHTML, tokens: Sequence[Token], index: int, options: object, env: object) -> str:
+def _render_text(
+    renderer: RendererHTML, tokens: Sequence[Token], index: int, options: object, env: object
+) -> str:
     """Render text in which no line breaks between a number and its unit."""
     return BEFORE_UNIT.sub("\N{NO-BREAK SPACE}", escapeHtml(tokens[index].content))
 
 
-def _header_cell(renderer: RendererHTML, tokens: Sequence[Token], index: int, *more: Any) -> str:
+def _render_header_cell(renderer: RendererHTML, tokens: Sequence[Token], index: int, *more: Any) -> str:
     """Render an empty header as an ordinary cell, because a screen reader would announce it in every row."""
     if not tokens[index + 1].content:
         tokens[index].tag = tokens[index + 2].tag = "td"
     return renderer.renderToken(tokens, index, *more)
 
 
-def _link(renderer: RendererHTML, tokens: Sequence[Token], index: int, *more: Any) -> str:
+def _render_link(renderer: RendererHTML, tokens: Sequence[Token], index: int, *more: Any) -> str:
     """Open a link. A link to a component starts with its icon."""
     component = components.referred_to(str(tokens[index].attrs.get("data-shape", "")))
     return renderer.renderToken(tokens, index, *more) + (component.icon_svg() if component else "")
 
 
-MARKDOWN.add_render_rule("link_open", _link)
-MARKDOWN.add_render_rule("code_inline", _code)
-MARKDOWN.add_render_rule("text", _text)
-MARKDOWN.add_render_rule("th_open", _header_cell)
+MARKDOWN.add_render_rule("link_open", _render_link)
+MARKDOWN.add_render_rule("code_inline", _render_code)
+MARKDOWN.add_render_rule("text", _render_text)
+MARKDOWN.add_render_rule("th_open", _render_header_cell)
 
 
 def link_shapes(tokens: list[Token], words: Mapping[str, str]) -> None:
@@ -97,13 +101,15 @@ def link_components(tokens: list[Token]) -> None:
         if before.type != "paragraph_open":
             continue
         shapes = [str(child.attrs.get("data-shape", "")) for child in token.children or ()]
-        here = {component for shape in shapes if (component := components.referred_to(shape))}
+        in_paragraph = {component for shape in shapes if (component := components.referred_to(shape))}
         for match in components.NAMES.finditer(token.content):
             component = components.named_by(match)
-            is_wanted = component not in linked | here and len(here) < COMPONENTS_IN_PARAGRAPH_MAX
+            is_wanted = (
+                component not in linked | in_paragraph and len(in_paragraph) < COMPONENTS_IN_PARAGRAPH_MAX
+            )
             if is_wanted and _link_first(token, match[0], f"components/*/{component.key}"):
-                here.add(component)
-        linked |= here
+                in_paragraph.add(component)
+        linked |= in_paragraph
 
 
 def _link_first(token: Token, word: str, shape: str) -> bool:

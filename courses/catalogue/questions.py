@@ -78,9 +78,9 @@ class Question(Model):
             self.require("right", "wrong_answers")
             _check_choices(self.right, self.wrong_answers)
             return self
-        form = NUMBER if self.kind == "number" else prose.SHAPE
+        pattern = NUMBER if self.kind == "number" else prose.SHAPE
         for answer in self.wrong_answers:
-            if not form.fullmatch(answer):
+            if not pattern.fullmatch(answer):
                 raise Mistake(f"{answer!r} is not a {self.kind}", "wrong", answer)
         if self.kind == "shape":
             self.require("among")
@@ -124,8 +124,10 @@ class Question(Model):
     def pace(self) -> int:
         """The step of the scale: 1, 2, 5, 10, 20, 50 and so on, so that there are a hundred steps or
         fewer."""
-        least = (self.largest - self.smallest) / 100
-        return next(base * 10**power for power in range(9) for base in (1, 2, 5) if base * 10**power >= least)
+        min_step = (self.largest - self.smallest) / 100
+        return next(
+            base * 10**power for power in range(9) for base in (1, 2, 5) if base * 10**power >= min_step
+        )
 
     @property
     def middle(self) -> int:

@@ -37,10 +37,10 @@ def all_shapes(spec: Mapping[str, object]) -> Iterable[str]:
 
 def choices_for(question: Question, spec: Mapping[str, object]) -> tuple[str, ...]:
     """The shapes that can be picked for `question` in a cluster with that spec."""
-    return matching(all_shapes(spec), question.among)
+    return filter_shapes(all_shapes(spec), question.among)
 
 
-def matching(shapes: Iterable[str], patterns: Sequence[str]) -> tuple[str, ...]:
+def filter_shapes(shapes: Iterable[str], patterns: Sequence[str]) -> tuple[str, ...]:
     return tuple(shape for shape in shapes if any(fnmatchcase(shape, pattern) for pattern in patterns))
 
 
@@ -53,15 +53,15 @@ def name_of(shape: str) -> str:
     return f"{COMPONENTS[program].name if program in COMPONENTS else program} of {machine}"
 
 
-def in_sentence(message: str) -> str:
+def pattern_from_sentence(message: str) -> str:
     """A pattern for the component that a sentence names first, or for its machine; "" if it names neither."""
     program = NAMES.search(message)
     machine = MACHINE.search(message)
     if not program:
         return f"machines/{machine[0]}" if machine else ""
     name = named_by(program).key
-    is_there = machine is not None and name in PROGRAMS[machine[1]]
-    return f"components/{machine[0] if machine and is_there else '*'}/{name}"
+    runs_on_machine = machine is not None and name in PROGRAMS[machine[1]]
+    return f"components/{machine[0] if machine and runs_on_machine else '*'}/{name}"
 
 
 def why_wrong(wrong: Iterable[tuple[str, str]], shape: str) -> str:

@@ -16,7 +16,7 @@ from django.utils.translation.trans_null import gettext_noop  # needs no setting
 import k8sarch
 
 CLUSTER = Path(k8sarch.__file__).parent / "cluster"
-WORD = "Simplified:"
+MARKER = "Simplified:"
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,20 +80,20 @@ def notes_by_activity(folder: Path = CLUSTER) -> dict[Activity, list[tuple[str, 
 
     A module that no activity matches belongs to the first.
     """
-    found: dict[Activity, list[tuple[str, str]]] = {activity: [] for activity in ACTIVITIES}
+    by_activity: dict[Activity, list[tuple[str, str]]] = {activity: [] for activity in ACTIVITIES}
     for path in sorted(folder.rglob("*.py")):
         module = path.relative_to(folder).with_suffix("").as_posix()
-        matching = (each for each in reversed(ACTIVITIES) if re.search(each.modules, module))
-        notes = [(module.removesuffix("/__init__"), note) for note in notes_in(docstring_of(path))]
-        found[next(matching, ACTIVITIES[0])] += notes
-    return {activity: notes for activity, notes in found.items() if notes}
+        matching = (activity for activity in reversed(ACTIVITIES) if re.search(activity.modules, module))
+        notes = [(module.removesuffix("/__init__"), note) for note in notes_in(read_docstring(path))]
+        by_activity[next(matching, ACTIVITIES[0])] += notes
+    return {activity: notes for activity, notes in by_activity.items() if notes}
 
 
-def docstring_of(path: Path) -> str:
+def read_docstring(path: Path) -> str:
     """The docstring of a module, or "". Parsing whole modules would delay the first search by a second."""
     with path.open(encoding="utf-8") as file:
         tokens = tokenize.generate_tokens(file.readline)
-        first = next(each for each in tokens if each.type not in (tokenize.COMMENT, tokenize.NL))
+        first = next(token for token in tokens if token.type not in (tokenize.COMMENT, tokenize.NL))
     return ast.literal_eval(first.string) if first.type == tokenize.STRING else ""
 
 
@@ -101,7 +101,7 @@ def notes_in(docstring: str) -> list[str]:
     """Each note ends with its paragraph or at the next `Simplified:`."""
     notes = []
     for paragraph in docstring.split("\n\n"):
-        for note in paragraph.split(WORD)[1:]:
+        for note in paragraph.split(MARKER)[1:]:
             text = " ".join(note.split())
             if text:
                 notes.append(text[0].upper() + text[1:])

@@ -34,7 +34,7 @@ def expected_lessons() -> list[Lesson]:
     return [current.by_number[number] for number in dict.fromkeys([*numbers, current.lessons[0].number])]
 
 
-def warming_up(lessons: Iterable[Lesson]) -> Iterator[None]:
+def warm_up(lessons: Iterable[Lesson]) -> Iterator[None]:
     """Fill the caches, yielding after each step of a few milliseconds. Running the steps is optional.
 
     A sharded server prepares no clusters: it needs only a few of them, and it often starts during a

@@ -49,7 +49,7 @@ def read(text: str) -> Any:
             if isinstance(event, yaml.DocumentStartEvent):
                 if documents:
                     raise YamlError("only one YAML document is allowed here", _line(event))
-                documents.append(_value(next(events), events, 0))
+                documents.append(_read_value(next(events), events, 0))
     except yaml.MarkedYAMLError as error:
         mark = error.problem_mark or error.context_mark
         raise YamlError(
@@ -65,7 +65,7 @@ def _line(event: yaml.Event) -> int:
     return event.start_mark.line + 1
 
 
-def _value(event: yaml.Event, events: Iterator[yaml.Event], depth: int) -> Any:
+def _read_value(event: yaml.Event, events: Iterator[yaml.Event], depth: int) -> Any:
     """Read the value that starts with `event`, inside `depth` collections."""
     if getattr(event, "anchor", None):
         raise YamlError("anchors and aliases are not allowed; write it out", _line(event))
@@ -73,16 +73,16 @@ def _value(event: yaml.Event, events: Iterator[yaml.Event], depth: int) -> Any:
         return event.value
     if depth >= YAML_DEPTH_MAX:
         raise YamlError(f"this is nested more than {YAML_DEPTH_MAX} levels deep", _line(event))
-    starts = takewhile(lambda each: not isinstance(each, yaml.CollectionEndEvent), events)
+    starts = takewhile(lambda child: not isinstance(child, yaml.CollectionEndEvent), events)
     if isinstance(event, yaml.SequenceStartEvent):
-        return tuple(_value(start, events, depth + 1) for start in starts)
+        return tuple(_read_value(start, events, depth + 1) for start in starts)
     mapping = Mapping()
     for start in starts:
-        key = _value(start, events, depth + 1)
+        key = _read_value(start, events, depth + 1)
         if not isinstance(key, str):
             raise YamlError("a key must be text", _line(start))
         if key in mapping:
             raise YamlError(f"the key {key!r} is written twice", _line(start))
-        mapping[key] = _value(next(events), events, depth + 1)
+        mapping[key] = _read_value(next(events), events, depth + 1)
         mapping.lines[key] = _line(start)
     return mapping

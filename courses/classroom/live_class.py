@@ -52,12 +52,14 @@ class LiveClass:
 
     async def refresh(self) -> None:
         now, self.refreshed_at = time.monotonic(), -inf  # nobody may share a round that failed halfway
-        saved, curves = await in_render_thread(self.begin_round)(now)
-        self.memo.provide(tiles.summaries_of, self.classroom, value=await sandboxes.add_live_state(saved))
+        saved_summaries, curves = await in_render_thread(self.begin_round)(now)
+        self.memo.provide(
+            tiles.summaries_of, self.classroom, value=await sandboxes.add_live_state(saved_summaries)
+        )
         if now >= self.curves_due:
             self.curves_due = now + CURVE_REFRESH_SECONDS - now % CURVE_REFRESH_SECONDS
-            if grown := await class_faults.read_curves(curves):
-                await sync_to_async(class_faults.save_curves)(grown)
+            if changed_curves := await class_faults.read_curves(curves):
+                await sync_to_async(class_faults.save_curves)(changed_curves)
         self.refreshed_at = now
 
     def begin_round(self, now: float) -> tuple[dict[str, dict[str, Any]], list[class_faults.OpenCurve]]:

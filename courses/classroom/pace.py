@@ -25,9 +25,9 @@ from courses.models import Classroom, Membership, Pace, Step
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 
-HOLDS = Q(pace=Pace.LOCKED) | Q(is_paused=True) | Q(held_before=Step.ACT)
-HOLDING = Prepared(
-    lambda owner: Classroom.objects.filter(HOLDS, memberships__learner=owner).exclude(lesson="")
+HOLDS_CLOCKS = Q(pace=Pace.LOCKED) | Q(is_paused=True) | Q(held_before=Step.ACT)
+HOLDING_CLASSES = Prepared(
+    lambda owner: Classroom.objects.filter(HOLDS_CLOCKS, memberships__learner=owner).exclude(lesson="")
 )
 FIELDS = ("lesson", "pace", "is_paused", "held_before", "called_at", "plan", "plan_step")
 """The fields that this module writes. Another instructor may have changed them since the row was read."""
@@ -49,17 +49,17 @@ def choose_lesson(*, classroom: Classroom, lesson: Lesson | None) -> None:
     """Set or clear the lesson of the class. Unless the pace is free, everybody is brought there."""
     presence.mark_present(classroom.pk)
     with editing(classroom):
-        is_other = classroom.lesson != (lesson.number if lesson else "")
+        is_new_lesson = classroom.lesson != (lesson.number if lesson else "")
         classroom.lesson = lesson.number if lesson else ""
         if lesson is None:
             classroom.pace, classroom.is_paused, classroom.held_before = Pace.FREE, False, None
         elif classroom.pace != Pace.FREE:
             classroom.called_at = timezone.now()
         plan = plans.find(classroom, classroom.plan)
-        if is_other and plan is not None:
+        if is_new_lesson and plan is not None:
             steps = (index for index, step in enumerate(plan.steps) if lesson and step.lesson is lesson)
             classroom.plan_step = next(steps, None)
-    if is_other:
+    if is_new_lesson:
         _move_on(classroom, lesson)
     apply(classroom)
 
@@ -154,7 +154,7 @@ def release_class(class_id: int, **kwargs: object) -> None:
 
 def release_if_abandoned(class_id: int) -> None:
     """Release a class that holds its learners while no instructor is connected."""
-    holding = Classroom.objects.filter(HOLDS | Q(held_before__isnull=False), pk=class_id)
+    holding = Classroom.objects.filter(HOLDS_CLOCKS | Q(held_before__isnull=False), pk=class_id)
     if not presence.has_instructor(class_id) and holding.exists():
         release_class(class_id)
 
@@ -168,7 +168,7 @@ def apply(classroom: Classroom) -> None:
 def apply_to_class(classroom: Classroom) -> None:
     """Apply the class's pace to the clusters of all members."""
     applied: list[object] = []
-    while (wanted := pace_of(classroom)) != applied:  # repeat if another instructor changed it meanwhile
+    while (wanted := reload_pace(classroom)) != applied:  # repeat if another instructor changed it meanwhile
         applied = wanted
         owners = list(classroom.memberships.values_list("learner_id", flat=True))
         if is_holding(classroom):
@@ -176,7 +176,7 @@ def apply_to_class(classroom: Classroom) -> None:
         release_free_clocks(owners)
 
 
-def pace_of(classroom: Classroom) -> list[object]:
+def reload_pace(classroom: Classroom) -> list[object]:
     """The current values in the database."""
     classroom.refresh_from_db(fields=FIELDS)
     return [getattr(classroom, name) for name in FIELDS]
@@ -186,7 +186,7 @@ def apply_to_learner(owner: str) -> None:
     """Apply the pace of all classes to one learner's clusters. Call this when the learner opens a lesson or
     leaves a class.
     """
-    for classroom in HOLDING.objects(owner=owner):
+    for classroom in HOLDING_CLASSES.objects(owner=owner):
         hold_clocks(classroom, [owner])
     release_free_clocks([owner])
 
@@ -218,7 +218,9 @@ def release_free_clocks(owners: list[str]) -> None:
     held = set(sandboxes.list_held_clocks(owners))
     if not held:
         return
-    rows = Membership.objects.filter(learner_id__in=owners, classroom__in=Classroom.objects.filter(HOLDS))
+    rows = Membership.objects.filter(
+        learner_id__in=owners, classroom__in=Classroom.objects.filter(HOLDS_CLOCKS)
+    )
     free = held - set(rows.values_list("learner_id", "classroom__lesson"))
     by_lesson: dict[str, list[str]] = {}
     for owner, lesson in sorted(free):

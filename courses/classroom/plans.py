@@ -19,7 +19,7 @@ CLASS_TIME_FACTOR = 1.7  # of a lesson's minutes, for waiting and discussion, as
 def find(classroom: Classroom, slug: str) -> Plan | None:
     if match := re.fullmatch(r"week-([0-9]{1,18})", slug):
         week = classroom.weeks.filter(pk=match[1]).first()
-        return plan_of(week) if week else None
+        return build_plan(week) if week else None
     return catalogue.current().course.plan(slug)
 
 
@@ -31,27 +31,34 @@ def current_week(classroom: Classroom) -> Week | None:
     return begun[-1] if begun else next(iter(weeks), None)
 
 
-def plan_of(week: Week) -> Plan:
+def build_plan(week: Week) -> Plan:
     """An opening, and a step for each lesson that is taught in class. The opening also has the questions of
     lessons that no longer are.
     """
     numbers = set(week.assignments.filter(is_in_class=True).values_list("lesson", flat=True))
-    lessons = {each.number: each for each in catalogue.current().lessons if each.number in numbers}
-    asked: dict[str, list[PlanQuestion]] = {number: [] for number in ("", *lessons)}
+    lessons = {lesson.number: lesson for lesson in catalogue.current().lessons if lesson.number in numbers}
+    questions: dict[str, list[PlanQuestion]] = {number: [] for number in ("", *lessons)}
     # The models are built without validation, which is for the YAML of authors.
     for row in week.questions.all():
         wrong = tuple(row.wrong.splitlines())
         question = PlanQuestion.model_construct(text=row.text, right=row.right, wrong=wrong)
-        asked.get(row.lesson, asked[""]).append(question)
+        questions.get(row.lesson, questions[""]).append(question)
     opening = PlanStep.model_construct(
-        minutes=OPENING_MINUTES, title=_("Opening"), live=_literal(week.notes), ask=tuple(asked[""])
+        minutes=OPENING_MINUTES,
+        title=_("Opening"),
+        live=_escape_markdown(week.notes),
+        ask=tuple(questions[""]),
     )
     steps = [opening]
     for number, lesson in lessons.items():
         begins = steps[-1].begins + steps[-1].minutes
-        steps.append(_step_for(lesson).replace(begins=begins, ask=tuple(asked[number])))
+        steps.append(_step_for(lesson).replace(begins=begins, ask=tuple(questions[number])))
     return Plan.model_construct(
-        slug=week.plan_slug, title=str(week), about=_literal(week.about), before=(), steps=tuple(steps)
+        slug=week.plan_slug,
+        title=str(week),
+        about=_escape_markdown(week.about),
+        before=(),
+        steps=tuple(steps),
     )
 
 
@@ -76,6 +83,6 @@ def _step_for(lesson: Lesson) -> PlanStep:
     return PlanStep.model_construct(minutes=minutes, title=lesson.title, lesson=lesson, live=live)
 
 
-def _literal(text: str) -> str:
+def _escape_markdown(text: str) -> str:
     """Markdown that shows an instructor's text as it was typed."""
     return "".join(f"\\{symbol}" if symbol in punctuation else symbol for symbol in text)

@@ -45,7 +45,7 @@ def has_learner(owner: str) -> bool:
     """Whether the learner has a page of this site open, or is about to."""
     return (
         open_sockets.count(class_bars_name(owner)) > 0
-        or open_sockets.count(open_sockets.clusters_of(owner)) > 0
+        or open_sockets.count(open_sockets.owner_clusters_name(owner)) > 0
         or time.monotonic() < expected_until.get(owner, 0.0)
     )
 

@@ -50,12 +50,12 @@ def start_rendering(
 ) -> asyncio.Task[None]:
     """Run a view's update loop as a task. If it fails, the consumer gets the message `rendering.failed`."""
 
-    def done(task: asyncio.Task[None]) -> None:
+    def on_done(task: asyncio.Task[None]) -> None:
         if not task.cancelled() and task.exception() is not None:
             spawn(consumer.channel_layer.send(consumer.channel_name, {"type": "rendering.failed"}))
 
     task = asyncio.get_running_loop().create_task(updates)
-    task.add_done_callback(done)
+    task.add_done_callback(on_done)
     return task
 
 

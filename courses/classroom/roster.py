@@ -54,11 +54,13 @@ def update(*, classroom: Classroom, entries: Sequence[Entry]) -> list[Membership
     """
     Classroom.objects.select_for_update().get(pk=classroom.pk)
     members = list(classroom.memberships.select_related("learner", "lms_member").order_by("pk"))
-    known = {entry.learner_id for entry in entries}
+    listed_ids = {entry.learner_id for entry in entries}
     lines: dict[int, int] = {}
     result = []
     for entry in entries:
-        member = _find_learner(entry, members, known) if entry.learner_id else _find_person(entry, members)
+        member = (
+            _find_learner(entry, members, listed_ids) if entry.learner_id else _find_person(entry, members)
+        )
         if member is None:
             member = _add(classroom, entry, members)
             members.append(member)
@@ -86,15 +88,15 @@ class Preview:
 @transaction.atomic
 def preview(*, classroom: Classroom, entries: Sequence[Entry]) -> Preview:
     """Try `update`, and undo it. Raises Refused."""
-    before = {each.pk: each for each in classroom.memberships.order_by("pk")}
+    before = {member.pk: member for member in classroom.memberships.order_by("pk")}
     after = update(classroom=classroom, entries=entries)
     transaction.set_rollback(True)
-    known = [each for each in after if each.pk in before]
+    existing = [member for member in after if member.pk in before]
     return Preview(
-        added=[each for each in after if each.pk not in before],
-        changed=[each for each in known if values_of(each) != values_of(before[each.pk])],
-        unchanged=[each for each in known if values_of(each) == values_of(before[each.pk])],
-        missing=[each for each in before.values() if each.is_on_roster and each not in known],
+        added=[member for member in after if member.pk not in before],
+        changed=[member for member in existing if values_of(member) != values_of(before[member.pk])],
+        unchanged=[member for member in existing if values_of(member) == values_of(before[member.pk])],
+        missing=[member for member in before.values() if member.is_on_roster and member not in existing],
     )
 
 
@@ -105,59 +107,69 @@ def values_of(member: Membership) -> dict[str, str]:
 def edit(*, membership: Membership, entry: Entry) -> None:
     """Replace all fields of an entry, also by empty ones. Raises Refused."""
     others = list(membership.classroom.memberships.exclude(pk=membership.pk))
-    if same := _same("student_number", entry, others) or _same("email", entry, others):
+    if duplicates := _filter_same("student_number", entry, others) or _filter_same("email", entry, others):
         message = _("%(name)s has this student number or address. If that is the same person, merge the two.")
-        raise Refused(message % {"name": same[0].display_name})
+        raise Refused(message % {"name": duplicates[0].display_name})
     if membership.email and membership.email != entry.email:  # they may have gone to the wrong address
         membership.links.all().delete()
     Membership.objects.filter(pk=membership.pk).update(**{field: getattr(entry, field) for field in FIELDS})
     notices.refresh_consoles([membership.classroom_id])
 
 
-def _same(field: str, entry: Entry, members: Sequence[Membership]) -> list[Membership]:
+def _filter_same(field: str, entry: Entry, members: Sequence[Membership]) -> list[Membership]:
     value = getattr(entry, field).lower()
-    return [each for each in members if value and getattr(each, field).lower() == value]
+    return [member for member in members if value and getattr(member, field).lower() == value]
 
 
-def _find_learner(entry: Entry, members: Sequence[Membership], known: set[str]) -> Membership | None:
-    own = [each for each in members if each.learner_id == entry.learner_id]
-    free = [each for each in members if each.is_unclaimed and each.learner_id not in known]
+def _find_learner(entry: Entry, members: Sequence[Membership], listed_ids: set[str]) -> Membership | None:
+    own = [member for member in members if member.learner_id == entry.learner_id]
+    unclaimed = [member for member in members if member.is_unclaimed and member.learner_id not in listed_ids]
     # An entry that the LMS has listed waits for that person. Others may have typed the same address there.
-    free = [each for each in free if not hasattr(each, "lms_member")]
-    return next(iter(own or _same("student_number", entry, free) or _same("email", entry, free)), None)
+    unclaimed = [member for member in unclaimed if not hasattr(member, "lms_member")]
+    return next(
+        iter(
+            own or _filter_same("student_number", entry, unclaimed) or _filter_same("email", entry, unclaimed)
+        ),
+        None,
+    )
 
 
 def _find_person(entry: Entry, members: Sequence[Membership]) -> Membership | None:
     """Match by student number, then by address, then by name unless a number or an address differs."""
 
     def differs(field: str, member: Membership) -> bool:
-        return bool(getattr(entry, field) and getattr(member, field) and not _same(field, entry, [member]))
+        return bool(
+            getattr(entry, field) and getattr(member, field) and not _filter_same(field, entry, [member])
+        )
 
-    by_number, by_email = _same("student_number", entry, members), _same("email", entry, members)
+    by_number, by_email = (
+        _filter_same("student_number", entry, members),
+        _filter_same("email", entry, members),
+    )
     by_name = [
-        each
-        for each in _same("name", entry, members)
-        if not differs("student_number", each) and not differs("email", each)
+        member
+        for member in _filter_same("name", entry, members)
+        if not differs("student_number", member) and not differs("email", member)
     ]
-    found = by_number or by_email or by_name
-    if len(found) > 1:
+    matches = by_number or by_email or by_name
+    if len(matches) > 1:
         raise BadLine(entry.line, _("Several learners match. Give a student number, or merge them first."))
-    if by_email and (found[0] not in by_email or differs("student_number", found[0])):
+    if by_email and (matches[0] not in by_email or differs("student_number", matches[0])):
         reason = _("%(email)s is the address of %(name)s, who does not have this student number.")
         raise BadLine(entry.line, reason % {"email": entry.email, "name": by_email[0].display_name})
-    return found[0] if found else None
+    return matches[0] if matches else None
 
 
 def _add(classroom: Classroom, entry: Entry, members: Sequence[Membership]) -> Membership:
     if len(members) >= LEARNERS_MAX:
         reason = _("A class has at most %(count)d learners. Make a class for each group.")
         raise BadLine(entry.line, reason % {"count": LEARNERS_MAX})
-    taken = {each.nickname.lower() for each in members}
+    taken = {member.nickname.lower() for member in members}
     nicknames = (_("Learner %(number)d") % {"number": number} for number in count(len(members) + 1))
     return Membership(
         classroom=classroom,
         learner=Learner.objects.get_or_create(id=entry.learner_id or new_owner())[0],
-        nickname=next(each for each in nicknames if each.lower() not in taken),
+        nickname=next(nickname for nickname in nicknames if nickname.lower() not in taken),
         last_visited_at=None,
     )
 

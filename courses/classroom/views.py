@@ -73,7 +73,7 @@ def watch_learner(request: HtmxRequest, learner_id: str) -> HttpResponse:
     membership = rights.taught_membership(request.user, learner_id)
     if membership is None:
         raise Http404("None of your classes has this learner.")
-    summary = attempts.summaries_for(rights.taught_by(request.user), [learner_id]).get(learner_id)
+    summary = attempts.load_visible_summaries(rights.taught_by(request.user), [learner_id]).get(learner_id)
     row = next(
         (row for row in reports.class_rows(membership.classroom) if row.learner_id == learner_id), None
     )

@@ -13,15 +13,15 @@ from k8sarch.sandbox.api import ServerBusy
 
 
 async def collect_all() -> None:
-    over = Sitting.objects.filter(class_exam__isnull=False, is_collected=False, ends_at__lte=timezone.now())
-    async for sitting in over.order_by("?"):  # so that one that fails does not block the others for good
+    ended = Sitting.objects.filter(class_exam__isnull=False, is_collected=False, ends_at__lte=timezone.now())
+    async for sitting in ended.order_by("?"):  # so that one that fails does not block the others for good
         await submissions.collect(sitting)
 
 
 async def judge_all() -> None:
-    waiting = Sitting.objects.filter(class_exam__isnull=False, is_collected=True, share=None)
+    unjudged = Sitting.objects.filter(class_exam__isnull=False, is_collected=True, share=None)
     with suppress(ServerBusy):  # the server is busy; the next call continues
-        while sitting := await waiting.order_by("?").afirst():  # so that the processes share the work
+        while sitting := await unjudged.order_by("?").afirst():  # so that the processes share the work
             await submissions.judge(sitting)
 
 

@@ -19,7 +19,7 @@ from courses.exams.views import exam_or_404, render_exam
 from courses.limits import EXAM_COMMANDS_SHOWN
 from courses.models import ClassExam, Classroom, ExerciseAttempt, Membership, Submission
 from courses.practice import attempts
-from k8sarch.cluster import SpecError, release, seconds, typed_in
+from k8sarch.cluster import SpecError, extract_typed_text, release, seconds
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.sandbox.web.moment_views import make_tape_response
@@ -45,7 +45,7 @@ def evidence(request: HtmxRequest, classroom: Classroom, assignment_id: int, mem
 
 
 def _describe_task(attempt: ExerciseAttempt) -> dict[str, object]:
-    exercise = attempts.exercise_of(attempt.exercise, attempt.version)
+    exercise = attempts.find_exercise(attempt.exercise, attempt.version)
     task: dict[str, object] = {
         "attempt": attempt,
         "title": exercise.title if exercise else attempt.exercise,
@@ -61,10 +61,12 @@ def _describe_task(attempt: ExerciseAttempt) -> dict[str, object]:
     }
     submission = Submission.objects.filter(attempt=attempt).first()
     if submission is None:
-        return task | {"sandbox": not attempt.is_over and attempts.sandbox_of(attempt)}
+        return task | {"sandbox": not attempt.is_over and attempts.find_sandbox(attempt)}
     lines, arrival = submission.tape["lines"], seconds(int(submission.tape["spec"].get("warm_up", 30)))
-    shown = [(at - arrival, (typed_in(line) or line)[:2000]) for at, line in lines[-EXAM_COMMANDS_SHOWN:]]
-    facts = {"commands": shown, "left_out": len(lines) - len(shown), "restarts": submission.restarts}
+    commands = [
+        (at - arrival, (extract_typed_text(line) or line)[:2000]) for at, line in lines[-EXAM_COMMANDS_SHOWN:]
+    ]
+    facts = {"commands": commands, "left_out": len(lines) - len(commands), "restarts": submission.restarts}
     return task | facts | {"submission_id": submission.pk}
 
 
@@ -123,7 +125,7 @@ async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> Http
         copies.open_copy(by=user, membership=member, source=source, position=position, sandbox=sandbox_id)
         return request.path
 
-    exercise = await sync_to_async(attempts.exercise_of)(
+    exercise = await sync_to_async(attempts.find_exercise)(
         submission.attempt.exercise, submission.attempt.version
     )
     try:

@@ -44,7 +44,7 @@ class ExamForm(forms.Form):
         self.classroom, self.user, self.exam = classroom, user, exam
         self.is_fixed = exam is not None and exam.sittings.exists()
         # A colleague's exercises stay in the pool.
-        kept = (attempts.exercise_of(*each) for each in (exam.pool.items() if exam else ()))
+        kept = (attempts.find_exercise(*each) for each in (exam.pool.items() if exam else ()))
         self.offered = {each.slug: each for each in kept if each}
         if not self.is_fixed:
             self.offered |= authored.usable_by(user)
@@ -99,7 +99,7 @@ class ExamForm(forms.Form):
                 raise Refused(_("Somebody has just begun the exam. Nothing was changed."))
         pool = {slug: self.offered[slug].version for slug in data["pool"]}
         exam.tasks = data["tasks"]
-        stays_ready = pool == exam.pool and variants.is_ready(exam, variants.pool_of(exam))
+        stays_ready = pool == exam.pool and variants.is_ready(exam, variants.load_pool(exam))
         if not (self.is_fixed or stays_ready):  # what has changed or failed is tried again
             exam.proofs = {
                 slug: {number: proof for number, proof in proofs.items() if not proof["problem"]}

@@ -57,7 +57,7 @@ def rows_of(exam: ClassExam, pool: list[PoolEntry]) -> list[Row]:
 
 
 def context_of(exam: ClassExam) -> dict[str, object]:
-    pool = variants.pool_of(exam)
+    pool = variants.load_pool(exam)
     rows = rows_of(exam, pool)
     judged = [attempt for row in rows for attempt, _title in row.tasks]
     verdicts = [[each.is_passed for each in judged if each.exercise == entry.exercise.slug] for entry in pool]

@@ -39,7 +39,7 @@ def refusal(exam: ClassExam, membership: Membership, dates: Dates) -> str:
         return _("This class requires an account. Sign in, or ask your instructor for a personal link.")
     if not dates.has_started(now):
         return _("The exam is not open yet.")
-    if not variants.is_ready(exam, variants.pool_of(exam)):
+    if not variants.is_ready(exam, variants.load_pool(exam)):
         return _("The tasks are still being prepared. If this lasts, tell your instructor.")
     return ""
 
@@ -53,7 +53,7 @@ def begin(exam: ClassExam, membership: Membership) -> Sitting:
     dates = dates_for(exam.assignment, membership)
     if reason := refusal(exam, membership, dates):
         raise Refused(reason)
-    drawn, now = variants.draw(exam, variants.pool_of(exam), owner), timezone.now()
+    drawn, now = variants.draw(exam, variants.load_pool(exam), owner), timezone.now()
     sitting = exam.sittings.create(learner_id=owner, started_at=now, ends_at=deadline_for(exam, dates, now))
     for exercise, number in drawn:
         sitting.attempts.create(
@@ -72,12 +72,12 @@ def extend_running(instance: Assignment | Extension, raw: bool = False, **kwargs
     if assignment.kind != Assignment.EXAM:
         return
     rows = Sitting.objects.filter(class_exam__assignment=assignment, ends_at__gt=timezone.now())
-    members = {each.learner_id: each for each in assignment.classroom.memberships.all()}
-    for each in rows.select_related("class_exam"):
-        if each.class_exam and each.started_at and (member := members.get(each.learner_id)):
-            deadline = deadline_for(each.class_exam, dates_for(assignment, member), each.started_at)
-            unchanged = Sitting.objects.filter(pk=each.pk, ends_at=each.ends_at, is_collected=False)
-            unchanged.update(ends_at=max(deadline, each.ends_at))
+    members = {membership.learner_id: membership for membership in assignment.classroom.memberships.all()}
+    for sitting in rows.select_related("class_exam"):
+        if sitting.class_exam and sitting.started_at and (member := members.get(sitting.learner_id)):
+            deadline = deadline_for(sitting.class_exam, dates_for(assignment, member), sitting.started_at)
+            unchanged = Sitting.objects.filter(pk=sitting.pk, ends_at=sitting.ends_at, is_collected=False)
+            unchanged.update(ends_at=max(deadline, sitting.ends_at))
 
 
 @transaction.atomic
@@ -87,22 +87,26 @@ def reopen(exam: ClassExam, *, by: User, minutes: int, owner: str = "") -> int:
     exam, now = ClassExam.objects.select_for_update().get(pk=exam.pk), timezone.now()
     if exam.is_released:
         raise Refused(_("The results are released. Nothing was reopened."))
-    last = {each.learner_id: each for each in exam.sittings.order_by("pk") if owner in ("", each.learner_id)}
-    over = [each.pk for each in last.values() if each.is_over]
-    tapes = Submission.objects.filter(attempt__exam__in=over)
+    last_sittings = {
+        sitting.learner_id: sitting
+        for sitting in exam.sittings.order_by("pk")
+        if owner in ("", sitting.learner_id)
+    }
+    ended_ids = [sitting.pk for sitting in last_sittings.values() if sitting.is_over]
+    tapes = Submission.objects.filter(attempt__exam__in=ended_ids)
     if not all(
         map(sandboxes.load_record, tapes.values_list("sandbox", flat=True))
     ):  # after an earlier release
         raise Refused(_("Some of the clusters no longer exist. Nothing was reopened."))
-    for task in ExerciseAttempt.objects.filter(exam__in=over).select_for_update().order_by("pk"):
-        times = {"handed_in": last[task.learner_id].ends_at.isoformat(), "reopened": now.isoformat()}
+    for task in ExerciseAttempt.objects.filter(exam__in=ended_ids).select_for_update().order_by("pk"):
+        times = {"handed_in": last_sittings[task.learner_id].ends_at.isoformat(), "reopened": now.isoformat()}
         task.reopenings = [*(task.reopenings or ()), {**times, "by": by.pk, "result": task.result}]
         task.result = {}
         task.save(update_fields=["reopenings", "result"])
     deadline = now + timedelta(minutes=minutes)
-    exam.sittings.filter(pk__in=over).update(ends_at=deadline, is_collected=False, share=None)
+    exam.sittings.filter(pk__in=ended_ids).update(ends_at=deadline, is_collected=False, share=None)
     tapes.delete()
-    return len(over)
+    return len(ended_ids)
 
 
 @transaction.atomic
@@ -120,6 +124,6 @@ def delete_exam(exam: ClassExam) -> None:
     """Delete an exam with all work. Clusters that stayed behind would tell its tasks. Raises Refused."""
     assignments.check_not_in_lms(exam.assignment)
     tasks = ExerciseAttempt.objects.filter(exam__class_exam=exam)
-    sandboxes.remove(list(filter(None, map(attempts.sandbox_of, tasks))))
+    sandboxes.remove(list(filter(None, map(attempts.find_sandbox, tasks))))
     exam.assignment.delete()
     assignments.announce(exam.assignment.classroom)

@@ -28,7 +28,7 @@ def tape_of(submission: Submission) -> Tape:
 async def _read(attempt: ExerciseAttempt) -> tuple[UUID, Tape] | None:
     """Raises JobFailed if the rows of the sandbox are damaged, or this release cannot read them."""
     try:
-        return await attempts.final_work(attempt)
+        return await attempts.collect_final_work(attempt)
     except (SpecError, LookupError, TypeError, ValueError) as error:
         log.warning("the tape of attempt %s could not be collected", attempt.pk, exc_info=True)
         raise sandboxes.JobFailed(
@@ -37,21 +37,21 @@ async def _read(attempt: ExerciseAttempt) -> tuple[UUID, Tape] | None:
 
 
 async def collect(sitting: Sitting) -> None:
-    found = {}
+    work_by_attempt = {}
     async for attempt in sitting.attempts.all():
         with suppress(sandboxes.JobFailed):  # `judge` tries again, and reports it
             if work := await _read(attempt):
-                found[attempt] = work
-    await sync_to_async(_store)(sitting, found)
+                work_by_attempt[attempt] = work
+    await sync_to_async(_store)(sitting, work_by_attempt)
 
 
 @transaction.atomic
-def _store(sitting: Sitting, found: dict[ExerciseAttempt, tuple[UUID, Tape]]) -> None:
+def _store(sitting: Sitting, work_by_attempt: dict[ExerciseAttempt, tuple[UUID, Tape]]) -> None:
     unchanged = Sitting.objects.filter(pk=sitting.pk, ends_at=sitting.ends_at, is_collected=False)
     if not unchanged.update(is_collected=True):
         return
     sitting.attempts.update(result={})  # a verdict may have been stored just as it was reopened
-    for attempt, work in found.items():
+    for attempt, work in work_by_attempt.items():
         _store_tape(sitting, attempt, *work)
 
 
@@ -68,8 +68,8 @@ def _store_tape(sitting: Sitting, attempt: ExerciseAttempt, sandbox: UUID, tape:
 async def judge(sitting: Sitting) -> None:
     """Judge the tasks of a collected sitting, and store its share. Raises ServerBusy."""
     unchanged = sitting.attempts.filter(exam__ends_at=sitting.ends_at)  # none once it is reopened
-    while waiting := [each async for each in unchanged.filter(result={})]:
-        attempt = choice(waiting)
+    while unjudged := [task async for task in unchanged.filter(result={})]:
+        attempt = choice(unjudged)
         submission = await Submission.objects.filter(attempt=attempt).afirst()
         try:
             work = (submission.sandbox, tape_of(submission)) if submission else await _read(attempt)
@@ -84,8 +84,8 @@ async def judge(sitting: Sitting) -> None:
 @transaction.atomic
 def _store_share(sitting: Sitting) -> None:
     tasks = list(sitting.attempts.select_for_update().order_by("pk"))
-    if all(each.result for each in tasks):
-        share = sum(each.is_passed for each in tasks) / (len(tasks) or 1)
+    if all(task.result for task in tasks):
+        share = sum(task.is_passed for task in tasks) / (len(tasks) or 1)
         Sitting.objects.filter(pk=sitting.pk, ends_at=sitting.ends_at).update(share=share)
 
 

@@ -30,58 +30,60 @@ class PoolEntry:
 
     @property
     def count(self) -> int:
-        return len(distinct(self.exercise))
+        return len(distinct_numbers(self.exercise))
 
 
 @lru_cache(maxsize=256)
-def distinct(exercise: Exercise) -> tuple[int, ...]:
+def distinct_numbers(exercise: Exercise) -> tuple[int, ...]:
     """The numbers of the variants that differ in their cluster, their goal or their checks."""
-    first: dict[str, int] = {}
+    first_numbers: dict[str, int] = {}
     for number in range(VARIANTS):
         try:
             variant = exercise.variant(number)
         except LessonError:
             continue
-        first.setdefault(repr((variant.spec, variant.goal, variant.criteria)), number)
-    return tuple(first.values())
+        first_numbers.setdefault(repr((variant.spec, variant.goal, variant.criteria)), number)
+    return tuple(first_numbers.values())
 
 
-def pool_of(exam: ClassExam) -> list[PoolEntry]:
+def load_pool(exam: ClassExam) -> list[PoolEntry]:
     entries = []
     for slug, version in exam.pool.items():
-        if exercise := attempts.exercise_of(slug, version):
-            numbers, stored = distinct(exercise), exam.proofs.get(slug, {})
+        if exercise := attempts.find_exercise(slug, version):
+            numbers, stored = distinct_numbers(exercise), exam.proofs.get(slug, {})
             tried = {number: stored[str(number)] for number in numbers if str(number) in stored}
             problems = {number: proof["problem"] for number, proof in tried.items() if proof["problem"]}
-            untried = [each for each in numbers if release() not in tried.get(each, {}).get("releases", ())]
+            untried = [
+                number for number in numbers if release() not in tried.get(number, {}).get("releases", ())
+            ]
             entries.append(PoolEntry(exercise, [n for n in tried if n not in problems], problems, untried))
-    return sorted(entries, key=lambda each: each.exercise.title)
+    return sorted(entries, key=lambda entry: entry.exercise.title)
 
 
 def is_ready(exam: ClassExam, pool: list[PoolEntry]) -> bool:
-    return bool(exam.proved_under) and sum(bool(each.proved) for each in pool) >= exam.tasks
+    return bool(exam.proved_under) and sum(bool(entry.proved) for entry in pool) >= exam.tasks
 
 
 def draw(exam: ClassExam, pool: list[PoolEntry], owner: str) -> list[tuple[Exercise, int]]:
     """The tasks of a learner's next sitting, with their variants. What the learner had in an earlier sitting
     comes last. Nobody can compute this without the secret of the exam, and practice has no effect on it."""
     earlier = ExerciseAttempt.objects.filter(exam__class_exam=exam, learner=owner)
-    had = list(earlier.values_list("exercise", "variant"))
-    counts = Counter([*had, *((slug, None) for slug, _variant in had)])
+    earlier_tasks = list(earlier.values_list("exercise", "variant"))
+    counts = Counter([*earlier_tasks, *((slug, None) for slug, _variant in earlier_tasks)])
 
     def rank(entry: PoolEntry, number: int | None = None) -> tuple[int, bytes]:
         text = f"{exam.pk}/{owner}/{entry.exercise.slug}/{number}"
         return counts[entry.exercise.slug, number], hmac.digest(exam.secret.encode(), text.encode(), "sha256")
 
-    drawn = sorted((each for each in pool if each.proved), key=rank)[: exam.tasks]
-    return [(each.exercise, min((rank(each, n), n) for n in each.proved)[1]) for each in drawn]
+    drawn = sorted((entry for entry in pool if entry.proved), key=rank)[: exam.tasks]
+    return [(entry.exercise, min((rank(entry, n), n) for n in entry.proved)[1]) for entry in drawn]
 
 
 async def prove_next(exam: ClassExam) -> None:
     """Try one more variant. It is a random one, so that several processes share the work. Raises
     ServerBusy."""
-    pool = await sync_to_async(pool_of)(exam)
-    untried = [(each.exercise, number) for each in pool for number in each.untried]
+    pool = await sync_to_async(load_pool)(exam)
+    untried = [(entry.exercise, number) for entry in pool for number in entry.untried]
     if untried:
         exercise, number = choice(untried)
         proof = await run_proof(exercise.variant(number), "exams/proofs")
@@ -95,9 +97,11 @@ def _store(exam_id: int, exercise: Exercise, number: int, problem: str) -> None:
     exam = ClassExam.objects.select_for_update().filter(pk=exam_id).first()
     if exam and exam.pool.get(exercise.slug) == exercise.version:
         proofs = exam.proofs.setdefault(exercise.slug, {})
-        others = [each for each in proofs.get(str(number), {}).get("releases", ()) if each != release()]
+        other_releases = [
+            name for name in proofs.get(str(number), {}).get("releases", ()) if name != release()
+        ]
         # Two releases run during an update. They must not undo each other's work.
-        proofs[str(number)] = {"problem": problem, "releases": [*others[-1:], release()]}
+        proofs[str(number)] = {"problem": problem, "releases": [*other_releases[-1:], release()]}
         exam.save(update_fields=["proofs"])
 
 

@@ -36,30 +36,32 @@ def my_certificates(request: HtmxRequest) -> HttpResponse:
     return _certificates_page(request)
 
 
-def _certificates_page(request: HtmxRequest, refused: HolderForm | None = None) -> HttpResponse:
+def _certificates_page(request: HtmxRequest, invalid_form: HolderForm | None = None) -> HttpResponse:
     owner = owner_of(request.session)
     standings = [
-        (standing, _holder_form(standing, refused), _token(standing))
+        (standing, _holder_form(standing, invalid_form), _token(standing))
         for standing in certificates.standings_of(owner)
     ]
-    shown = {standing.certificate.pk for standing, _form, _token in standings if standing.certificate}
+    shown_ids = {standing.certificate.pk for standing, _form, _token in standings if standing.certificate}
     context = {
         "standings": standings,
         "others": [
             (certificate, certificates.token_of(certificate))
             for certificate in certificates.of_owner(owner)
-            if certificate.pk not in shown
+            if certificate.pk not in shown_ids
         ],
     }
-    return render(request, "courses/gradebook/certificates.html", context, status=400 if refused else 200)
+    return render(
+        request, "courses/gradebook/certificates.html", context, status=400 if invalid_form else 200
+    )
 
 
-def _holder_form(standing: certificates.Standing, refused: HolderForm | None) -> HolderForm:
+def _holder_form(standing: certificates.Standing, invalid_form: HolderForm | None) -> HolderForm:
     """An empty form for this class, or the one that was refused."""
-    number = standing.membership.classroom_id
-    if refused is not None and refused.data.get("classroom") == str(number):
-        return refused
-    return HolderForm(initial={"classroom": number}, auto_id=f"holder-{number}-%s")
+    class_id = standing.membership.classroom_id
+    if invalid_form is not None and invalid_form.data.get("classroom") == str(class_id):
+        return invalid_form
+    return HolderForm(initial={"classroom": class_id}, auto_id=f"holder-{class_id}-%s")
 
 
 def _token(standing: certificates.Standing) -> str:

@@ -20,7 +20,7 @@ from django.utils.translation import gettext as _
 from courses import catalogue, formats
 from courses.catalogue.lesson import Lesson
 from courses.errors import Refused
-from courses.gradebook.records import Records, records_of
+from courses.gradebook.records import Records, load_records
 from courses.limits import CERTIFICATES_PER_LEARNER
 from courses.models import Certificate, Classroom, MarkKind, Membership
 
@@ -75,7 +75,7 @@ def standings_of(owner: str) -> list[Standing]:
     )
     if not memberships:
         return []
-    records = records_of([owner])
+    records = load_records([owner])
     return [_standing(membership, records) for membership in memberships]
 
 
@@ -119,7 +119,7 @@ def issue(*, owner: str, classroom_id: int, holder: str) -> Certificate:
     )
     if membership is None:
         raise Refused(_("You are not in this class. Nothing was changed."))
-    standing = _standing(membership, records_of([owner]))
+    standing = _standing(membership, load_records([owner]))
     if standing.certificate is not None:
         if standing.certificate.revoked_at:
             raise Refused(_("The certificate of this class was revoked. Ask your instructor."))

@@ -69,15 +69,15 @@ def marks_of(owner: str, lesson: Lesson, records: Records) -> tuple[Part, ...]:
 
     mastery = records.masteries.get(key)
     return (
-        mark(MarkKind.PREDICTED, _predicted(key, lesson, records)),
-        mark(MarkKind.CHECKED, _checked(key, lesson, records)),
-        mark(MarkKind.EXPLAINED, _explained(key, lesson, records)),
+        mark(MarkKind.PREDICTED, _prediction_facts(key, lesson, records)),
+        mark(MarkKind.CHECKED, _task_facts(key, lesson, records)),
+        mark(MarkKind.EXPLAINED, _explanation_facts(key, lesson, records)),
         Part(
             MASTERED,
             _("again, in a different cluster"),
             mastery is not None and mastery.passed_at is not None,
             mastery.passed_at if mastery else None,
-            tuple(_mastered(key, records)),
+            tuple(_mastery_facts(key, records)),
         ),
     )
 
@@ -88,12 +88,12 @@ def parts_of(owner: str, lesson: Lesson, records: Records) -> tuple[Part, ...]:
     return (
         *marks_of(owner, lesson, records),
         *(
-            [Part(INCIDENT, _("incident"), None, None, tuple(_incident(key, records)))]
+            [Part(INCIDENT, _("incident"), None, None, tuple(_incident_facts(key, records)))]
             if lesson.incident
             else []
         ),
-        Part(TIME, _("time"), None, None, tuple(_time(key, records))),
-        Part(ATTEMPTS, _("attempts"), None, None, tuple(_attempts(key, records))),
+        Part(TIME, _("time"), None, None, tuple(_time_facts(key, records))),
+        Part(ATTEMPTS, _("attempts"), None, None, tuple(_attempt_facts(key, records))),
     )
 
 
@@ -108,14 +108,14 @@ def parts_of_exercise(owner: str, slug: str) -> tuple[Part, ...]:
         (attempt.solved_at, _("A variant was solved without its solution %(when)s.")),
     )
     facts = [Fact(text % {"when": formats.format_time(when)}) for when, text in times if when]
-    sandbox = practice.sandbox_of(attempt)
-    if sandbox and (at := sandboxes.load_position(sandbox)):
+    sandbox = practice.find_sandbox(attempt)
+    if sandbox and (position := sandboxes.load_position(sandbox)):
         message = _("Hints opened in the latest variant: %(hints)d.") % {"hints": attempt.hints}
-        facts.append(Fact(message, str(sandbox), at.attempt, at.branch, at.at))
+        facts.append(Fact(message, str(sandbox), position.attempt, position.branch, position.at))
     return (Part(ATTEMPTS, _("attempts"), None, None, tuple(facts)),)
 
 
-def _predicted(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
+def _prediction_facts(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
     prediction, progress = records.predictions.get(key), records.progress.get(key)
     if lesson.predict is None:
         yield Fact(_("This lesson does not ask for a prediction."))
@@ -124,8 +124,8 @@ def _predicted(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
     elif prediction is None:
         yield Fact(_("No prediction was submitted."))
     else:
-        faulted = records.faulted.get(key)
-        if faulted is not None and faulted < prediction.created_at:
+        faulted_at = records.faulted.get(key)
+        if faulted_at is not None and faulted_at < prediction.created_at:
             yield Fact(_("Submitted after a fault for the whole class, before the learner's first action."))
         else:
             yield Fact(_("Submitted before the first action."))
@@ -156,7 +156,7 @@ def _where_measured(measured: dict[str, Any]) -> dict[str, Any]:
     return {name: measured[name] for name in ("sandbox", "attempt", "branch", "at") if "attempt" in measured}
 
 
-def _blocks(key: Key, blocks: tuple[Block, ...], records: Records) -> Iterator[Fact]:
+def _block_facts(key: Key, blocks: tuple[Block, ...], records: Records) -> Iterator[Fact]:
     progress = records.progress.get(key)
     for block in blocks:
         state = progress.blocks.get(block.key, {}) if progress else {}
@@ -168,23 +168,23 @@ def _blocks(key: Key, blocks: tuple[Block, ...], records: Records) -> Iterator[F
             yield Fact(_("Tries: %(tries)d.") % state)
 
 
-def _checked(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
-    passed = records.passes.get(key)
-    yield from _blocks(key, lesson.act_blocks, records)
+def _task_facts(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
+    task_pass = records.passes.get(key)
+    yield from _block_facts(key, lesson.act_blocks, records)
     if lesson.task is None:
         yield Fact(_("This lesson has no experiment."))
-    elif passed is None:
+    elif task_pass is None:
         yield Fact(_("The task “%(task)s” has not been completed yet.") % {"task": lesson.task.name})
     else:
         message = _(
             "The task “%(task)s” was completed, according to the history of the learner's own cluster."
         )
-        yield Fact(message % {"task": passed.task})
-        if passed.with_class:
+        yield Fact(message % {"task": task_pass.task})
+        if task_pass.with_class:
             yield Fact(_("It was done with the class: a fault for the whole class was part of it."))
-        if passed.sandbox:
-            yield _where_passed(passed.sandbox, passed)
-            yield from _instructor_commands(passed.sandbox, passed, records)
+        if task_pass.sandbox:
+            yield _where_passed(task_pass.sandbox, task_pass)
+            yield from _instructor_commands(task_pass.sandbox, task_pass, records)
 
 
 def _instructor_commands(sandbox: str, row: TaskPass | Mastery, records: Records) -> Iterator[Fact]:
@@ -212,8 +212,8 @@ def _where_passed(sandbox: str, row: TaskPass | Mastery) -> Fact:
     )
 
 
-def _explained(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
-    yield from _blocks(key, lesson.explain_blocks, records)
+def _explanation_facts(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
+    yield from _block_facts(key, lesson.explain_blocks, records)
     chain = records.chains.get(key)
     if chain is not None:
         if chain.is_right:
@@ -242,19 +242,19 @@ def _explained(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
         yield Fact(_("This lesson has no questions."))
 
 
-def _mastered(key: Key, records: Records) -> Iterator[Fact]:
+def _mastery_facts(key: Key, records: Records) -> Iterator[Fact]:
     mastery = records.masteries.get(key)
     if mastery is None:
         yield Fact(_("Not started."))
         return
-    begun = {"seed": mastery.seed, "count": mastery.attempts}
+    values = {"seed": mastery.seed, "count": mastery.attempts}
     yield Fact(
         ngettext(
             "The same task in a different cluster (variant %(seed)d), no hints; started once.",
             "The same task in a different cluster (variant %(seed)d), no hints; started %(count)d times.",
             mastery.attempts,
         )
-        % begun
+        % values
     )
     if mastery.passed_at is None:
         yield Fact(_("Not passed yet."))
@@ -263,10 +263,10 @@ def _mastered(key: Key, records: Records) -> Iterator[Fact]:
         yield from _instructor_commands(str(mastery.sandbox), mastery, records)
 
 
-def _incident(key: Key, records: Records) -> Iterator[Fact]:
+def _incident_facts(key: Key, records: Records) -> Iterator[Fact]:
     """How the learner handled the incident of the lesson."""
-    passed = records.passes.get(key)
-    report = incidents.report_of(passed, records.answers.get(key, ())) if passed else None
+    task_pass = records.passes.get(key)
+    report = incidents.report_of(task_pass, records.answers.get(key, ())) if task_pass else None
     if report is None or not report.marks:
         yield Fact(_("Not judged yet."))
         return
@@ -275,26 +275,26 @@ def _incident(key: Key, records: Records) -> Iterator[Fact]:
         yield Fact(f"{mark.name}, {result}: {mark.message}")
 
 
-def _time(key: Key, records: Records) -> Iterator[Fact]:
+def _time_facts(key: Key, records: Records) -> Iterator[Fact]:
     progress = records.progress.get(key)
     if progress is None:
         yield Fact(_("The lesson's page was not opened."))
         return
-    spent = {
+    values = {
         "span": formats.format_duration(progress.active_seconds),
         "opened": formats.format_time(progress.opened_at),
     }
-    yield Fact(_("%(span)s active on the lesson's page; first opened %(opened)s.") % spent)
+    yield Fact(_("%(span)s active on the lesson's page; first opened %(opened)s.") % values)
     if progress.finished_at:
         yield Fact(_("Finished %(when)s.") % {"when": formats.format_time(progress.finished_at)})
 
 
-def _attempts(key: Key, records: Records) -> Iterator[Fact]:
+def _attempt_facts(key: Key, records: Records) -> Iterator[Fact]:
     progress, attempts = records.progress.get(key), records.attempts.get(key, 0)
     if attempts > 1:
-        over = {"count": attempts, "over": attempts - 1}
-        yield Fact(_("The cluster was started %(count)d times, %(over)d of them by starting over.") % over)
+        values = {"count": attempts, "over": attempts - 1}
+        yield Fact(_("The cluster was started %(count)d times, %(over)d of them by starting over.") % values)
     else:
         yield Fact(_("The cluster was started once.") if attempts else _("No cluster was started."))
-    counted = {"tries": records.tries(key), "hints": progress.hints if progress else 0}
-    yield Fact(_("Answers given: %(tries)d. Hints opened: %(hints)d.") % counted)
+    counts = {"tries": records.tries(key), "hints": progress.hints if progress else 0}
+    yield Fact(_("Answers given: %(tries)d. Hints opened: %(hints)d.") % counts)

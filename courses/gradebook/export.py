@@ -9,7 +9,7 @@ from courses import catalogue
 from courses.gradebook import evidence, sheets
 from courses.gradebook.deliveries import Deliveries
 from courses.gradebook.grades import Gradebook, total_of
-from courses.gradebook.records import Records, records_of
+from courses.gradebook.records import Records, load_records
 from courses.gradebook.scores import Score
 from courses.gradebook.sheets import Identifier, Value
 from courses.models import MarkKind, Membership, ScoreChange
@@ -119,7 +119,7 @@ def _changes(book: Gradebook) -> Sheet:
 def _details(book: Gradebook) -> Iterator[list[Value]]:
     members = book.scores.memberships
     records, deliveries = (
-        records_of([each.learner_id for each in members]),
+        load_records([each.learner_id for each in members]),
         Deliveries(book.classroom, members),
     )
     for member in members:

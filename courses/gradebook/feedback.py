@@ -43,19 +43,19 @@ def comment(*, score: Score, text: str, by: User, moment: dict[str, Any] | None 
     _add(comments_on(score), score, by, text=text, moment=moment or {})
 
 
-def assignment_of(copy: Help) -> Assignment | None:
+def find_assignment(copy: Help) -> Assignment | None:
     """The assignment for which the learner used the cluster of this copy."""
-    record, assigned = sandboxes.load_record(copy.source), copy.membership.classroom.assignments
-    if exam := assigned.filter(exam__sittings__attempts__submission__sandbox=copy.source).first():
+    record, assignments = sandboxes.load_record(copy.source), copy.membership.classroom.assignments
+    if exam := assignments.filter(exam__sittings__attempts__submission__sandbox=copy.source).first():
         return exam
     if record is None or not record.lesson:
         return None
     if record.kind != record.EXERCISE:
-        return assigned.filter(lesson=record.lesson).first()
-    attempt = attempts.attempt_in(record)
+        return assignments.filter(lesson=record.lesson).first()
+    attempt = attempts.load_attempt(record)
     if attempt and attempt.exam_id:
-        return assigned.filter(exam__sittings=attempt.exam_id).first()
-    return assigned.filter(exercise=attempt.exercise).first() if attempt else None
+        return assignments.filter(exam__sittings=attempt.exam_id).first()
+    return assignments.filter(exercise=attempt.exercise).first() if attempt else None
 
 
 def _cell(score: Score) -> dict[str, int]:

@@ -24,7 +24,7 @@ from courses.errors import Refused
 from courses.gradebook import certificates, deliveries, evidence, export, feedback
 from courses.gradebook.grade_forms import FIGURES, FILTERS, WHICH, ChangeForm, CommentForm, GradebookForm
 from courses.gradebook.grades import REHEARSAL, find_score, gradebook_of, total_of
-from courses.gradebook.records import records_of
+from courses.gradebook.records import load_records
 from courses.gradebook.scores import Score, is_released, scores_of
 from courses.gradebook.table import Table
 from courses.limits import CERTIFICATES_SHOWN, GRADED_CLASSES_SHOWN
@@ -50,7 +50,11 @@ def gradebook(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     form = GradebookForm(request.GET)
     score, query = _selected_score(request, classroom), urlencode(form.chosen(*FILTERS, "show"))
     with timezone.override(classroom.zone):
-        context = {"classroom": classroom, "query": query, **(_details(classroom, score) if score else {})}
+        context = {
+            "classroom": classroom,
+            "query": query,
+            **(_load_details(classroom, score) if score else {}),
+        }
         if request.htmx:
             return render(request, "courses/gradebook/_grade_details.html", context)
         book = gradebook_of(classroom, **form.chosen(*FILTERS))
@@ -73,7 +77,7 @@ def _selected_score(request: HtmxRequest, classroom: Classroom) -> Score | None:
     return find_score(classroom, cell.get("learner"), cell.get("column", ""))
 
 
-def _details(classroom: Classroom, score: Score) -> dict[str, Any]:
+def _load_details(classroom: Classroom, score: Score) -> dict[str, Any]:
     owner, lesson = score.membership.learner_id, catalogue.current().numbered(score.assignment.lesson)
     details = {
         "score": score,
@@ -82,7 +86,7 @@ def _details(classroom: Classroom, score: Score) -> dict[str, Any]:
         "comments": feedback.comments_on(score),
     }
     if lesson and score.is_begun:
-        details["parts"] = evidence.parts_of(owner, lesson, records_of([owner], lesson.number))
+        details["parts"] = evidence.parts_of(owner, lesson, load_records([owner], lesson.number))
     elif score.assignment.exercise:
         details["parts"] = evidence.parts_of_exercise(owner, score.assignment.exercise)
     return details
@@ -127,13 +131,13 @@ def add_comment(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     try:
         score, data, moment = _assigned_score(request, classroom), _validate(form), None
         if copy is not None:
-            if (copy.membership, feedback.assignment_of(copy)) != (score.membership, score.assignment):
+            if (copy.membership, feedback.find_assignment(copy)) != (score.membership, score.assignment):
                 raise Refused(_("This cluster does not belong to that score."))
             at = (
                 copy.at if data["at"] is None else min(data["at"], copy.at)
             )  # later ones exist only in the copy
-            place = {"sandbox": str(copy.source), "attempt": copy.attempt, "branch": copy.branch}
-            moment = {**place, "at": at, "of": data["of"]}
+            location = {"sandbox": str(copy.source), "attempt": copy.attempt, "branch": copy.branch}
+            moment = {**location, "at": at, "of": data["of"]}
             if score.exam:  # its clusters may not be kept, so the comment names the task
                 record = sandboxes.load_record(copy.sandbox or copy.source)
                 moment["task"] = record.name if record else ""
@@ -197,8 +201,12 @@ def _redirect_to_gradebook(request: HtmxRequest, classroom: Classroom) -> HttpRe
 @never_cache
 @require_safe
 def my_grades(request: HtmxRequest) -> HttpResponse:
-    own = Membership.objects.filter(learner=known_owner(request.session) or "-").select_related("classroom")
-    classes = [_load_own_grades(member) for member in own.order_by("-joined_at")[:GRADED_CLASSES_SHOWN]]
+    memberships = Membership.objects.filter(learner=known_owner(request.session) or "-").select_related(
+        "classroom"
+    )
+    classes = [
+        _load_own_grades(member) for member in memberships.order_by("-joined_at")[:GRADED_CLASSES_SHOWN]
+    ]
     return render(request, "courses/gradebook/my_grades.html", {"classes": classes})
 
 
@@ -224,8 +232,8 @@ def _load_own_grades(member: Membership) -> dict[str, Any]:
 @require_POST
 def open_comment(request: HtmxRequest, comment_id: int) -> HttpResponse:
     """Lead the learner to the moment of a comment."""
-    own = ScoreComment.objects.filter(membership__learner=known_owner(request.session) or "-")
-    comment = get_object_or_404(own, pk=comment_id)
+    own_comments = ScoreComment.objects.filter(membership__learner=known_owner(request.session) or "-")
+    comment = get_object_or_404(own_comments, pk=comment_id)
     if not comment.moment or not is_released(comment.assignment):
         raise Http404("There is no such comment.")
     query = urlencode({name: comment.moment[name] for name in ("at", "of", "branch")})

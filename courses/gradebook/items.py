@@ -24,7 +24,7 @@ QUESTION_WEIGHT, TASK_WEIGHT = 1, 2
 CREDIT_AFTER_SOLUTION = 0.5
 
 PREDICTION, TASK, DESIGN, TOUR = _("Prediction"), _("Task"), _("Design"), _("Guided tour")
-OPEN, DONE, SOLVED, WITH_CLASS = _("not done"), _("done"), _("solved"), _("done with the class")
+NOT_DONE, DONE, SOLVED, WITH_CLASS = _("not done"), _("done"), _("solved"), _("done with the class")
 FIRST_TRY, LATER_TRY = _("right at the first try"), _("wrong at the first try")
 STILL_WRONG, AFTER_SOLUTION = _("wrong, and not corrected yet"), _("solved after seeing a solution")
 PREDICTED = {True: _("right"), False: _("wrong, which costs nothing"), None: _("made, without a result yet")}
@@ -83,27 +83,27 @@ class LessonWork:
     chain_made: datetime | None = None
 
 
-def lesson_work(owners: Collection[str], lessons: Collection[str]) -> dict[tuple[str, str], LessonWork]:
+def load_lesson_work(owners: Collection[str], lessons: Collection[str]) -> dict[tuple[str, str], LessonWork]:
     """By owner and lesson number. A lesson that was not opened has no entry."""
-    found: dict[tuple[str, str], LessonWork] = defaultdict(LessonWork)
+    work_by_key: dict[tuple[str, str], LessonWork] = defaultdict(LessonWork)
 
     def rows(model: Any, *names: str) -> Iterator[tuple[LessonWork, Any]]:
-        chosen = model.objects.filter(learner__in=owners, lesson__in=lessons)
-        return ((found[row[:2]], row[2:]) for row in chosen.values_list("learner", "lesson", *names))
+        queryset = model.objects.filter(learner__in=owners, lesson__in=lessons)
+        return ((work_by_key[row[:2]], row[2:]) for row in queryset.values_list("learner", "lesson", *names))
 
     for work, row in rows(LessonProgress, "progressed_at", "finished_at", "blocks", "prediction_excused"):
         work.progressed_at, work.finished_at, work.blocks, work.prediction_excused = row
     for work, row in rows(Prediction, "created_at", "is_right"):
         work.prediction = row
-    for work, (passed, with_class) in rows(TaskPass, "passed_at", "with_class"):
-        if work.passed_at is None or passed < work.passed_at:
-            work.passed_at, work.with_class = passed, with_class
+    for work, (passed_at, with_class) in rows(TaskPass, "passed_at", "with_class"):
+        if work.passed_at is None or passed_at < work.passed_at:
+            work.passed_at, work.with_class = passed_at, with_class
     for work, (quiz, at, is_right, tries) in rows(QuizAnswer, "quiz", "answered_at", "is_right", "tries"):
         work.quizzes[quiz] = Answer(at if is_right else None, tries)
-    for work, (at, tries, made) in rows(ChainAttempt, "finished_at", "tries", "created_at"):
-        work.chain_made = made
+    for work, (at, tries, created_at) in rows(ChainAttempt, "finished_at", "tries", "created_at"):
+        work.chain_made = created_at
         work.chain = Answer(at, tries)
-    return dict(found)
+    return dict(work_by_key)
 
 
 def lesson_items(lesson: Lesson, work: LessonWork, *, grades_predictions: bool) -> tuple[Item, ...]:
@@ -121,21 +121,21 @@ def _lesson_items(lesson: Lesson, work: LessonWork, *, grades_predictions: bool)
     for part in lesson.parts:
         if isinstance(part, Predict):
             if work.prediction or not (work.prediction_excused or work.with_class):
-                yield _prediction(work, is_graded=grades_predictions)
+                yield _prediction_item(work, is_graded=grades_predictions)
         elif isinstance(part, Task):
-            yield _task(work.passed_at, WITH_CLASS if work.with_class else SOLVED)
+            yield _task_item(work.passed_at, WITH_CLASS if work.with_class else SOLVED)
         elif isinstance(part, Quiz):
-            yield _question(part.ask, work.quizzes.get(part.name))
+            yield _question_item(part.ask, work.quizzes.get(part.name))
         elif isinstance(part, Explain) and (work.chain or not work.passed_at):  # some histories have no chain
-            yield _question(part.ask, work.chain)
+            yield _question_item(part.ask, work.chain)
         elif isinstance(part, Block):
-            yield from _block(part, work)
+            yield from _block_items(part, work)
 
 
-def _prediction(work: LessonWork, *, is_graded: bool) -> Item:
+def _prediction_item(work: LessonWork, *, is_graded: bool) -> Item:
     """A wrong or skipped prediction counts only if it `is_graded`. One without a result never does."""
     if work.prediction is None:
-        return Item(PREDICTION, OPEN, QUESTION_WEIGHT if is_graded else 0)
+        return Item(PREDICTION, NOT_DONE, QUESTION_WEIGHT if is_graded else 0)
     at, is_right = work.prediction
     if is_right:
         return Item(PREDICTION, PREDICTED[True], QUESTION_WEIGHT, at, ((at, 1),))
@@ -144,27 +144,27 @@ def _prediction(work: LessonWork, *, is_graded: bool) -> Item:
     return Item(PREDICTION, PREDICTED[is_right], 0, at)
 
 
-def _task(at: datetime | None, result: str | Promise) -> Item:
-    return Item(TASK, result, TASK_WEIGHT, at, ((at, 1),)) if at else Item(TASK, OPEN, TASK_WEIGHT)
+def _task_item(at: datetime | None, result: str | Promise) -> Item:
+    return Item(TASK, result, TASK_WEIGHT, at, ((at, 1),)) if at else Item(TASK, NOT_DONE, TASK_WEIGHT)
 
 
-def _question(ask: str, answer: Answer | None) -> Item:
+def _question_item(ask: str, answer: Answer | None) -> Item:
     if answer is None or answer.at is None:
-        return Item(ask, STILL_WRONG if answer and answer.tries else OPEN, QUESTION_WEIGHT)
+        return Item(ask, STILL_WRONG if answer and answer.tries else NOT_DONE, QUESTION_WEIGHT)
     if answer.tries > 1:
         return Item(ask, LATER_TRY, QUESTION_WEIGHT, answer.at)
     return Item(ask, FIRST_TRY, QUESTION_WEIGHT, answer.at, ((answer.at, 1),))
 
 
-def _block(block: Block, work: LessonWork) -> Iterator[Item]:
+def _block_items(block: Block, work: LessonWork) -> Iterator[Item]:
     state = work.blocks.get(block.key, {})
     at = datetime.fromisoformat(state["done_at"]) if "done_at" in state else None
     if isinstance(block, Challenge):
-        yield Item(DESIGN, SOLVED if at else OPEN, TASK_WEIGHT, at, tuple(_improvements(state)))
+        yield Item(DESIGN, SOLVED if at else NOT_DONE, TASK_WEIGHT, at, tuple(_improvements(state)))
     elif not isinstance(block, Point):
-        yield Item(TOUR, DONE if at else OPEN, 0, at)
+        yield Item(TOUR, DONE if at else NOT_DONE, 0, at)
     elif at is None or "tries" in state:  # otherwise the learner's solution led past the question
-        yield _question(block.ask, Answer(at, state.get("tries", 0)))
+        yield _question_item(block.ask, Answer(at, state.get("tries", 0)))
 
 
 def _improvements(state: dict[str, Any]) -> Iterator[tuple[datetime, float]]:
@@ -184,13 +184,16 @@ def exercise_items(owners: Collection[str], slugs: Collection[str]) -> dict[tupl
         .values_list("learner", "exercise")
         .annotate(Min("passed_at"), Min("solved_at"), Min("solution_seen_at"))
     )
-    return {(owner, slug): exercise_item(passed, solved, seen) for owner, slug, passed, solved, seen in rows}
+    return {
+        (owner, slug): exercise_item(passed_at, solved_at, seen_at)
+        for owner, slug, passed_at, solved_at, seen_at in rows
+    }
 
 
 def exercise_item(
     passed: datetime | None = None, solved: datetime | None = None, seen: datetime | None = None
 ) -> Item:
     if solved and (seen is None or solved < seen):
-        return _task(solved, SOLVED)
+        return _task_item(solved, SOLVED)
     at, gains = passed or solved, ((solved, CREDIT_AFTER_SOLUTION),) if solved else ()
-    return Item(TASK, AFTER_SOLUTION if at else OPEN, TASK_WEIGHT, at, gains)
+    return Item(TASK, AFTER_SOLUTION if at else NOT_DONE, TASK_WEIGHT, at, gains)

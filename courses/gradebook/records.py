@@ -51,7 +51,7 @@ class Records:
         return sum(answer.tries for answer in self.answers.get(key, [])) + (chain.tries if chain else 0)
 
 
-def records_of(owners: Sequence[str], lesson: str = "") -> Records:
+def load_records(owners: Sequence[str], lesson: str = "") -> Records:
     """The records of these learners, in one lesson or in all."""
     filters: dict[str, Any] = {"learner_id__in": list(owners)}
     if lesson:
@@ -63,8 +63,8 @@ def records_of(owners: Sequence[str], lesson: str = "") -> Records:
         records.marks[mark.learner_id, mark.lesson][mark.kind] = mark.earned_at
     for prediction in Prediction.objects.filter(**filters):
         records.predictions[prediction.learner_id, prediction.lesson] = prediction
-    for passed in TaskPass.objects.filter(**filters).order_by("-passed_at"):
-        records.passes[passed.learner_id, passed.lesson] = passed
+    for task_pass in TaskPass.objects.filter(**filters).order_by("-passed_at"):
+        records.passes[task_pass.learner_id, task_pass.lesson] = task_pass
     for answer in QuizAnswer.objects.filter(**filters).order_by("pk"):
         records.answers[answer.learner_id, answer.lesson].append(answer)
     for chain in ChainAttempt.objects.filter(**filters):
@@ -72,10 +72,10 @@ def records_of(owners: Sequence[str], lesson: str = "") -> Records:
     for mastery in Mastery.objects.filter(**filters):
         records.masteries[mastery.learner_id, mastery.lesson] = mastery
     outcomes = FaultOutcome.objects.filter(membership__learner__in=list(owners), state=FaultOutcome.DONE)
-    for owner, number, made in outcomes.order_by("-fault__created_at").values_list(
+    for owner, number, faulted_at in outcomes.order_by("-fault__created_at").values_list(
         "membership__learner", "fault__lesson", "fault__created_at"
     ):
-        records.faulted[owner, number] = made
+        records.faulted[owner, number] = faulted_at
     records.helped = sandboxes.list_instructor_commands(owners)
     records.attempts = sandboxes.count_lesson_attempts(owners)
     return records

@@ -122,7 +122,7 @@ def scores_of(
     assigned = of_class(classroom) if assignments is None else list(assignments)
     owners, now = [each.learner_id for each in members], timezone.now()
     lessons = {each.lesson: catalogue.current().numbered(each.lesson) for each in assigned if each.lesson}
-    work = items.lesson_work(owners, list(lessons))
+    work = items.load_lesson_work(owners, list(lessons))
     exercises = items.exercise_items(owners, [each.exercise for each in assigned if each.exercise])
     exams = [each for each in assigned if each.kind == Assignment.EXAM]
     results = results_of(exams, members)

@@ -40,12 +40,12 @@ class SessionStore(db.SessionStore):
 
     def _load_row(self) -> dict[str, Any] | None:
         rows = SESSION_DATA.rows(key=self.session_key, now=timezone.now())
-        return up_to_date(self.decode(rows[0][0])) if rows else None
+        return refresh_session_data(self.decode(rows[0][0])) if rows else None
 
     @staticmethod
     def _load_signed(key: str) -> dict[str, Any] | None:
         try:
-            data = up_to_date({OWNER: SIGNER.unsign(key, max_age=settings.SESSION_COOKIE_AGE)})
+            data = refresh_session_data({OWNER: SIGNER.unsign(key, max_age=settings.SESSION_COOKIE_AGE)})
         except BadSignature:
             return None
         return None if data is None or is_member(owner=data[OWNER]) else data
@@ -79,7 +79,7 @@ def is_signed(key: str | None) -> TypeGuard[str]:
     return key is not None and SIGNER.sep in key
 
 
-def up_to_date(data: dict[str, Any]) -> dict[str, Any] | None:
+def refresh_session_data(data: dict[str, Any]) -> dict[str, Any] | None:
     """Return session data with the current owner id, or None if its access has ended."""
     if OWNER not in data:
         return data

@@ -54,7 +54,7 @@ def replace_code(learner_id: str) -> None:
     merged = MergedLearner.objects.filter(into=learner_id)
     Learner.objects.filter(pk=learner_id).update(code_number=F("code_number") + 1)
     merged.update(code_number=None)
-    names = [open_sockets.browser_name(each) for each in (learner_id, *merged.values_list("pk", flat=True))]
+    names = [open_sockets.browser_name(owner) for owner in (learner_id, *merged.values_list("pk", flat=True))]
     transaction.on_commit(lambda: open_sockets.end(names))
     revoke_keys_of(learner_id)
 
@@ -71,10 +71,10 @@ def end_other_access(learner_id: str) -> str:
 
 def access_by_code(learner_id: str) -> str:
     """The ACCESS for a browser that has entered the learner's code."""
-    return _by_code(Learner.objects.get(pk=learner_id).code_number)
+    return _code_access(Learner.objects.get(pk=learner_id).code_number)
 
 
-def _by_code(number: int | None) -> str:
+def _code_access(number: int | None) -> str:
     return f"code {number}"
 
 
@@ -96,13 +96,13 @@ def current_access(owner: str, access: str) -> tuple[str, str] | None:
     if not rows:
         return owner, access
     # A page that was open during a merge may have created the old learner again.
-    learner_id, number, own = min(rows, key=lambda row: row[0] == owner)
-    if access not in (own, _by_code(number)):
+    learner_id, number, own_access = min(rows, key=lambda row: row[0] == owner)
+    if access not in (own_access, _code_access(number)):
         return None
     if learner_id == owner:
         return owner, access
     learner = Learner.objects.get(pk=learner_id)
-    return learner_id, learner.own_access if access == own else _by_code(learner.code_number)
+    return learner_id, learner.own_access if access == own_access else _code_access(learner.code_number)
 
 
 def find_learner(code: str) -> Learner | None:

@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from courses import formats
 from courses.catalogue.challenges import Challenge
 from courses.catalogue.explain_block import Explain
-from courses.catalogue.lesson import CAUSE, Lesson, Task
+from courses.catalogue.lesson import CAUSE_QUIZ, Lesson, Task
 from courses.catalogue.point import Point
 from courses.catalogue.questions import Choice, Predict, Question, Quiz
 from courses.learning import tries
@@ -27,7 +27,7 @@ WRONG_ANSWERS_SHOWN = 6
 Z = 1.96  # for a confidence of 95 %
 
 
-class Tried(NamedTuple):
+class TryRow(NamedTuple):
     """A row of Try. A term has tens of thousands, which are too many for model instances."""
 
     learner: str
@@ -68,12 +68,12 @@ class Item:
     previous: "Item | None" = None
     predicted: Question | None = None
     wrong_label: str = ""
-    first: dict[str, Tried] = field(default_factory=dict)
+    first: dict[str, TryRow] = field(default_factory=dict)
     failures: Counter[str] = field(default_factory=Counter)
     solved: set[str] = field(default_factory=set)
     correlation: float | None = None
 
-    def add(self, tried: Tried) -> None:
+    def add(self, tried: TryRow) -> None:
         self.first.setdefault(tried.learner, tried)
         if tried.is_right:
             self.solved.add(tried.learner)
@@ -91,7 +91,7 @@ class Item:
     @cached_property
     def right(self) -> int:
         """How many were right at the first try."""
-        return sum(each.is_right for each in self.first.values())
+        return sum(tried.is_right for tried in self.first.values())
 
     @property
     def unsolved(self) -> int:
@@ -124,7 +124,7 @@ class Item:
 
     @property
     def time(self) -> str:
-        return median_time(each.seconds for each in self.first.values())
+        return median_time(tried.seconds for tried in self.first.values())
 
     @property
     def right_answer(self) -> str:
@@ -132,42 +132,42 @@ class Item:
             return _("About %(number)s") % {
                 "number": describe_prediction(self.predicted, self.predicted.nominal)
             }
-        return next((each.text for each in self.choices if each.is_right), "")
+        return next((choice.text for choice in self.choices if choice.is_right), "")
 
     @cached_property
     def wrong_answers(self) -> list[WrongAnswer]:
         """The wrong first tries, the most frequent first, and the choices that nobody took."""
-        wrong = [each for each in self.first.values() if not each.is_right]
+        wrong = [tried for tried in self.first.values() if not tried.is_right]
         if self.predicted and self.predicted.kind == "number":
-            found = list(_ranges(self.predicted, wrong))
+            answers = list(_group_wrong_numbers(self.predicted, wrong))
         else:
             counts = Counter(
-                {(each.text, each.misconception): 0 for each in self.choices if not each.is_right}
+                {(choice.text, choice.misconception): 0 for choice in self.choices if not choice.is_right}
             )
-            counts.update((each.answer, each.misconception) for each in wrong)
-            found = [
+            counts.update((tried.answer, tried.misconception) for tried in wrong)
+            answers = [
                 WrongAnswer(describe_prediction(self.predicted, text) if self.predicted else text, tag, count)
                 for (text, tag), count in counts.items()
             ]
-        found.sort(key=lambda each: (-each.learners, each.text))
-        rest = sum(each.learners for each in found[WRONG_ANSWERS_SHOWN:])
-        return found[:WRONG_ANSWERS_SHOWN] + [WrongAnswer(_("Other answers"), "", rest)] * bool(rest)
+        answers.sort(key=lambda answer: (-answer.learners, answer.text))
+        rest = sum(answer.learners for answer in answers[WRONG_ANSWERS_SHOWN:])
+        return answers[:WRONG_ANSWERS_SHOWN] + [WrongAnswer(_("Other answers"), "", rest)] * bool(rest)
 
 
-def _ranges(question: Question, wrong: Iterable[Tried]) -> Iterator[WrongAnswer]:
+def _group_wrong_numbers(question: Question, wrong: Iterable[TryRow]) -> Iterator[WrongAnswer]:
     """Group wrong numbers by their misconception, and by whether they are too low or too high."""
     groups: dict[tuple[str, bool], list[int]] = defaultdict(list)
-    for each in wrong:
-        groups[each.misconception, int(each.answer) > question.nominal].append(int(each.answer))
+    for tried in wrong:
+        groups[tried.misconception, int(tried.answer) > question.nominal].append(int(tried.answer))
     for (tag, _is_high), numbers in groups.items():
         span = "–".join(map(str, sorted({min(numbers), max(numbers)})))
         yield WrongAnswer(describe_prediction(question, span), tag, len(numbers))
 
 
-def tries_of(owners: Collection[str]) -> list[Tried]:
+def load_tries(owners: Collection[str]) -> list[TryRow]:
     """All tries of these learners, the oldest first."""
     rows = Try.objects.filter(learner__in=owners).order_by("created_at", "pk")
-    return list(map(Tried._make, rows.values_list(*Tried._fields)))
+    return list(map(TryRow._make, rows.values_list(*TryRow._fields)))
 
 
 def items_in(lesson: Lesson) -> Iterator[Item]:
@@ -182,9 +182,14 @@ def items_in(lesson: Lesson) -> Iterator[Item]:
         elif isinstance(part, Explain):
             yield Item(tries.CARDS, _("Chain of causes"), part.ask, wrong_label=_("misplaced the card:"))
         elif isinstance(part, Quiz):
-            tags = {each.misconception for each in part.choices}
+            tags = {choice.misconception for choice in part.choices}
             yield Item(
-                tries.quiz_key(part), _("Quiz"), part.ask, part.choices, tags, is_askable=part.name != CAUSE
+                tries.quiz_key(part),
+                _("Quiz"),
+                part.ask,
+                part.choices,
+                tags,
+                is_askable=part.name != CAUSE_QUIZ,
             )
         elif isinstance(part, Point):
             yield Item(part.key, _("Find it in the picture"), part.ask)
@@ -209,7 +214,7 @@ def exercise_item() -> Item:
 
 
 def _prediction_item(question: Question) -> Item:
-    tags = {each.misconception for each in question.choices}
+    tags = {choice.misconception for choice in question.choices}
     tags |= {tag for _answer, tag in (*question.misconceptions, *question.wrong)}
     key = tries.prediction_key(question.kind)
     return Item(
@@ -219,17 +224,19 @@ def _prediction_item(question: Question) -> Item:
 
 def percent_right(items: Collection[Item]) -> int | None:
     """The percentage of right first tries, or None if there was no try."""
-    answered = sum(each.answered for each in items)
-    return round(100 * sum(each.right for each in items) / answered) if answered else None
+    answered = sum(item.answered for item in items)
+    return round(100 * sum(item.right for item in items) / answered) if answered else None
 
 
 def median_time(seconds: Iterable[int | None]) -> str:
-    known = [each for each in seconds if each is not None]
+    known = [value for value in seconds if value is not None]
     if not known:
         return ""
-    usual = median(known)
+    median_seconds = median(known)
     return (
-        _("%(count)d s") % {"count": usual} if usual < 2 * formats.MINUTE else formats.format_duration(usual)
+        _("%(count)d s") % {"count": median_seconds}
+        if median_seconds < 2 * formats.MINUTE
+        else formats.format_duration(median_seconds)
     )
 
 
@@ -238,21 +245,22 @@ class Totals:
 
     def __init__(self, items: Collection[Item]) -> None:
         counted = [tried for item in items if item.is_counted for tried in item.first.values()]
-        self.answered = Counter(each.learner for each in counted)
-        self.right = Counter(each.learner for each in counted if each.is_right)
+        self.answered = Counter(tried.learner for tried in counted)
+        self.right = Counter(tried.learner for tried in counted if tried.is_right)
 
     def correlation_of(self, item: Item) -> float | None:
         """The point-biserial correlation of an item with the share right in all others. Returns None for too
         few learners, or if all did equally well."""
-        own = int(item.is_counted)
-        first = [each for each in item.first.values() if self.answered[each.learner] > own]
-        if len(first) < CORRELATION_LEARNERS_MIN:
+        own_count = int(item.is_counted)
+        first_tries = [tried for tried in item.first.values() if self.answered[tried.learner] > own_count]
+        if len(first_tries) < CORRELATION_LEARNERS_MIN:
             return None
-        rest = [
-            (self.right[each.learner] - own * each.is_right) / (self.answered[each.learner] - own)
-            for each in first
+        rest_scores = [
+            (self.right[tried.learner] - own_count * tried.is_right)
+            / (self.answered[tried.learner] - own_count)
+            for tried in first_tries
         ]
         try:
-            return correlation([float(each.is_right) for each in first], rest)
+            return correlation([float(tried.is_right) for tried in first_tries], rest_scores)
         except StatisticsError:
             return None

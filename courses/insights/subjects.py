@@ -14,7 +14,7 @@ from django.utils.translation import gettext_lazy as _
 from courses import catalogue
 from courses.gradebook.scores import Score, Scores, scores_of
 from courses.insights import questions
-from courses.insights.questions import Item, Totals, Tried
+from courses.insights.questions import Item, Totals, TryRow
 from courses.models import Assignment, Classroom, ExerciseAttempt, LessonProgress, Membership, Week
 from courses.term import assignments
 
@@ -134,7 +134,7 @@ class ClassWork:
     next_week: Week | None
     subjects: list[Subject]
     items: dict[tuple[str, str], Item]
-    tries: list[Tried]
+    tries: list[TryRow]
 
     @cached_property
     def totals(self) -> Totals:
@@ -165,7 +165,7 @@ def work_of(classroom: Classroom, members: Sequence[Membership], now: datetime, 
     by_key = lessons | {each.key: each for each in subjects if each.key}
     _add_efforts({key: each for key, each in by_key.items() if only in ("", key)}, owners)
     items = {(key, item.key): item for key, each in by_key.items() for item in each.all_items}
-    tries = [each for each in questions.tries_of(owners) if (each.subject, each.question) in items]
+    tries = [each for each in questions.load_tries(owners) if (each.subject, each.question) in items]
     for tried in tries:
         if not tried.is_review:
             items[tried.subject, tried.question].add(tried)

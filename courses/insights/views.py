@@ -129,11 +129,13 @@ def _build_week_row(work: ClassWork, week: Week) -> WeekRow:
 def _build_heat_map(work: ClassWork, *, is_complete: bool) -> dict[str, Any]:
     """Each misconception with its holders and their shade in each period."""
     periods = misconceptions.periods_of(work, timezone.now())
-    held = misconceptions.misconceptions_in(work, periods)
-    most = max([1, *(count for misconception in held for count in misconception.holders)])
-    shown = held if is_complete else held[:MISCONCEPTIONS_SHOWN]
+    all_misconceptions = misconceptions.misconceptions_in(work, periods)
+    max_holders = max(
+        [1, *(count for misconception in all_misconceptions for count in misconception.holders)]
+    )
+    shown = all_misconceptions if is_complete else all_misconceptions[:MISCONCEPTIONS_SHOWN]
     rows = [
-        (misconception, [(count, ceil(SHADES * count / most)) for count in misconception.holders])
+        (misconception, [(count, ceil(SHADES * count / max_holders)) for count in misconception.holders])
         for misconception in shown
     ]
-    return {"periods": periods, "misconceptions": rows, "misconception_count": len(held)}
+    return {"periods": periods, "misconceptions": rows, "misconception_count": len(all_misconceptions)}

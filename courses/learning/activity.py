@@ -110,7 +110,7 @@ def update_needs(owners: Iterable[str]) -> None:
         actions = by_learner[progress.learner_id][-ACTIONS_KEPT:]
         if actions[-1].lesson != progress.lesson:
             continue
-        need = _need(progress, actions)
+        need = _derive_need(progress, actions)
         if need != progress.need:
             progress.need = need
             progress.save(update_fields=["need"])
@@ -121,17 +121,17 @@ def update_needs(owners: Iterable[str]) -> None:
         transaction.on_commit(lambda: notices.refresh_consoles(classroom_ids))
 
 
-def need_of(progress: LessonProgress) -> needs.Need:
+def find_need(progress: LessonProgress) -> needs.Need:
     """What the learner's actions in this lesson suggest."""
-    return _need(progress, LearnerAction.objects.filter(learner_id=progress.learner_id).order_by("id"))
+    return _derive_need(progress, LearnerAction.objects.filter(learner_id=progress.learner_id).order_by("id"))
 
 
-def _need(progress: LessonProgress, actions: Iterable[LearnerAction]) -> needs.Need:
+def _derive_need(progress: LessonProgress, actions: Iterable[LearnerAction]) -> needs.Need:
     """Actions since the learner's last progress count as new."""
-    of_lesson = [action for action in actions if action.lesson == progress.lesson]
+    lesson_actions = [action for action in actions if action.lesson == progress.lesson]
     return needs.find_need(
         [
             needs.Action(action.kind, action.of, action.done_at > progress.progressed_at)
-            for action in of_lesson
+            for action in lesson_actions
         ]
     )

@@ -27,7 +27,7 @@ from k8sarch.site.htmx import HtmxRequest
 @require_http_methods(["GET", "HEAD", "POST"])
 async def design_test(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """POST begins a test. GET shows its progress, or the steps of the lesson once it has ended."""
-    lesson, challenge, state = await sync_to_async(_own)(request, module, slug)
+    lesson, challenge, state = await sync_to_async(_load_challenge)(request, module, slug)
     owner, errors = await sync_to_async(owner_of)(request.session), {}
     if request.method == "POST":
         try:
@@ -43,7 +43,7 @@ async def design_test(request: HtmxRequest, module: str, slug: str) -> HttpRespo
 @require_POST
 def replay(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """Open the learner's last test in a new sandbox."""
-    lesson, challenge, state = _own(request, module, slug)
+    lesson, challenge, state = _load_challenge(request, module, slug)
     if challenges.result_of(challenge, state, "last") is None:
         return redirect(lesson.url)
     return _open_replay(request, lesson, challenge, state["last"], lesson.url)
@@ -53,7 +53,7 @@ def replay(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def shared(request: HtmxRequest, token: str) -> HttpResponse:
     """Show somebody's best result. POST opens its replay in a new sandbox of the visitor."""
-    row = challenges.shared_by(token)
+    row = challenges.find_shared_progress(token)
     lesson = catalogue.current().numbered(row.lesson) if row else None
     challenge = challenges.challenge_of(lesson) if lesson else None
     state = row.blocks.get(challenge.key, {}) if row and challenge else {}
@@ -66,7 +66,7 @@ def shared(request: HtmxRequest, token: str) -> HttpResponse:
     return render(request, "courses/lesson/challenge_result.html", context)
 
 
-def _own(request: HtmxRequest, module: str, slug: str) -> tuple[Lesson, Challenge, dict[str, Any]]:
+def _load_challenge(request: HtmxRequest, module: str, slug: str) -> tuple[Lesson, Challenge, dict[str, Any]]:
     """Return the lesson, its challenge, and the visitor's state in it. Raises Http404."""
     _course, lesson = catalogue.lesson_or_404(module, slug)
     challenge = challenges.challenge_of(lesson)

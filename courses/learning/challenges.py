@@ -52,18 +52,18 @@ class Result:
 
 
 def challenge_of(lesson: Lesson) -> Challenge | None:
-    return next((each for each in lesson.blocks if isinstance(each, Challenge)), None)
+    return next((block for block in lesson.blocks if isinstance(block, Challenge)), None)
 
 
 async def start_test(owner: str, network: str, lesson: Lesson, challenge: Challenge) -> None:
     """Start to test the instant that the learner's cluster shows. Raises ServerBusy and RequestError."""
-    found = await sync_to_async(sandboxes.list_lesson_sandboxes)([owner], lesson.number)
-    position = await sync_to_async(sandboxes.load_position)(found[0]) if found else None
+    sandbox_ids = await sync_to_async(sandboxes.list_lesson_sandboxes)([owner], lesson.number)
+    position = await sync_to_async(sandboxes.load_position)(sandbox_ids[0]) if sandbox_ids else None
     if position is None:
         raise RequestError(_("Your cluster is not ready yet. Try again in a moment."))
-    design = {"sandbox": str(found[0]), "position": asdict(position)}
+    design = {"sandbox": str(sandbox_ids[0]), "position": asdict(position)}
     job = await sandboxes.start_design_test(
-        sandbox=found[0],
+        sandbox=sandbox_ids[0],
         position=position,
         owner=owner,
         network=network,
@@ -101,7 +101,7 @@ def save_test(
             "is_done": score >= PASS_SCORE,
             "version": challenge.version,
             "last": last,
-            "best": max(last, earlier.get("best", last), key=lambda each: each["score"]),
+            "best": max(last, earlier.get("best", last), key=lambda test: test["score"]),
             "reference": reference.plain() | {"lines": []},
             "points": [*earlier.get("points", ()), _point(challenge, own)][-CHALLENGE_POINTS_KEPT:],
             "token": token_of(row),
@@ -118,7 +118,7 @@ def token_of(row: LessonProgress) -> str:
     return Signer(sep=".", salt=SALT).sign(str(row.pk))
 
 
-def shared_by(token: str) -> LessonProgress | None:
+def find_shared_progress(token: str) -> LessonProgress | None:
     try:
         return LessonProgress.objects.filter(pk=Signer(sep=".", salt=SALT).unsign(token)).first()
     except BadSignature:
@@ -146,14 +146,25 @@ def result_of(challenge: Challenge, state: dict[str, Any], which: str) -> Result
     goal = (challenge.metrics[0].at_least or 0, challenge.metrics[1].at_most or 0)
     earlier = state["points"][:-1] if which == "last" else []
     points = [_point(challenge, own), _point(challenge, reference), goal, *earlier]
-    least = max(0, int(min(each[0] for each in points) - 5) // 10 * 10)
-    most = 1.25 * max(each[1] for each in points)
-    places = [
-        (f"{cost / most:.1%}", f"{1 - PLOT_FULL * (share - least) / (100 - least):.1%}")
+    min_availability = max(0, int(min(point[0] for point in points) - 5) // 10 * 10)
+    max_cost = 1.25 * max(point[1] for point in points)
+    coordinates = [
+        (
+            f"{cost / max_cost:.1%}",
+            f"{1 - PLOT_FULL * (share - min_availability) / (100 - min_availability):.1%}",
+        )
         for share, cost in points
     ]
     report = report_of(challenge.experiment.series, challenge.metrics, own, reference)
-    return Result(test["score"], report, places[0], places[1], places[3:], places[2], least)
+    return Result(
+        test["score"],
+        report,
+        coordinates[0],
+        coordinates[1],
+        coordinates[3:],
+        coordinates[2],
+        min_availability,
+    )
 
 
 def _point(challenge: Challenge, recording: Recording) -> tuple[float, float]:

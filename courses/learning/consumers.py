@@ -23,9 +23,9 @@ from courses.learning.attention import Attention
 from courses.learning.forms import PredictionForm
 from courses.learning.signals import lesson_cluster_opened
 from courses.limits import ATTENTION_SAVE_SECONDS, SEEK_DEBOUNCE_SECONDS
-from k8sarch.cluster import AddMachine, Command, SpecError, typed_in
+from k8sarch.cluster import AddMachine, Command, SpecError, extract_typed_text
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.api import Asked
+from k8sarch.sandbox.api import TaskSpec
 from k8sarch.sandbox.protocol.messages import Verdict
 from k8sarch.sandbox.protocol.requests import (
     Approach,
@@ -144,7 +144,7 @@ class LessonConsumer(SandboxConsumer):
         if self.is_passed or not verdict["passed"]:
             self.decided = tries.decided(verdict["parts"])
 
-    def asked(self) -> Asked | None:
+    def asked(self) -> TaskSpec | None:
         """What to watch in this sandbox, or None."""
         return questions_of(self.lesson)
 
@@ -204,7 +204,7 @@ class LessonConsumer(SandboxConsumer):
     async def execute(self, command: Command, request_id: str = "") -> None:
         await super().execute(command, request_id)
         line = command.line()
-        if typed := typed_in(line):
+        if typed := extract_typed_text(line):
             self.queue_action("kubectl", typed)
         elif isinstance(command, AddMachine):
             self.queue_action("act", f"machine add worker zone={command.zone}")
@@ -263,14 +263,18 @@ class LessonConsumer(SandboxConsumer):
             ) from None
 
 
-def questions_of(lesson: Lesson) -> Asked | None:
+def questions_of(lesson: Lesson) -> TaskSpec | None:
     """What the sandbox should check and measure for a lesson; None without a task."""
     if lesson.task is None:
         return None
     questions = lesson.predict.questions if lesson.predict else ()
-    return Asked(
+    return TaskSpec(
         parts=lesson.task.judged,
-        measures={each.kind: (each.measure, dict(each.arguments)) for each in questions if each.measure},
+        measures={
+            question.kind: (question.measure, dict(question.arguments))
+            for question in questions
+            if question.measure
+        },
         explained=lesson.explain.asked if lesson.explain else None,
         turning_points=lesson.task.turning_points,
         scenes=lesson.task.scenes,
@@ -301,11 +305,11 @@ class MasteryConsumer(LessonConsumer):
         self.lesson = with_variant(self.lesson, attempt.seed)
         return attempt.sandbox, DRIVE
 
-    def asked(self) -> Asked | None:
+    def asked(self) -> TaskSpec | None:
         task = self.lesson.task
         if task is None:
             return None
-        return Asked(task.judged, turning_points=task.turning_points, scenes=task.scenes)
+        return TaskSpec(task.judged, turning_points=task.turning_points, scenes=task.scenes)
 
     async def on_verdict(self, verdict: Verdict) -> None:
         if verdict["passed"] and not self.is_passed:

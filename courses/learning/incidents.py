@@ -14,7 +14,7 @@ from uuid import UUID
 from django.utils.translation import gettext as _
 
 from courses.catalogue.exercise_block import with_variant
-from courses.catalogue.lesson import CAUSE, Lesson
+from courses.catalogue.lesson import CAUSE_QUIZ, Lesson
 from courses.models import Mastery, QuizAnswer, TaskPass
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import IncidentReport, Job, Position
@@ -87,9 +87,9 @@ def report_of(row: Solved, answers: Iterable[QuizAnswer] = ()) -> Report:
         JudgedMark(names[mark["kind"]], mark["is_earned"], mark["message"]) for mark in row.judged["marks"]
     ]
     if isinstance(row, TaskPass):
-        marks.append(cause_mark(next((each for each in answers if each.quiz == CAUSE), None)))
+        marks.append(cause_mark(next((answer for answer in answers if answer.quiz == CAUSE_QUIZ), None)))
     histories = (_("You"), row.judged["own"]), (_("The lesson's answer"), row.judged["answer"])
-    longest = max((each["until"] for _name, rows in histories for each in rows), default=0) or 1
+    longest = max((event["until"] for _name, rows in histories for event in rows), default=0) or 1
     return Report(tuple(marks), tuple(Timeline(name, rows, longest) for name, rows in histories))
 
 
@@ -104,7 +104,7 @@ def cause_mark(answer: QuizAnswer | None) -> JudgedMark:
 
 def earned_marks(owner: str) -> dict[str, frozenset[str]]:
     """The names of the marks that the learner has earned in each judged incident, by lesson number."""
-    answers = {row.lesson: [row] for row in QuizAnswer.objects.filter(learner_id=owner, quiz=CAUSE)}
+    answers = {row.lesson: [row] for row in QuizAnswer.objects.filter(learner_id=owner, quiz=CAUSE_QUIZ)}
     earned = {}
     for row in TaskPass.objects.filter(learner_id=owner).exclude(judged={}):
         report = report_of(row, answers.get(row.lesson, ()))

@@ -15,13 +15,13 @@ from django.utils.translation import gettext as _
 
 from courses.limits import STUCK_DELAY_FACTOR, STUCK_SHARE
 
-REPEATS = 4  # of the same kubectl line, or of the same question "why?"
-COMMAND_REPEATS = 3  # of the same command
-COMMANDS_IN_A_ROW = 5  # without looking at anything in between
-SEEKS = 10  # moves through time, without a command or a "why?"
-WRONG_ANSWERS = 2  # to the same question
+REPEATS_MIN = 4  # of the same kubectl line, or of the same question "why?"
+COMMAND_REPEATS_MIN = 3  # of the same command
+COMMANDS_IN_A_ROW_MIN = 5  # without looking at anything in between
+SEEKS_MIN = 10  # moves through time, without a command or a "why?"
+WRONG_ANSWERS_MIN = 2  # to the same question
 
-NODES = {"no", "node", "nodes"}  # names that kubectl accepts
+NODE_RESOURCE_NAMES = {"no", "node", "nodes"}  # names that kubectl accepts
 OPTIONS_WITH_VALUE = ("-o", "--output", "-l", "--selector", "-n", "--namespace")
 ALL = "*"
 
@@ -56,11 +56,13 @@ def stuck(waiting: Mapping[int, Waiting]) -> set[int]:
     So this is never true for a whole class: then an explanation or a break holds everybody up.
     """
     if len(waiting) < 2:
-        usual = 0.0
+        median_seconds = 0.0
     else:
-        usual = median_low(each.seconds for each in waiting.values())
+        median_seconds = median_low(learner.seconds for learner in waiting.values())
     return {
-        key for key, each in waiting.items() if each.is_long and each.seconds > usual * STUCK_DELAY_FACTOR
+        key
+        for key, learner in waiting.items()
+        if learner.is_long and learner.seconds > median_seconds * STUCK_DELAY_FACTOR
     }
 
 
@@ -78,7 +80,7 @@ def repeats_kubectl_line(actions: Sequence[Action]) -> Need | None:
     """Detect a repeated kubectl line, and report what the learner did not look at."""
     lines = Counter(action.of for action in actions if action.kind == "kubectl")
     line, times = lines.most_common(1)[0] if lines else ("", 0)
-    if times < REPEATS:
+    if times < REPEATS_MIN:
         return None
     return {"rule": "repeats", "line": line, "times": times, "unseen": unseen_machine(actions)}
 
@@ -87,7 +89,7 @@ def repeats_command(actions: Sequence[Action]) -> Need | None:
     """Detect a repeated command."""
     acts = Counter(action.of for action in actions if action.kind == "act")
     act, times = acts.most_common(1)[0] if acts else ("", 0)
-    return {"rule": "again", "act": act, "times": times} if times >= COMMAND_REPEATS else None
+    return {"rule": "again", "act": act, "times": times} if times >= COMMAND_REPEATS_MIN else None
 
 
 def acts_without_looking(actions: Sequence[Action]) -> Need | None:
@@ -97,20 +99,20 @@ def acts_without_looking(actions: Sequence[Action]) -> Need | None:
         if action.kind != "act":
             break
         count += 1
-    return {"rule": "hurried", "times": count} if count >= COMMANDS_IN_A_ROW else None
+    return {"rule": "hurried", "times": count} if count >= COMMANDS_IN_A_ROW_MIN else None
 
 
 def repeats_why(actions: Sequence[Action]) -> Need | None:
     """Detect a repeated "why?" about one thing."""
     whys = Counter(action.of for action in actions if action.kind == "why")
     of, times = whys.most_common(1)[0] if whys else ("", 0)
-    return {"rule": "asks_again", "of": of, "times": times} if times >= REPEATS else None
+    return {"rule": "asks_again", "of": of, "times": times} if times >= REPEATS_MIN else None
 
 
 def seeks_without_asking(actions: Sequence[Action]) -> Need | None:
     """Back and forth in time, without a question or a command."""
     kinds = Counter(action.kind for action in actions)
-    if kinds["travel"] >= SEEKS and not kinds["act"] and not kinds["why"]:
+    if kinds["travel"] >= SEEKS_MIN and not kinds["act"] and not kinds["why"]:
         return {"rule": "wanders", "times": kinds["travel"]}
     return None
 
@@ -123,7 +125,7 @@ def repeats_wrong_answer(actions: Sequence[Action]) -> Need | None:
             quiz, _blank, outcome = action.of.rpartition(" ")
             wrong[quiz] = wrong[quiz] + 1 if outcome == "wrong" else 0
     quiz, times = wrong.most_common(1)[0] if wrong else ("", 0)
-    return {"rule": "wrong_again", "quiz": quiz, "times": times} if times >= WRONG_ANSWERS else None
+    return {"rule": "wrong_again", "quiz": quiz, "times": times} if times >= WRONG_ANSWERS_MIN else None
 
 
 RULES: tuple[Callable[[Sequence[Action]], Need | None], ...] = (
@@ -149,22 +151,22 @@ def unseen_machine(actions: Sequence[Action]) -> str:
         if setting.startswith("machine=")
     ]
     if machines:
-        is_asked = ALL in queried or machines[-1] in queried
-        return "" if is_asked or any(machines[-1] in target for target in viewed) else machines[-1]
+        is_queried = ALL in queried or machines[-1] in queried
+        return "" if is_queried or any(machines[-1] in target for target in viewed) else machines[-1]
     return "" if queried or any("machines/" in target or "nodes/" in target for target in viewed) else "node"
 
 
 def nodes_in(command: str) -> list[str]:
     """The nodes that a kubectl line names, or ALL."""
     words: list[str] = []
-    before = ""
+    previous_word = ""
     for word in command.split():
-        if not word.startswith("-") and before not in OPTIONS_WITH_VALUE:
+        if not word.startswith("-") and previous_word not in OPTIONS_WITH_VALUE:
             words.append(word)
-        before = word
+        previous_word = word
     for index, word in enumerate(words):
         kinds, _slash, name = word.partition("/")
-        if NODES.intersection(kinds.split(",")):
+        if NODE_RESOURCE_NAMES.intersection(kinds.split(",")):
             return [name] if name else words[index + 1 :] or [ALL]
     return []
 

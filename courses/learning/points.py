@@ -17,20 +17,20 @@ from courses.learning import activity, progress, tries
 from k8sarch.sandbox.checks import Located
 
 
-def question_of(lesson: Lesson, point: Point, located: Located | None) -> dict[str, Any]:
+def build_question(lesson: Lesson, point: Point, located: Located | None) -> dict[str, Any]:
     """The question for one cluster. It is empty if its history has no answer."""
     if located is None:
         return {}
-    there = (*shapes.all_shapes(catalogue.current().clusters[lesson.cluster]), *located.pods)
-    among = shapes.matching(there, (located.shape, *dict(point.wrong)))
-    right = shapes.matching(among, (located.shape,))
-    return {"at": located.at, "among": list(among), "right": list(right)} if right else {}
+    cluster_shapes = (*shapes.all_shapes(catalogue.current().clusters[lesson.cluster]), *located.pods)
+    candidates = shapes.filter_shapes(cluster_shapes, (located.shape, *dict(point.wrong)))
+    right = shapes.filter_shapes(candidates, (located.shape,))
+    return {"at": located.at, "among": list(candidates), "right": list(right)} if right else {}
 
 
 @transaction.atomic
 def ask(*, owner: str, lesson: Lesson, point: Point, located: Located | None) -> None:
     """Save the question when the task is passed. A learner whose solution led past its moment skips it."""
-    question, saved = question_of(lesson, point, located), progress.block_data(owner, lesson, point)
+    question, saved = build_question(lesson, point, located), progress.block_data(owner, lesson, point)
     if not saved or (question and not saved["is_done"]):
         progress.save_block(owner=owner, lesson=lesson, block=point, is_done=not question, **question)
 

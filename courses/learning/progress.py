@@ -71,7 +71,7 @@ class Recorded:
 
 
 SAME_LESSON = {"learner": OuterRef("learner"), "lesson": OuterRef("lesson")}
-SAVED = Prepared(
+SAVED_RESULTS = Prepared(
     lambda owner, lesson, task: LessonProgress.objects.filter(learner=owner, lesson=lesson).values_list(
         Exists(TaskPass.objects.filter(**SAME_LESSON, task=task)),
         Exists(ChainAttempt.objects.filter(**SAME_LESSON)),
@@ -80,8 +80,8 @@ SAVED = Prepared(
         Subquery(Prediction.objects.filter(**SAME_LESSON).values("measured")),
     )
 )
-CLASSES = Prepared(lambda owner: Membership.objects.filter(learner=owner).values_list("classroom"))
-HOLDING = Prepared(
+CLASS_IDS = Prepared(lambda owner: Membership.objects.filter(learner=owner).values_list("classroom"))
+HOLDING_CLASSES = Prepared(
     lambda owner, lesson: Classroom.objects.filter(
         memberships__learner=owner, lesson=lesson, held_before__isnull=False
     ).values_list("pk")
@@ -101,7 +101,7 @@ class Saved(NamedTuple):
 def saved_results(*, owner: str, lesson: Lesson) -> Saved | None:
     """Return the saved results of a learner, or None if the learner has not opened the lesson."""
     task = lesson.task.name if lesson.task else ""
-    for is_passed, has_chain, acted, closed, measured in SAVED.rows(
+    for is_passed, has_chain, acted, closed, measured in SAVED_RESULTS.rows(
         owner=owner, lesson=lesson.number, task=task
     ):
         has_acted = bool(acted and (closed or measured is not None))
@@ -194,9 +194,9 @@ def score_prediction(*, owner: str, lesson: Lesson, measured: Mapping[str, Mappi
         return False
     prediction.measured = scored
     if all(question.kind in scored for question in predict.questions if question.measure):
-        prediction.is_right = all(each["is_right"] for each in scored.values())
+        prediction.is_right = all(outcome["is_right"] for outcome in scored.values())
     prediction.misconception = next(
-        (each["misconception"] for each in scored.values() if each["misconception"]),
+        (outcome["misconception"] for outcome in scored.values() if outcome["misconception"]),
         "" if prediction.is_right is not None else prediction.misconception,
     )
     prediction.save()
@@ -312,7 +312,7 @@ def _are_done(progress: LessonProgress, blocks: Sequence[Block]) -> bool:
 
 def is_held_before_explaining(owner: str, lesson: Lesson) -> bool:
     """Whether a class of this learner waits before the cards and the quizzes of this lesson."""
-    return bool(HOLDING.rows(owner=owner, lesson=lesson.number))
+    return bool(HOLDING_CLASSES.rows(owner=owner, lesson=lesson.number))
 
 
 def add_active_seconds(*, owner: str, lesson: Lesson, seconds: int) -> None:
@@ -342,8 +342,8 @@ def check_cards(*, owner: str, lesson: Lesson, question: int, order: Sequence[in
         attempt.finished_at = attempt.finished_at or timezone.now()
     attempt.save()
     progress = open_lesson(owner=owner, lesson=lesson)
-    given = Choice("" if mistake is None else attempt.cards[mistake]["message"], attempt.is_right)
-    tries.add(owner, lesson.number, tries.CARDS, given, since=progress.progressed_at)
+    answer = Choice("" if mistake is None else attempt.cards[mistake]["message"], attempt.is_right)
+    tries.add(owner, lesson.number, tries.CARDS, answer, since=progress.progressed_at)
     _record_try(progress, lesson, is_progress=attempt.is_right or attempt.tries == 1)
     return Recorded(attempt, is_new=True)
 
@@ -399,8 +399,8 @@ def seconds_until_hint(progress: LessonProgress | None, hints: tuple[Hint, ...])
     last = hints[min(progress.hints, len(hints)) - 1]
     if not last.look or last.look in progress.looked:
         return 0
-    opens = progress.hint_opened_at + timedelta(seconds=HINT_WAIT_SECONDS)
-    return max(0, round((opens - timezone.now()).total_seconds()))
+    opens_at = progress.hint_opened_at + timedelta(seconds=HINT_WAIT_SECONDS)
+    return max(0, round((opens_at - timezone.now()).total_seconds()))
 
 
 @transaction.atomic
@@ -438,7 +438,7 @@ def _record_try(progress: LessonProgress, lesson: Lesson, *, is_progress: bool) 
     if is_progress:
         _advance(progress, lesson)
         return
-    progress.need = activity.need_of(progress)
+    progress.need = activity.find_need(progress)
     progress.save(update_fields=["need"])
     _notify_classes(progress.learner_id)
 
@@ -455,11 +455,11 @@ def grade(question: Question, predicted: Any, value: Any) -> tuple[bool, str]:
     if _is_near(predicted, value, question.within_percent):
         return True, ""
     # A number that is far from all those that the lesson names is wrong, but shows no particular belief.
-    reach = (question.largest - question.smallest) * MISCONCEPTION_SCALE_SHARE
+    tolerance = (question.largest - question.smallest) * MISCONCEPTION_SCALE_SHARE
     near = [
         (abs(predicted - number), misconception)
         for number, misconception in question.misconceptions
-        if _is_near(predicted, number, question.within_percent) or abs(predicted - number) <= reach
+        if _is_near(predicted, number, question.within_percent) or abs(predicted - number) <= tolerance
     ]
     return False, min(near)[1] if near else ""
 
@@ -475,14 +475,16 @@ def misconceptions_of(
     """The misconceptions behind the answers of one prediction, each once. That of a chosen sentence comes
     first, because it says most. `answers` and `measured` are by kind of question, as in Prediction.
     """
-    found = []
-    for question in sorted(predict.questions, key=lambda each: each.kind != "choice"):
+    misconceptions = []
+    for question in sorted(predict.questions, key=lambda candidate: candidate.kind != "choice"):
         value = answers[question.kind]
         if question.kind in measured:
-            found.append(measured[question.kind].get("misconception", ""))
+            misconceptions.append(measured[question.kind].get("misconception", ""))
         elif question.kind != "shape" and value not in ("", None):
-            found.append(grade(question, value, question.nominal if question.kind == "number" else True)[1])
-    return tuple(dict.fromkeys(filter(None, found)))
+            misconceptions.append(
+                grade(question, value, question.nominal if question.kind == "number" else True)[1]
+            )
+    return tuple(dict.fromkeys(filter(None, misconceptions)))
 
 
 def _is_near(number: float, other: float, percent: int) -> bool:
@@ -500,7 +502,7 @@ def _advance(progress: LessonProgress, lesson: Lesson) -> None:
     progress.step = facts.step
     if progress.step == Step.DONE and progress.finished_at is None:
         progress.finished_at = progress.progressed_at
-    progress.need = activity.need_of(progress)
+    progress.need = activity.find_need(progress)
     progress.save()
     _notify_classes(progress.learner_id)
 
@@ -578,6 +580,6 @@ def _facts(
 
 def _notify_classes(owner: str) -> None:
     """Notify the consoles of the learner's classes after the transaction is committed."""
-    classrooms = [classroom for (classroom,) in CLASSES.rows(owner=owner)]
+    classrooms = [classroom for (classroom,) in CLASS_IDS.rows(owner=owner)]
     if classrooms:
         transaction.on_commit(lambda: notices.refresh_consoles(classrooms))

@@ -16,7 +16,7 @@ from django.utils.translation import gettext as _
 
 from courses import catalogue
 from courses.catalogue import shapes
-from courses.catalogue.lesson import CAUSE, Block, Hint, Lesson
+from courses.catalogue.lesson import CAUSE_QUIZ, Block, Hint, Lesson
 from courses.catalogue.questions import Question, Quiz
 from courses.formats import tenths
 from courses.learning import incidents, needs
@@ -37,7 +37,7 @@ from courses.models import (
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
 
-STRIP = (Step.PREDICT, Step.ACT, Step.WATCH, Step.EXPLAIN, Step.CHECK)
+STRIP_STEPS = (Step.PREDICT, Step.ACT, Step.WATCH, Step.EXPLAIN, Step.CHECK)
 
 
 @dataclass(frozen=True, slots=True)
@@ -196,7 +196,7 @@ class StripState:
     @property
     def reached(self) -> frozenset[Step]:
         """The steps that the page shows."""
-        shown = {step for step in STRIP if step <= self.step and step != Step.WATCH}
+        shown = {step for step in STRIP_STEPS if step <= self.step and step != Step.WATCH}
         return frozenset(shown | {Step.WATCH} if self.has_outcome else shown)
 
     @property
@@ -207,7 +207,9 @@ class StripState:
     @property
     def cause(self) -> QuizState | None:
         """The question about the cause of an incident, once it is repaired."""
-        return next((each for each in self.quizzes if self.is_passed and each.quiz.name == CAUSE), None)
+        return next(
+            (state for state in self.quizzes if self.is_passed and state.quiz.name == CAUSE_QUIZ), None
+        )
 
     @property
     def knows_cause(self) -> bool:
@@ -332,7 +334,7 @@ class Aggregates:
 
 
 @dataclass(frozen=True, slots=True)
-class _Latest:
+class _LatestLesson:
     """The latest lesson of a learner."""
 
     number: str
@@ -421,7 +423,9 @@ def strip_of(owner: str, lesson: Lesson) -> StripState:
     return StripState(
         is_new=not is_begun,
         step=facts.step,
-        done=frozenset(step for step in STRIP if facts.done[step] and (step != Step.ACT or is_finished)),
+        done=frozenset(
+            step for step in STRIP_STEPS if facts.done[step] and (step != Step.ACT or is_finished)
+        ),
         prediction=prediction,
         scores=tuple(
             score_of(question, prediction)
@@ -455,26 +459,26 @@ def _block_state(progress: LessonProgress | None, lesson: Lesson, block: Block) 
 def steps_in(lesson: Lesson) -> tuple[Step, ...]:
     """The steps that a lesson has."""
     return tuple(
-        compress(STRIP, (lesson.predict, lesson.has_act, lesson.predict, lesson.has_questions, True))
+        compress(STRIP_STEPS, (lesson.predict, lesson.has_act, lesson.predict, lesson.has_questions, True))
     )
 
 
 def score_of(question: Question, prediction: Prediction) -> Score:
     result = prediction.measured.get(question.kind, {})
     answer, later = getattr(prediction, question.kind), prediction.changed.get(question.kind)
-    true = None
+    true_answer = None
     if result and question.kind == "number":
-        true = f"{tenths(result['value'])} {question.unit}".strip()
+        true_answer = f"{tenths(result['value'])} {question.unit}".strip()
     elif result and question.kind == "shape":
-        true = shapes.name_of(result["value"])
+        true_answer = shapes.name_of(result["value"])
     elif result:
-        true = next((choice.text for choice in question.choices if choice.is_right), "")
+        true_answer = next((choice.text for choice in question.choices if choice.is_right), "")
     return Score(
         question=question,
         yours=describe_prediction(question, answer),
         later=describe_prediction(question, later) if later is not None else "",
         last=answer if later is None else later,
-        true=true,
+        true=true_answer,
         message=result.get("message", ""),
         is_right=result.get("is_right"),
         misconception=result.get("misconception", ""),
@@ -519,27 +523,31 @@ def lesson_url_of(record: SandboxRecord) -> str:
 
 def class_rows(classroom: Classroom) -> list[LearnerRow]:
     """One row for each learner: those without progress for longest first, finished ones last."""
-    latest = _latest(classroom)
-    answers = _answers(classroom, latest)
-    hands = _hands(classroom)
+    latest = _load_latest(classroom)
+    answers = _load_answers(classroom, latest)
+    hands = _load_hands(classroom)
     members = classroom.attendees.values_list("pk", "learner_id", "name", "nickname")
     rows = [
-        _row(membership_id, owner, name or nickname, latest.get(owner), answers, hands.get(membership_id))
+        _build_row(
+            membership_id, owner, name or nickname, latest.get(owner), answers, hands.get(membership_id)
+        )
         for membership_id, owner, name, nickname in members
     ]
     return sorted(rows, key=_by_need)
 
 
-def _latest(classroom: Classroom) -> dict[str, _Latest]:
+def _load_latest(classroom: Classroom) -> dict[str, _LatestLesson]:
     """The latest lesson of each learner."""
-    own = LessonProgress.objects.filter(learner=OuterRef("learner")).order_by("-progressed_at", "-pk")
-    last = classroom.memberships.values(last=Subquery(own.values("pk")[:1]))
+    own_progress = LessonProgress.objects.filter(learner=OuterRef("learner")).order_by(
+        "-progressed_at", "-pk"
+    )
+    last = classroom.memberships.values(last=Subquery(own_progress.values("pk")[:1]))
     rows = LessonProgress.objects.filter(pk__in=last)
     values = rows.values_list("learner_id", "lesson", "step", "progressed_at", "need")
-    return {learner_id: _Latest(*fields) for learner_id, *fields in values}
+    return {learner_id: _LatestLesson(*fields) for learner_id, *fields in values}
 
 
-def _hands(classroom: Classroom) -> dict[int, RaisedHand]:
+def _load_hands(classroom: Classroom) -> dict[int, RaisedHand]:
     """The raised hands, by membership."""
     raised = Hand.objects.filter(membership__classroom=classroom, lowered_at=None)
     return {
@@ -550,33 +558,33 @@ def _hands(classroom: Classroom) -> dict[int, RaisedHand]:
     }
 
 
-def _answers(classroom: Classroom, latest: dict[str, _Latest]) -> _Answers:
+def _load_answers(classroom: Classroom, latest: dict[str, _LatestLesson]) -> _Answers:
     result = _Answers()
-    numbers = {each.number for each in latest.values()}
-    here = {"learner__memberships__classroom": classroom, "lesson__in": numbers}
-    answers = QuizAnswer.objects.filter(**here, is_right=False).order_by("answered_at")
+    numbers = {lesson.number for lesson in latest.values()}
+    filters = {"learner__memberships__classroom": classroom, "lesson__in": numbers}
+    answers = QuizAnswer.objects.filter(**filters, is_right=False).order_by("answered_at")
     for owner, number, misconception in answers.values_list("learner_id", "lesson", "misconception"):
         if owner in latest and latest[owner].number == number:
             result.answers[owner] = misconception
-    predictions = Prediction.objects.filter(**here)
+    predictions = Prediction.objects.filter(**filters)
     values = predictions.values_list("learner_id", "lesson", "measured", "choice", "number", "shape")
     lessons = {number: catalogue.current().numbered(number) for number in numbers}
     predicts = {number: lesson.predict for number, lesson in lessons.items() if lesson}
     for owner, number, measured, choice, predicted_number, shape in values:
         predict = predicts.get(number)
         if predict and owner in latest and latest[owner].number == number:
-            given: dict[str, Any] = {"choice": choice, "number": predicted_number, "shape": shape}
+            answers_by_kind: dict[str, Any] = {"choice": choice, "number": predicted_number, "shape": shape}
             first = predict.questions[0]
-            text = describe_prediction(first, given[first.kind])
-            result.predictions[owner] = (misconceptions_of(predict, given, measured), text)
+            text = describe_prediction(first, answers_by_kind[first.kind])
+            result.predictions[owner] = (misconceptions_of(predict, answers_by_kind, measured), text)
     return result
 
 
-def _row(
+def _build_row(
     membership_id: int,
     owner: str,
     nickname: str,
-    latest: _Latest | None,
+    latest: _LatestLesson | None,
     answers: _Answers,
     hand: RaisedHand | None,
 ) -> LearnerRow:
@@ -609,17 +617,19 @@ def aggregates(rows: list[LearnerRow]) -> Aggregates:
     """Summarise the rows without names, for the lesson that most learners are in."""
     lessons = Counter(row.lesson for row in rows if row.lesson)
     lesson = max(lessons, key=lambda lesson: (lessons[lesson], lesson.number)) if lessons else None
-    here = [row for row in rows if row.lesson is lesson and lesson is not None]
-    steps = Counter(row.step for row in here)
+    lesson_rows = [row for row in rows if row.lesson is lesson and lesson is not None]
+    steps = Counter(row.step for row in lesson_rows)
     return Aggregates(
         learners=len(rows),
         at_step=tuple(
-            (step, steps[step]) for step in (steps_in(lesson) if lesson else STRIP) if step.shown == step
+            (step, steps[step])
+            for step in (steps_in(lesson) if lesson else STRIP_STEPS)
+            if step.shown == step
         ),
         finished=steps[Step.DONE],
         lesson=lesson,
-        predictions=_most_common(row.prediction for row in here),
-        misconceptions=_most_common(tag for row in here for tag in row.misconceptions),
+        predictions=_most_common(row.prediction for row in lesson_rows),
+        misconceptions=_most_common(tag for row in lesson_rows for tag in row.misconceptions),
     )
 
 

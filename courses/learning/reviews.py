@@ -21,14 +21,14 @@ from courses.models import LessonProgress, Prediction, QuizAnswer, Review
 SCHEDULER = Scheduler(learning_steps=(), relearning_steps=(), enable_fuzzing=False)
 """Schedules reviews in whole days, without random variation."""
 
-NEW_DAY = timedelta(hours=20)
+REVIEW_LIMIT_PERIOD = timedelta(hours=20)
 """The period for which REVIEWS_PER_DAY applies. It is shorter than a day, so that learners can review a
 little earlier than the day before.
 """
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class ReviewQuestion:
     """A question of a finished lesson, and what FSRS knows about the learner's memory of it."""
 
     lesson: Lesson
@@ -36,31 +36,40 @@ class Asked:
     card: Card
 
 
-def due_questions(owner: str, now: datetime) -> list[Asked]:
+def due_questions(owner: str, now: datetime) -> list[ReviewQuestion]:
     """The questions to review now, the longest due first, and at most REVIEWS_PER_DAY a day."""
     due = sorted(
-        (asked for asked in _questions_of(owner) if asked.card.due <= now), key=lambda asked: asked.card.due
+        (question for question in _load_questions(owner) if question.card.due <= now),
+        key=lambda question: question.card.due,
     )
-    answered = Review.objects.filter(learner_id=owner, reviewed_at__gt=now - NEW_DAY).count() if due else 0
+    answered = (
+        Review.objects.filter(learner_id=owner, reviewed_at__gt=now - REVIEW_LIMIT_PERIOD).count()
+        if due
+        else 0
+    )
     return due[: max(0, REVIEWS_PER_DAY - answered)]
 
 
-def find_question(owner: str, lesson: str, name: str) -> Asked | None:
+def find_question(owner: str, lesson: str, name: str) -> ReviewQuestion | None:
     """The question with that name, if the learner has finished its lesson."""
     return next(
-        (each for each in _questions_of(owner) if (each.lesson.number, each.quiz.name) == (lesson, name)),
+        (
+            question
+            for question in _load_questions(owner)
+            if (question.lesson.number, question.quiz.name) == (lesson, name)
+        ),
         None,
     )
 
 
 @transaction.atomic
-def record_answer(*, owner: str, asked: Asked, chosen: Choice, now: datetime) -> None:
+def record_answer(*, owner: str, asked: ReviewQuestion, chosen: Choice, now: datetime) -> None:
     """Schedule the next review of the question. If it is not due, nothing changes."""
     current = find_question(owner, asked.lesson.number, asked.quiz.name)
     if current is None or current.card.due > now:
         return
     tries.add_review(owner, asked.lesson, asked.quiz, chosen, now)
-    card = _reviewed(current.card, now, is_right=chosen.is_right)
+    card = _review_card(current.card, now, is_right=chosen.is_right)
     assert card.stability is not None and card.difficulty is not None, "a reviewed card has both"
     Review.objects.update_or_create(
         learner_id=owner,
@@ -96,7 +105,7 @@ def _as_quiz(predict: Predict) -> Quiz | None:
     return Quiz(name, question.ask, choices, predict.because, predict.kind) if choices else None
 
 
-def _questions_of(owner: str) -> Iterator[Asked]:
+def _load_questions(owner: str) -> Iterator[ReviewQuestion]:
     """All questions of the lessons that the learner has finished."""
     progress = LessonProgress.objects.filter(learner_id=owner)
     finished = {row.lesson: row.finished_at for row in progress if row.finished_at is not None}
@@ -116,10 +125,10 @@ def _questions_of(owner: str) -> Iterator[Asked]:
                 card = Card(0, State.Review, None, row.stability, row.difficulty, row.due_at, row.reviewed_at)
             else:
                 knew = key not in missed and not (quiz.kind == "predict" and lesson.number in misjudged)
-                begun = finished[lesson.number]
-                card = _reviewed(Card(0, due=begun), begun, is_right=knew)
-            yield Asked(lesson, quiz, card)
+                finished_at = finished[lesson.number]
+                card = _review_card(Card(0, due=finished_at), finished_at, is_right=knew)
+            yield ReviewQuestion(lesson, quiz, card)
 
 
-def _reviewed(card: Card, now: datetime, *, is_right: bool) -> Card:
+def _review_card(card: Card, now: datetime, *, is_right: bool) -> Card:
     return SCHEDULER.review_card(card, Rating.Good if is_right else Rating.Again, now)[0]

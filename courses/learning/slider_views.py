@@ -22,12 +22,12 @@ async def slider(request: HtmxRequest, name: str) -> HttpResponse:
     """`at` has the index of a value for each setting, and `before` those of a run to compare with. The
     header Refresh says that the run has not ended. Without JavaScript, the result is a page of its own."""
     lessons = catalogue.current().lessons
-    found = [(lesson, each) for lesson in lessons for each in lesson.sliders if each.name == name]
-    if not found:
+    matches = [(lesson, block) for lesson in lessons for block in lesson.sliders if block.name == name]
+    if not matches:
         raise Http404(f"There is no slider {name}.")
-    lesson, slider = found[0]
-    position = _position(slider, request.GET.getlist("at")) or slider.start
-    before = _position(slider, request.GET.getlist("before"))
+    lesson, slider = matches[0]
+    position = _parse_position(slider, request.GET.getlist("at")) or slider.start
+    before = _parse_position(slider, request.GET.getlist("before"))
     owner, network = await sync_to_async(owner_of)(request.session), await network_of_visitor(request)
     state = await sandboxes.poll_experiment(*slider.build_run(position, lesson.files), owner, network)
     context: dict[str, object] = {"lesson": lesson, "slider": slider.moved_to(position), "state": state}
@@ -44,11 +44,13 @@ async def slider(request: HtmxRequest, name: str) -> HttpResponse:
     return response
 
 
-def _position(slider: Slider, indexes: Sequence[str]) -> tuple[str, ...]:
+def _parse_position(slider: Slider, indexes: Sequence[str]) -> tuple[str, ...]:
     """Return the values with these indexes, if there are any. Raises Http404."""
     if not indexes:
         return ()
     try:
-        return tuple(each.values[int(index)] for each, index in zip(slider.settings, indexes, strict=True))
+        return tuple(
+            setting.values[int(index)] for setting, index in zip(slider.settings, indexes, strict=True)
+        )
     except (ValueError, IndexError) as error:
         raise Http404("The slider has no such position.") from error

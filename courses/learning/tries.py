@@ -35,12 +35,12 @@ def add(owner: str, subject: str, question: str, given: Choice, *, since: dateti
     later. Without `since`, the time is unknown.
     """
     earlier = list(Try.objects.filter(learner_id=owner, subject=subject, is_review=False))
-    same = [each.is_right for each in earlier if each.question == question]
-    if any(same) or (len(same) >= TRIES_KEPT and not given.is_right):
+    outcomes = [row.is_right for row in earlier if row.question == question]
+    if any(outcomes) or (len(outcomes) >= TRIES_KEPT and not given.is_right):
         return
     now = timezone.now()
-    begun = max([since, *(each.created_at for each in earlier)]) if since else None
-    build(owner, subject, question, given, begun, now).save()
+    begun_at = max([since, *(row.created_at for row in earlier)]) if since else None
+    build(owner, subject, question, given, begun_at, now).save()
 
 
 def build(
@@ -63,7 +63,9 @@ def build(
 def add_prediction(prediction: Prediction, kind: str, given: Choice) -> None:
     """Record one answer of a prediction, once the cluster has decided it."""
     owner, lesson = prediction.learner_id, prediction.lesson
-    build(owner, lesson, prediction_key(kind), given, _opened(owner, lesson), prediction.created_at).save()
+    build(
+        owner, lesson, prediction_key(kind), given, _load_opened_at(owner, lesson), prediction.created_at
+    ).save()
 
 
 def add_review(owner: str, lesson: Lesson, quiz: Quiz, given: Choice, now: datetime) -> None:
@@ -74,13 +76,15 @@ def add_review(owner: str, lesson: Lesson, quiz: Quiz, given: Choice, now: datet
     row = build(owner, lesson.number, question, given, None, now)
     row.is_review = True
     row.save()
-    same = Try.objects.filter(learner_id=owner, subject=lesson.number, question=question, is_review=True)
-    same.filter(pk__in=list(same.order_by("-created_at").values_list("pk", flat=True)[TRIES_KEPT:])).delete()
+    reviews = Try.objects.filter(learner_id=owner, subject=lesson.number, question=question, is_review=True)
+    reviews.filter(
+        pk__in=list(reviews.order_by("-created_at").values_list("pk", flat=True)[TRIES_KEPT:])
+    ).delete()
 
 
 def add_check(owner: str, subject: str, result: Assessment, *, since: datetime | None = None) -> None:
     """Record the check of an exercise. The wrong answer is the first requirement that was not met."""
-    since = since or _opened(owner, subject)
+    since = since or _load_opened_at(owner, subject)
     if since and (result.results or result.is_passed):  # otherwise nothing was checked
         unmet = next((say for say, is_met in result.results if not is_met), result.message)
         add(owner, subject, part_key(0), Choice(unmet, result.is_passed), since=since)
@@ -98,11 +102,11 @@ def decided(parts: Sequence[Mapping[str, Any]]) -> tuple[bool, ...]:
 @transaction.atomic
 def add_parts(owner: str, lesson: Lesson, parts: Sequence[Mapping[str, Any]]) -> None:
     """Record the parts of a verdict that are done or have failed. Only the first new one has a time."""
-    opened = _opened(owner, lesson.number)
-    if opened is None:  # the learner was deleted or merged
+    opened_at = _load_opened_at(owner, lesson.number)
+    if opened_at is None:  # the learner was deleted or merged
         return
     prediction = Prediction.objects.filter(learner_id=owner, lesson=lesson.number).first()
-    since: datetime | None = prediction.created_at if prediction else opened
+    since: datetime | None = prediction.created_at if prediction else opened_at
     right = Try.objects.filter(learner_id=owner, subject=lesson.number, is_right=True)
     saved = set(right.values_list("question", flat=True))
     for index, is_done in enumerate(decided(parts)):
@@ -111,6 +115,6 @@ def add_parts(owner: str, lesson: Lesson, parts: Sequence[Mapping[str, Any]]) ->
             since = None
 
 
-def _opened(owner: str, lesson: str) -> datetime | None:
+def _load_opened_at(owner: str, lesson: str) -> datetime | None:
     rows = LessonProgress.objects.filter(learner_id=owner, lesson=lesson)
     return rows.values_list("opened_at", flat=True).first()

@@ -92,8 +92,8 @@ def explain(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     form = CardsForm(request.POST)
     if not form.is_valid():
         return strip_response(request, lesson, cards_form=form)
-    checked = form.cleaned_data
-    progress.check_cards(owner=owner, lesson=lesson, question=checked["question"], order=checked["card"])
+    data = form.cleaned_data
+    progress.check_cards(owner=owner, lesson=lesson, question=data["question"], order=data["card"])
     return strip_response(request, lesson)
 
 
@@ -108,8 +108,8 @@ def hint(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
 @require_POST
 def answer(request: HtmxRequest, module: str, slug: str, quiz: str) -> HttpResponse:
     _course, lesson = catalogue.lesson_or_404(module, slug)
-    asked = lesson.quiz(quiz)
-    if asked is None:
+    question = lesson.quiz(quiz)
+    if question is None:
         raise Http404(f"There is no quiz {quiz} in this lesson.")
     if progress.is_held_before_explaining(owner_of(request.session), lesson):
         return strip_response(request, lesson)
@@ -117,11 +117,11 @@ def answer(request: HtmxRequest, module: str, slug: str, quiz: str) -> HttpRespo
         is_passed=reports.strip_of(owner_of(request.session), lesson).is_passed
     ):
         return strip_response(request, lesson)
-    form = AnswerForm(request.POST, quiz=asked)
+    form = AnswerForm(request.POST, quiz=question)
     if not form.is_valid():
         return strip_response(request, lesson, quiz_forms={quiz: form})
     progress.answer_quiz(
-        owner=owner_of(request.session), lesson=lesson, quiz=asked, choice=form.cleaned_data["choice"]
+        owner=owner_of(request.session), lesson=lesson, quiz=question, choice=form.cleaned_data["choice"]
     )
     return strip_response(request, lesson, just_answered=quiz)
 
@@ -221,16 +221,16 @@ def skip(request: HtmxRequest, module: str) -> HttpResponse:
     """A test on a module. Learners who pass it can skip the module."""
     course_module = catalogue.module_or_404(module)
     data = request.POST if request.method == "POST" else None
-    asked = [
+    questions = [
         (lesson, quiz, AnswerForm(data, quiz=quiz, prefix=f"{lesson.number}-{quiz.name}"))
         for lesson, quiz in known.quizzes_of(course_module)
     ]
-    if not asked:
+    if not questions:
         raise Http404(f"The module {module} has no questions.")
-    context: dict[str, object] = {"module": course_module, "asked": asked}
-    if data is None or not all(form.is_valid() for _lesson, _quiz, form in asked):
+    context: dict[str, object] = {"module": course_module, "asked": questions}
+    if data is None or not all(form.is_valid() for _lesson, _quiz, form in questions):
         return render(request, "courses/lesson/skip.html", context)
-    answers = [(lesson, quiz.choices[form.cleaned_data["choice"]]) for lesson, quiz, form in asked]
+    answers = [(lesson, quiz.choices[form.cleaned_data["choice"]]) for lesson, quiz, form in questions]
     to_repeat = known.grade_test(owner=owner_of(request.session), module=course_module, answers=answers)
     if to_repeat:
         right = sum(chosen.is_right for _lesson, chosen in answers)
@@ -280,8 +280,8 @@ async def check(request: HtmxRequest, module: str, slug: str, *, is_again: bool 
         row = await sync_to_async(mastery.mastery_of)(owner, lesson)
         sandbox, variant = (row.sandbox, with_variant(lesson, row.seed).variant) if row else (None, None)
     else:
-        found = await sync_to_async(sandboxes.list_lesson_sandboxes)([owner], lesson.number)
-        sandbox, variant = next(iter(found), None), lesson.variant
+        sandbox_ids = await sync_to_async(sandboxes.list_lesson_sandboxes)([owner], lesson.number)
+        sandbox, variant = next(iter(sandbox_ids), None), lesson.variant
     answer: dict[str, object] = {"refusal": _("Your cluster is not ready yet. Try again in a moment.")}
     if sandbox is not None and variant is not None:
         try:
@@ -319,7 +319,7 @@ async def incident(request: HtmxRequest, module: str, slug: str, *, is_again: bo
             context["refusal"] = str(error)
         except ServerBusy:  # the page asks again
             pass
-    answers = [each async for each in QuizAnswer.objects.filter(learner=owner, lesson=lesson.number)]
+    answers = [answer async for answer in QuizAnswer.objects.filter(learner=owner, lesson=lesson.number)]
     context["report"] = incidents.report_of(solved, answers)
     return await sync_to_async(render)(request, "courses/lesson/_incident.html", context)
 

@@ -26,7 +26,7 @@ def lms_page(request: HttpRequest, classroom: Classroom) -> HttpResponse:
         "others": members.exclude(lms_member__is_enrolled=True).select_related("lms_member"),
         "choices": links.assigned(classroom).values(),
         "linked": set(classroom.assignments.exclude(line_item=None).values_list("pk", flat=True)),
-        "replacements": _replacements(request, classroom),
+        "replacements": _find_replacements(request, classroom),
     }
     return render(request, "courses/lti/class.html", context)
 
@@ -45,7 +45,9 @@ def refresh_now(request: HttpRequest, classroom: Classroom) -> HttpResponse:
 def move(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """Connect the course to a class that was prepared before, instead of the one that its launch created."""
     classroom = Classroom.objects.select_for_update().get(pk=classroom.pk)
-    replacements = {str(replacement.pk): replacement for replacement in _replacements(request, classroom)}
+    replacements = {
+        str(replacement.pk): replacement for replacement in _find_replacements(request, classroom)
+    }
     other = replacements.get(request.POST.get("to", ""))
     if other is None or not LmsCourse.objects.filter(classroom=classroom).update(
         classroom=other, roster_tried_at=None
@@ -58,7 +60,7 @@ def move(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     return redirect("courses:lms", other.pk)
 
 
-def _replacements(request: HttpRequest, classroom: Classroom) -> QuerySet[Classroom]:
+def _find_replacements(request: HttpRequest, classroom: Classroom) -> QuerySet[Classroom]:
     """Only classes that the user leads, because the course's instructors get access to them."""
     has_begun = classroom.memberships.filter(lms_member__isnull=False, last_visited_at__isnull=False).exists()
     if has_begun or not classroom.is_led_by(request.user):

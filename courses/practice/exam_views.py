@@ -18,26 +18,26 @@ from k8sarch.site.htmx import HtmxRequest
 @require_safe
 def practice(request: HtmxRequest) -> HttpResponse:
     """The tasks for the exam that was last chosen in this browser."""
-    owner, offered = owner_of(request.session), domains.exams()
-    if not offered:
+    owner, exams_by_name = owner_of(request.session), domains.exams()
+    if not exams_by_name:
         return render(request, "courses/practice/list.html")
-    if request.GET.get("exam") in offered:
+    if request.GET.get("exam") in exams_by_name:
         request.session["exam"] = request.GET["exam"]
-    exam = offered.get(request.session.get("exam", "")) or next(iter(offered.values()))
+    exam = exams_by_name.get(request.session.get("exam", "")) or next(iter(exams_by_name.values()))
     solved, by_domain = attempts.solved(owner), domains.tasks_of(exam)
-    tasks = [task for _domain, some in by_domain for task in some]
+    tasks = [task for _domain, domain_tasks in by_domain for task in domain_tasks]
     begun = ExerciseAttempt.objects.filter(learner_id=owner, exam=None)
     mocks = Sitting.objects.filter(learner_id=owner, name=exam.name).order_by("-pk")
     context = {
-        "exams": offered.values(),
+        "exams": exams_by_name.values(),
         "exam": exam,
         "domains": [
             (
                 domain,
-                [(task, task.exams[exam.name][1]) for task in some],
-                sum(task.slug in solved for task in some),
+                [(task, task.exams[exam.name][1]) for task in domain_tasks],
+                sum(task.slug in solved for task in domain_tasks),
             )
-            for domain, some in by_domain
+            for domain, domain_tasks in by_domain
         ],
         "tasks": tasks,
         "solved": solved & {task.slug for task in tasks},
@@ -61,7 +61,7 @@ def begin(request: HtmxRequest) -> HttpResponse:
 @never_cache
 @require_safe
 def page(request: HtmxRequest, exam_id: int) -> HttpResponse:
-    sitting = _own(request, exam_id)
+    sitting = _own_sitting_or_404(request, exam_id)
     if request.headers.get("Accept") == "application/json":  # the clock of an open page
         return JsonResponse({"seconds_left": sitting.seconds_left})
     return _render(request, sitting, "courses/practice/exam.html")
@@ -69,7 +69,7 @@ def page(request: HtmxRequest, exam_id: int) -> HttpResponse:
 
 @require_POST
 def end(request: HtmxRequest, exam_id: int) -> HttpResponse:
-    sitting = _own(request, exam_id)
+    sitting = _own_sitting_or_404(request, exam_id)
     exams.end(sitting)
     return redirect(sitting.url)
 
@@ -78,7 +78,7 @@ def end(request: HtmxRequest, exam_id: int) -> HttpResponse:
 async def grade(request: HtmxRequest, exam_id: int) -> HttpResponse:
     """Judge one more task of a mock exam that is over. The page asks again until all are judged. The learner
     can skip a task whose cluster cannot be judged."""
-    sitting, refusal = await sync_to_async(_own)(request, exam_id), ""
+    sitting, refusal = await sync_to_async(_own_sitting_or_404)(request, exam_id), ""
     attempt = await sitting.attempts.filter(result={}).afirst()
     if attempt is None or not sitting.is_over or sitting.class_exam_id:
         return HttpResponseClientRefresh() if request.htmx else redirect(sitting.url)
@@ -86,7 +86,7 @@ async def grade(request: HtmxRequest, exam_id: int) -> HttpResponse:
         await sync_to_async(verdicts.give_up)(attempt)
     else:
         try:
-            work = await attempts.final_work(attempt)
+            work = await attempts.collect_final_work(attempt)
             await verdicts.judge(attempt, work, attempt.learner_id, await network_of_visitor(request))
         except JobError as error:
             refusal = str(error)
@@ -94,19 +94,19 @@ async def grade(request: HtmxRequest, exam_id: int) -> HttpResponse:
     return await sync_to_async(_render)(request, sitting, template, refusal=refusal, refused=attempt.key)
 
 
-def _own(request: HtmxRequest, exam_id: int) -> Sitting:
+def _own_sitting_or_404(request: HtmxRequest, exam_id: int) -> Sitting:
     return get_object_or_404(Sitting, pk=exam_id, learner_id=owner_of(request.session))
 
 
-def _render(request: HtmxRequest, sitting: Sitting, template: str, **more: str) -> HttpResponse:
+def _render(request: HtmxRequest, sitting: Sitting, template: str, **extra: str) -> HttpResponse:
     tasks = exams.tasks_in(sitting)
     context = {
         "sitting": sitting,
         "tasks": tasks,
-        "opened": [task for task in tasks if not sitting.is_over and attempts.sandbox_of(task.attempt)],
+        "opened": [task for task in tasks if not sitting.is_over and attempts.find_sandbox(task.attempt)],
         "judged": sum(bool(task.attempt.result) for task in tasks),
         "score": exams.score_of(sitting),
         "solved": sum(task.attempt.is_passed for task in tasks),
         "passing": exams.PASSING_PERCENT,
     }
-    return render(request, template, context | more)
+    return render(request, template, context | extra)

@@ -80,7 +80,7 @@ def begin(*, owner: str, exam: Exam) -> Sitting:
     for exercise in domains.draw(exam, seen, Random()):
         attempts.begin(exam=mock, exercise=exercise)
     for old in learner.sittings.filter(class_exam=None).order_by("-pk")[EXAMS_KEPT:]:
-        sandboxes.remove(list(filter(None, map(attempts.sandbox_of, old.attempts.all()))))
+        sandboxes.remove(list(filter(None, map(attempts.find_sandbox, old.attempts.all()))))
         old.delete()
     return mock
 
@@ -96,7 +96,7 @@ def tasks_in(sitting: Sitting) -> list[ExamTask]:
     return [
         ExamTask(attempt, exercise, domains.domain_of(exercise, sitting.name))
         for attempt in sitting.attempts.order_by("pk")
-        if (exercise := attempts.exercise_of(attempt.exercise, attempt.version))
+        if (exercise := attempts.find_exercise(attempt.exercise, attempt.version))
     ]
 
 

@@ -18,7 +18,7 @@ from k8sarch.site.htmx import HtmxRequest
 @never_cache
 @require_safe
 def page(request: HtmxRequest, exercise: str) -> HttpResponse:
-    attempt = _attempt(request, exercise)
+    attempt = _attempt_or_404(request, exercise)
     if obstacle := secrecy.obstacle(attempt):
         sitting, reason = obstacle
         messages.info(request, reason)
@@ -31,30 +31,30 @@ def page(request: HtmxRequest, exercise: str) -> HttpResponse:
 
 @require_POST
 async def check(request: HtmxRequest, exercise: str) -> HttpResponse:
-    attempt, refusal = await sync_to_async(_attempt)(request, exercise), ""
+    attempt, refusal = await sync_to_async(_attempt_or_404)(request, exercise), ""
     try:
         if not attempt.is_passed:
             await attempts.assess(attempt, await network_of_visitor(request))
     except RequestError as error:
         refusal = str(error)
-    return await sync_to_async(_strip)(request, attempt, refusal)
+    return await sync_to_async(_render_strip)(request, attempt, refusal)
 
 
 @require_POST
 def hint(request: HtmxRequest, exercise: str) -> HttpResponse:
-    attempt = _attempt(request, exercise)
-    attempts.help_with(attempt)
-    return _strip(request, attempt)
+    attempt = _attempt_or_404(request, exercise)
+    attempts.reveal_next_hint(attempt)
+    return _render_strip(request, attempt)
 
 
 @require_POST
 def another(request: HtmxRequest, exercise: str) -> HttpResponse:
-    attempt = _attempt(request, exercise)
+    attempt = _attempt_or_404(request, exercise)
     attempts.take_next_variant(attempt)
     return redirect(attempt.url)
 
 
-def _attempt(request: HtmxRequest, key: str) -> ExerciseAttempt:
+def _attempt_or_404(request: HtmxRequest, key: str) -> ExerciseAttempt:
     """The learner's attempt. Forms are refused for the task of an exam, and during one. Raises Http404."""
     attempt, is_form = attempts.find(owner_of(request.session), key), request.method == "POST"
     if attempt is None or (is_form and (attempt.exam_id or secrecy.obstacle(attempt))):
@@ -62,22 +62,25 @@ def _attempt(request: HtmxRequest, key: str) -> ExerciseAttempt:
     return attempts.saved(attempt) if is_form else attempt
 
 
-def _strip(request: HtmxRequest, attempt: ExerciseAttempt, refusal: str = "") -> HttpResponse:
+def _render_strip(request: HtmxRequest, attempt: ExerciseAttempt, refusal: str = "") -> HttpResponse:
     if not request.htmx:
         return redirect(attempt.url)
     return render(request, "courses/practice/_exercise_strip.html", {**_context(attempt), "refusal": refusal})
 
 
 def _context(attempt: ExerciseAttempt) -> dict[str, object]:
-    exercise, variant = attempts.exercise_of(attempt.exercise, attempt.version), attempts.variant_of(attempt)
+    exercise, variant = (
+        attempts.find_exercise(attempt.exercise, attempt.version),
+        attempts.variant_of(attempt),
+    )
     assert exercise is not None, "it has a variant"
-    of_lesson = attempts.lesson_of(attempt.exercise)
+    lesson = attempts.lesson_of(attempt.exercise)
     return {
         "attempt": attempt,
         "following": attempt.exam and attempt.exam.attempts.filter(pk__gt=attempt.pk).first(),
-        "about": of_lesson or exercise,
-        "of_lesson": of_lesson,
-        "picture": of_lesson or variant,
+        "about": lesson or exercise,
+        "of_lesson": lesson,
+        "picture": lesson or variant,
         "task": variant,
         "hints": variant.hints[: attempt.hints],
         "to_read": list(filter(None, map(catalogue.current().numbered, exercise.lessons))),

@@ -18,7 +18,7 @@ from k8sarch.sandbox.checks.exercises import Assessment
 
 # A cluster stands still once its page is left, so a repair may not have taken effect. This is the kubelet's
 # longest back-off.
-AFTER_LAST_COMMAND = minutes(5)
+SETTLE_TIME = minutes(5)
 
 
 async def judge(
@@ -28,21 +28,21 @@ async def judge(
     if work is None or not work[1].lines:
         await sync_to_async(_store)(attempt, Assessment(False, _("Nothing was done in this task."), ()))
         return
-    if await sync_to_async(attempts.exercise_of)(attempt.exercise, attempt.version) is None:
+    if await sync_to_async(attempts.find_exercise)(attempt.exercise, attempt.version) is None:
         raise sandboxes.JobFailed(_("The exercise no longer exists."))
     (source, tape), criteria = work, (await sync_to_async(attempts.variant_of)(attempt)).criteria
     assess = partial(sandboxes.assess_tape, criteria=criteria, source=source, owner=owner, network=network)
-    found, later = await assess(tape), tape.lines[-1][0] + AFTER_LAST_COMMAND
-    if not found.is_passed and tape.end < later:
+    assessment, settled_at = await assess(tape), tape.lines[-1][0] + SETTLE_TIME
+    if not assessment.is_passed and tape.end < settled_at:
         with suppress(sandboxes.JobFailed):
-            settled = await assess(replace(tape, end=later))
-            found = settled if settled.is_passed else found
-    doubt = {}
-    if not found.is_passed and tape.release != release():
-        doubt["failure"] = _(
+            settled = await assess(replace(tape, end=settled_at))
+            assessment = settled if settled.is_passed else assessment
+    caveat = {}
+    if not assessment.is_passed and tape.release != release():
+        caveat["failure"] = _(
             "The site was updated before this was checked. The commands may have had another effect then."
         )
-    await sync_to_async(_store)(attempt, found, **doubt)
+    await sync_to_async(_store)(attempt, assessment, **caveat)
 
 
 def give_up(attempt: ExerciseAttempt, reason: str = "") -> None:
@@ -50,13 +50,13 @@ def give_up(attempt: ExerciseAttempt, reason: str = "") -> None:
     _store(attempt, Assessment(False, _("This task could not be checked."), ()), failure=reason)
 
 
-def _store(attempt: ExerciseAttempt, found: Assessment, **more: str) -> None:
+def _store(attempt: ExerciseAttempt, assessment: Assessment, **extra: str) -> None:
     assert attempt.exam is not None, "only the tasks of exams get verdicts"
     # The list of practice tasks shows `solved_at`, which would tell the result of a class's exam.
     is_mock = attempt.exam.class_exam_id is None
-    solved = timezone.now() if found.is_passed and is_mock else None
-    message = found.message.removeprefix("Not yet. ")
-    result = {**asdict(found), "message": message, "release": release(), **more}
+    solved_at = timezone.now() if assessment.is_passed and is_mock else None
+    message = assessment.message.removeprefix("Not yet. ")
+    result = {**asdict(assessment), "message": message, "release": release(), **extra}
     unchanged = Sitting.objects.filter(pk=attempt.exam.pk, ends_at=attempt.exam.ends_at)  # not reopened
-    waiting = ExerciseAttempt.objects.filter(pk=attempt.pk, result={}, exam__in=unchanged)
-    waiting.update(result=result, solved_at=solved)
+    unjudged = ExerciseAttempt.objects.filter(pk=attempt.pk, result={}, exam__in=unchanged)
+    unjudged.update(result=result, solved_at=solved_at)

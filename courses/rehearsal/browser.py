@@ -21,7 +21,7 @@ TOKEN = re.compile(rb'name="csrfmiddlewaretoken" value="([^"]+)"')
 ASSET = re.compile(
     rb'<(?:link\s+rel="(?:stylesheet|icon|modulepreload)"\s+href|script[^>]*\ssrc)="(/static/[^"]+)"'
 )
-IMPORTED = re.compile(rb"""\b(?:from|import) ?["'](\.[^"']+\.js)["']""")
+JS_IMPORT = re.compile(rb"""\b(?:from|import) ?["'](\.[^"']+\.js)["']""")
 MESSAGE_BYTES_MAX = 8 * 1024 * 1024
 TIMEOUT = 60.0  # real seconds for one response
 REDIRECTS_MAX = 5
@@ -77,19 +77,19 @@ class Browser:
         body = urlencode({"csrfmiddlewaretoken": self.token, **fields}, doseq=True).encode()
         return await self._follow_redirects(await self._request("POST", path, body, htmx=htmx))
 
-    async def assets(self, page: Page) -> int:
+    async def fetch_assets(self, page: Page) -> int:
         """Fetch the page's styles and scripts that are not cached yet, with the modules that they import.
         Returns how many.
         """
-        before, wanted = len(self.fetched), [path.decode() for path in ASSET.findall(page.body)]
-        while wanted:
-            path = wanted.pop(0)
+        count_before, pending = len(self.fetched), [path.decode() for path in ASSET.findall(page.body)]
+        while pending:
+            path = pending.pop(0)
             if path not in self.fetched:
                 self.fetched.add(path)
                 asset = await self._request("GET", path)
                 if path.endswith(".js"):
-                    wanted += [urljoin(path, match.decode()) for match in IMPORTED.findall(asset.body)]
-        return len(self.fetched) - before
+                    pending += [urljoin(path, match.decode()) for match in JS_IMPORT.findall(asset.body)]
+        return len(self.fetched) - count_before
 
     async def _follow_redirects(self, page: Page) -> Page:
         """Return the page at the end of the redirects, and keep its CSRF token. Raises Refused."""

@@ -77,7 +77,7 @@ def _invent_work(member: Membership, index: int, started: list[Assignment], now:
         gives_up = habit == STUCK and is_recent
         if lesson := catalogue.current().numbered(assignment.lesson):
             learner.do_lesson(lesson, gives_up=gives_up)
-        elif exercise := attempts.exercise_of(assignment.exercise):
+        elif exercise := attempts.find_exercise(assignment.exercise):
             learner.do_exercise(exercise.slug, exercise.variant(0), gives_up=gives_up)
         visits.append(learner.now)
         learner.now += timedelta(days=rng.uniform(3, 21))

@@ -31,7 +31,7 @@ from courses.models import (
     TaskPass,
 )
 
-FAILURES = 3  # after which a learner gives up
+FAILURES_MAX = 3  # after which a learner gives up
 
 
 def cards_of(lesson: Lesson) -> list[Card]:
@@ -57,25 +57,25 @@ class InventedLearner:
         return self.rng.random() < 1 / (1 + exp(difficulty - self.ability - bonus))
 
     def choose(self, question: str, choices: Sequence[Choice], bonus: float = 0) -> Choice:
-        wrong = [each for each in choices if not each.is_right]
+        wrong = [choice for choice in choices if not choice.is_right]
         if not wrong or self.knows(question, bonus):
-            return next(each for each in choices if each.is_right)
+            return next(choice for choice in choices if choice.is_right)
         return self.rng.choices(wrong, [0.3**index for index in range(len(wrong))])[0]
 
     def guess(self, lesson: Lesson, question: Question) -> tuple[Any, Any]:
         """Return an answer to a prediction, and the value that the cluster would measure."""
         if question.kind == "choice":
             return self.choose(question.ask, question.choices, -1).text, True
-        true: Any = question.nominal
+        true_value: Any = question.nominal
         wrong: list[Any] = [*dict(question.misconceptions), self.rng.choice(question.marks)]
         if question.kind == "shape":
             wrong = list(shapes.choices_for(question, catalogue.current().clusters[lesson.cluster]))
-            true = min(wrong, key=lambda shape: shapes.why_wrong(question.wrong, shape))
-        return true if self.knows(question.ask, -1) else self.rng.choice(wrong), true
+            true_value = min(wrong, key=lambda shape: shapes.why_wrong(question.wrong, shape))
+        return true_value if self.knows(question.ask, -1) else self.rng.choice(wrong), true_value
 
     def do_lesson(self, lesson: Lesson, *, gives_up: bool) -> None:
-        own = {"learner_id": self.owner, "lesson": lesson.number}
-        row = LessonProgress(**own, opened_at=self.now, acted=True, step=Step.ACT)
+        row_keys = {"learner_id": self.owner, "lesson": lesson.number}
+        row = LessonProgress(**row_keys, opened_at=self.now, acted=True, step=Step.ACT)
         if lesson.predict:
             self._predict(lesson, lesson.predict)
         if lesson.task:
@@ -95,7 +95,7 @@ class InventedLearner:
             row.step, row.finished_at = Step.DONE, self.now
         row.progressed_at, row.active_seconds = self.now, (self.now - row.opened_at).seconds
         marks = [kind for kind in lesson.marks if not gives_up or kind == "predicted"]
-        self.rows += [row, *(Mark(**own, kind=kind, earned_at=self.now) for kind in marks)]
+        self.rows += [row, *(Mark(**row_keys, kind=kind, earned_at=self.now) for kind in marks)]
 
     def do_exercise(self, slug: str, variant: Variant, *, gives_up: bool) -> None:
         row = ExerciseAttempt(
@@ -108,27 +108,30 @@ class InventedLearner:
 
     def review(self, lesson: Lesson) -> None:
         for quiz in lesson.general_quizzes:
-            given = self.choose(quiz.ask, quiz.choices, 1.5)
-            row = tries.build(self.owner, lesson.number, tries.quiz_key(quiz), given, None, self.now)
+            choice = self.choose(quiz.ask, quiz.choices, 1.5)
+            row = tries.build(self.owner, lesson.number, tries.quiz_key(quiz), choice, None, self.now)
             row.is_review = True
             self.rows.append(row)
 
-    def _try(self, subject: str, question: str, given: Choice, seconds: int) -> None:
-        begun, self.now = self.now, self.now + timedelta(seconds=seconds * self.rng.uniform(0.4, 2))
-        self.rows.append(tries.build(self.owner, subject, question, given, begun, self.now))
+    def _try(self, subject: str, question: str, choice: Choice, seconds: int) -> None:
+        started_at, self.now = self.now, self.now + timedelta(seconds=seconds * self.rng.uniform(0.4, 2))
+        self.rows.append(tries.build(self.owner, subject, question, choice, started_at, self.now))
 
     def _predict(self, lesson: Lesson, predict: Predict) -> None:
         row = Prediction(learner_id=self.owner, lesson=lesson.number, created_at=self.now, is_right=True)
         for question in predict.questions:
             answer, value = self.guess(lesson, question)
-            is_right, tag = progress.grade(question, answer, value)
+            is_right, misconception = progress.grade(question, answer, value)
             self._try(
-                lesson.number, tries.prediction_key(question.kind), Choice(str(answer), is_right, tag), 60
+                lesson.number,
+                tries.prediction_key(question.kind),
+                Choice(str(answer), is_right, misconception),
+                60,
             )
             setattr(row, question.kind, answer)
             result = {"value": value, "begun": 0, "at": 0, "message": "invented for the demo"}
-            row.measured[question.kind] = {**result, "is_right": is_right, "misconception": tag}
-            row.is_right, row.misconception = row.is_right and is_right, row.misconception or tag
+            row.measured[question.kind] = {**result, "is_right": is_right, "misconception": misconception}
+            row.is_right, row.misconception = row.is_right and is_right, row.misconception or misconception
         self.rows.append(row)
 
     def _do_task(self, lesson: Lesson, task: Task, *, gives_up: bool) -> None:
@@ -147,8 +150,8 @@ class InventedLearner:
             )
 
     def _check(self, subject: str, variant: Variant, *, gives_up: bool) -> None:
-        unmet = [each.say for each in variant.criteria.requirements if not each.is_harm]
-        for _ in range(FAILURES if gives_up else not self.knows(subject, 0.5)):
+        unmet = [requirement.say for requirement in variant.criteria.requirements if not requirement.is_harm]
+        for _ in range(FAILURES_MAX if gives_up else not self.knows(subject, 0.5)):
             self._try(subject, tries.part_key(0), Choice(self.rng.choice(unmet), False), 240)
         if not gives_up:
             self._try(subject, tries.part_key(0), Choice("", True), 300)
@@ -160,8 +163,8 @@ class InventedLearner:
         wrong = (
             [] if self.knows(lesson.explain.ask) else [Choice(self.rng.choice(cards[1:])["message"], False)]
         )
-        for given in (*wrong, Choice("", True)):
-            self._try(lesson.number, tries.CARDS, given, 70)
+        for choice in (*wrong, Choice("", True)):
+            self._try(lesson.number, tries.CARDS, choice, 70)
         row = ChainAttempt(
             learner_id=self.owner, lesson=lesson.number, cards=cards, is_right=True, created_at=self.now
         )
@@ -169,12 +172,12 @@ class InventedLearner:
         self.rows.append(row)
 
     def _answer(self, lesson: Lesson, quiz: Quiz) -> None:
-        right = next(each for each in quiz.choices if each.is_right)
-        given = dict.fromkeys([self.choose(quiz.ask, quiz.choices), right])
-        for choice in given:
+        right = next(choice for choice in quiz.choices if choice.is_right)
+        choices = dict.fromkeys([self.choose(quiz.ask, quiz.choices), right])
+        for choice in choices:
             self._try(lesson.number, tries.quiz_key(quiz), choice, 35)
         row = QuizAnswer(learner_id=self.owner, lesson=lesson.number, quiz=quiz.name, choice=right.text)
-        row.is_right, row.tries, row.answered_at = True, len(given), self.now
+        row.is_right, row.tries, row.answered_at = True, len(choices), self.now
         self.rows.append(row)
 
     def save(self) -> None:
@@ -183,7 +186,7 @@ class InventedLearner:
         for row in self.rows:
             by_model[type(row)].append(row)
         for model, rows in by_model.items():
-            if any(getattr(each, "auto_now_add", False) for each in model._meta.fields):
+            if any(getattr(column, "auto_now_add", False) for column in model._meta.fields):
                 for row in rows:
                     row.save_base(raw=True)
             else:

@@ -21,7 +21,7 @@ from courses.catalogue.questions import Quiz
 from courses.rehearsal.browser import Browser, Page, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket, open_htmx_sockets
 from courses.rehearsal.stage import SocketClosed, Stage
-from k8sarch.cluster import typed_in
+from k8sarch.cluster import extract_typed_text
 from k8sarch.explain.script import PLACEHOLDER, Execute, Wait, parse_script
 
 OFFER = re.compile(r'class="class-bar-offer is-(\w+)"\s+action="(/class/offers/\d+/)"')
@@ -31,7 +31,7 @@ QUESTION = re.compile(r'name="question" value="(\d+)"')
 PICKS = re.compile(r'data-picks="([^"]+)"')
 CARD = re.compile(r'name="card" value="(\d+)">.*?<span>(.*?)</span>', re.DOTALL)
 STEP = re.compile(r'<li data-shape="[^"]*">.*?<span>(.*?)</span>', re.DOTALL)
-OPENING_MAX = 60.0  # real seconds
+OPEN_TIMEOUT = 60.0  # real seconds
 IDLE_PERIOD = 0.25  # real seconds between two looks at the page while waiting
 
 Failures = (OSError, TimeoutError, Refused, SocketClosed, WebSocketException)
@@ -76,7 +76,7 @@ class Person:
 
     async def open(self) -> None:
         """Open the lesson's page, its cluster and the class bar."""
-        async with asyncio.timeout(OPENING_MAX):
+        async with asyncio.timeout(OPEN_TIMEOUT):
             page = await self.browser.get(self.path)
             await self.stage.open(self.browser, f"/ws{self.path}")
             await self.open_class_bar(page)
@@ -119,8 +119,8 @@ class Person:
 
     async def idle_while(self, condition: Callable[[], bool], seconds: float = math.inf) -> None:
         """Only answer offers while `condition()` is true, for `seconds` of thinking at most."""
-        until = time.monotonic() + self.patience * seconds
-        while condition() and time.monotonic() < until:
+        deadline = time.monotonic() + self.patience * seconds
+        while condition() and time.monotonic() < deadline:
             if self.stage.closed:
                 raise SocketClosed(self.stage.closed)
             await asyncio.sleep(IDLE_PERIOD)
@@ -141,15 +141,15 @@ class Person:
         request: dict[str, Any] = {"do": "predict"}
         for question in self.lesson.predict.questions:
             if question.kind == "choice":
-                fitting = [choice.text for choice in question.choices if choice.is_right == is_right]
-                request["choice"] = self.rng.choice(fitting)
+                candidates = [choice.text for choice in question.choices if choice.is_right == is_right]
+                request["choice"] = self.rng.choice(candidates)
             elif question.kind == "number":
                 wrong = [number for number, _ in question.misconceptions] or [
                     question.smallest,
                     question.largest,
                 ]
-                near = round(question.nominal * self.rng.uniform(0.95, 1.05))
-                number = near if is_right else self.rng.choice(wrong)
+                estimate = round(question.nominal * self.rng.uniform(0.95, 1.05))
+                number = estimate if is_right else self.rng.choice(wrong)
                 request["number"] = max(question.smallest, min(number, question.largest))
             else:
                 request["shape"] = self.shape(question.among[0])
@@ -159,8 +159,10 @@ class Person:
         """A random shape in the picture that matches the pattern."""
         table = pattern.partition("/")[0]
         names = sorted(self.stage.tables.get(table, {})) or ["cp-1"]
-        fitting = [name for name in names if re.match(pattern.replace("*", ".*"), f"{table}/{name}")] or names
-        return f"{table}/{self.rng.choice(fitting)}"
+        matching = [
+            name for name in names if re.match(pattern.replace("*", ".*"), f"{table}/{name}")
+        ] or names
+        return f"{table}/{self.rng.choice(matching)}"
 
     async def act(self, line: str) -> None:
         """Send a command of a script in the way the page's controls do."""
@@ -174,7 +176,7 @@ class Person:
             await self.move(" ".join(words[1:]))
         elif words == ["solved"]:
             await self.browser.post(f"{self.path}check/", {})
-        elif typed := typed_in(line):
+        elif typed := extract_typed_text(line):
             await self.stage.send({"do": "kubectl", "line": typed})
         elif words[:2] == ["machine", "add"]:
             await self.stage.send({"do": "add_worker", "zone": words[3].removeprefix("zone=")})
@@ -279,8 +281,8 @@ class Person:
         """The shapes that the form with this address offers, in random order. Picks after the right one are
         ignored."""
         page = (await self.browser.get(f"{self.path}strip/")).text
-        offered = PICKS.search(page.partition(address)[2].partition("</form>")[0])
-        shapes = offered[1].split() if offered else []
+        match = PICKS.search(page.partition(address)[2].partition("</form>")[0])
+        shapes = match[1].split() if match else []
         return self.rng.sample(shapes, len(shapes))
 
     async def explain(self, tries: int) -> None:
@@ -311,8 +313,8 @@ class Person:
 
     async def answer(self, quiz: Quiz, *, is_right: bool) -> None:
         """Answer a quiz."""
-        fitting = [index for index, choice in enumerate(quiz.choices) if choice.is_right == is_right]
-        choice = str(self.rng.choice(fitting))
+        candidates = [index for index, choice in enumerate(quiz.choices) if choice.is_right == is_right]
+        choice = str(self.rng.choice(candidates))
         await self.browser.post(f"{self.path}answer/{quiz.name}/", {"choice": choice})
 
     # In the class

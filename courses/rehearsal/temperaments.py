@@ -22,9 +22,9 @@ HAND_SECONDS = 120  # of thinking; after that the learner goes on without an ans
 
 
 async def careful(person: Person) -> None:
-    for of in ("machines/worker-2", "part:timers", "nodes/worker-2"):
+    for target in ("machines/worker-2", "part:timers", "nodes/worker-2"):
         await person.think(2, 5)
-        await person.look(of)
+        await person.look(target)
     await person.predict(is_right=True)
 
 

@@ -21,7 +21,7 @@ from courses.catalogue.lesson import Lesson, Task
 from courses.learning.reports import Score
 from courses.models import MarkKind, Step
 from k8sarch import components
-from k8sarch.cluster import command_from, typed_in
+from k8sarch.cluster import extract_typed_text, parse_command
 from k8sarch.diagrams import figure_svg
 from k8sarch.explain.script import PLACEHOLDER
 
@@ -123,7 +123,7 @@ def solution(task: Task) -> list[tuple[str, bool]]:
         if line.startswith(("say ", "solved")) or "{accident}" in line:
             continue
         is_typed = not line.startswith(("fault ", "heal ", "move "))
-        text = typed_in(line) or line if is_typed else f"{command_from(line).describe()}."
+        text = extract_typed_text(line) or line if is_typed else f"{parse_command(line).describe()}."
         steps.append((PLACEHOLDER.sub(describe_placeholder, text), is_typed))
     return steps
 
@@ -199,7 +199,7 @@ register.filter("in_clock", formats.in_clock)
 register.filter("offered", shapes.choices_for)
 register.filter("shape_name", shapes.name_of)
 register.filter("why_wrong", shapes.why_wrong)
-register.filter("shape_in", shapes.in_sentence)
+register.filter("shape_in", shapes.pattern_from_sentence)
 
 
 @register.filter

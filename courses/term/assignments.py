@@ -75,7 +75,7 @@ def _current_title(lesson: str, exercise: str) -> str:
     if lesson:
         found = catalogue.current().numbered(lesson)
         return f"{found.number} {found.title}" if found else ""
-    task = attempts.exercise_of(exercise)
+    task = attempts.find_exercise(exercise)
     return task.title if task else ""
 
 

@@ -135,7 +135,7 @@ def serve(options: argparse.Namespace, demo: DemoClass | None) -> int:
     if settings.IS_SHARDED:
         from k8sarch.cli import shared_site  # Redis is slow to import
 
-    warm_up_steps = warming.warming_up(warming.expected_lessons() if options.warm_up else [])
+    warm_up_steps = warming.warm_up(warming.expected_lessons() if options.warm_up else [])
 
     def start_background_work() -> None:
         background.server_started.send(Server)

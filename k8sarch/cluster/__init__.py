@@ -72,9 +72,9 @@ from .commands import (
     Say,
     Script,
     Solved,
-    command_from,
-    command_typed,
-    typed_in,
+    extract_typed_text,
+    parse_command,
+    parse_typed_command,
 )
 from .controllers.facts import (
     EvictionCancelled,
@@ -319,8 +319,8 @@ __all__ = [
     "WorldSnapshot",
     "ZoneStateChanged",
     "changes_nothing",
-    "command_from",
-    "command_typed",
+    "parse_command",
+    "parse_typed_command",
     "condition_status",
     "cost",
     "discovery_document",
@@ -349,7 +349,7 @@ __all__ = [
     "parse_tape",
     "toleration_seconds",
     "transitions",
-    "typed_in",
+    "extract_typed_text",
     "split_session_line",
     "value_at",
 ]

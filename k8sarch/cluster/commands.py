@@ -50,7 +50,7 @@ class Command:
     sender: ClassVar[Sender] = "learner"
 
     def line(self) -> str:
-        """Return the text form. The inverse is `command_from`."""
+        """Return the text form. The inverse is `parse_command`."""
         raise NotImplementedError
 
     def describe(self) -> str:
@@ -350,7 +350,7 @@ class ByColleague(ByInstructor):
         return f"A colleague{self.command.describe().removeprefix('You')}"
 
 
-def command_from(line: str) -> Command:
+def parse_command(line: str) -> Command:
     """Parse the text form of a command. Raises CommandError."""
     if len(line) > LINE_MAX or "\n" in line or "\r" in line:
         raise CommandError(f"A command is one line of at most {LINE_MAX} characters.")
@@ -378,7 +378,7 @@ def command_from(line: str) -> Command:
         case ["machine", "remove", name]:
             return RemoveMachine(name)
         case ["instructor", verb, *_] if verb != "instructor":
-            return ByInstructor(command_from(line.strip().removeprefix("instructor").strip()))
+            return ByInstructor(parse_command(line.strip().removeprefix("instructor").strip()))
         case ["api", call, "HANGUP"] if _is_call_number(call):
             return HangUp(int(call))
         case ["api", call, method, path, content_type, *rest] if _is_call_number(call):
@@ -390,7 +390,7 @@ def command_from(line: str) -> Command:
     )
 
 
-def command_typed(text: str) -> Kubectl | Script:
+def parse_typed_command(text: str) -> Kubectl | Script:
     """Return the command for what was typed into the terminal, where `kubectl` can be left out."""
     text = text.strip()
     if begins_program(text):
@@ -400,7 +400,7 @@ def command_typed(text: str) -> Kubectl | Script:
     return Script(text) if "\n" in text else Kubectl(text)
 
 
-def typed_in(line: str) -> str:
+def extract_typed_text(line: str) -> str:
     """Return what was typed into the terminal for a command on a tape, or ""."""
     line = line.removeprefix(f"{ByInstructor.verb} ")
     if line.startswith(f"{Script.verb} "):

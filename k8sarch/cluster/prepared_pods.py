@@ -52,13 +52,13 @@ def daemon_pods(document: Document, nodes: tuple[str, ...]) -> list[Document]:
 
 def mirror_pods(node: Document, manifests: dict[str, str]) -> list[Document]:
     """Return the mirror pods of a node. `manifests`: path → content."""
-    found = []
+    pods = []
     for path, text in manifests.items():
         pod = parse_manifest(text, path, node["metadata"]["name"])
         assert not isinstance(pod, str), pod
         worker = running(pod)
-        found.append(with_status(mirror_pod(worker, as_stored(node)), worker))
-    return found
+        pods.append(with_status(mirror_pod(worker, as_stored(node)), worker))
+    return pods
 
 
 def as_stored(document: Document) -> Document:
@@ -69,14 +69,16 @@ def as_stored(document: Document) -> Document:
 def bound(pod: Document, node: str, rng: Rng) -> Document:
     """Return a new pod after admission and scheduling."""
     spec = with_token(pod["spec"], rng)
-    own = spec["tolerations"]
-    missing = [each for each in DEFAULTS if not any(tolerates(other, each["key"]) for other in own)]
+    tolerations = spec["tolerations"]
+    missing = [
+        default for default in DEFAULTS if not any(tolerates(other, default["key"]) for other in tolerations)
+    ]
     spec = {
         **spec,
         "nodeName": node,
         "priority": SYSTEM_CLASSES[spec["priorityClassName"]],
         "preemptionPolicy": "PreemptLowerPriority",
-        "tolerations": [*own, *missing],
+        "tolerations": [*tolerations, *missing],
     }
     name = generated_name(pod["metadata"]["generateName"], rng)
     return {**pod, "metadata": {**pod["metadata"], "name": name}, "spec": spec}

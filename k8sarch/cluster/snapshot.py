@@ -133,7 +133,7 @@ class Writer(pickle.Pickler):
         self.dispatch_table = (
             copyreg.dispatch_table
             | dict.fromkeys(IMMUTABLE_TYPES, self.share)
-            | dict.fromkeys((*DOCUMENTS, *CONTAINERS, *DEEP_CONTAINERS), self.write_in_part)
+            | dict.fromkeys((*DOCUMENTS, *CONTAINERS, *DEEP_CONTAINERS), self.write_partly_shared)
             | {Shared: self.share_container}
         )
 
@@ -146,7 +146,7 @@ class Writer(pickle.Pickler):
         """Share a document, or a container that was copied for this snapshot."""
         return self.share(marker.value)
 
-    def write_in_part(self, instance: Any) -> tuple[Any, ...]:
+    def write_partly_shared(self, instance: Any) -> tuple[Any, ...]:
         """Write an object, and share its documents and the content of its containers."""
         state = attributes_of(instance)  # the parts of a process that has ended have none
         for name in DOCUMENTS.get(type(instance), ()):

@@ -10,7 +10,7 @@ from typing import Any
 from .api.document import Document
 from .api.schema import RELEASE
 from .apiserver.flow_control.work import SPEED
-from .commands import ByColleague, CommandError, StartFault, command_from
+from .commands import ByColleague, CommandError, StartFault, parse_command
 from .faults import Fault
 from .installation.versions import VERSIONS
 from .kernel.clock import Instant, parse_duration, seconds
@@ -23,12 +23,12 @@ WORKERS_MAX = 8
 WORKERS_HARD_MAX = 200
 ZONES_MAX = 3
 APPS = ("shop", "none")
-HIDDEN = ("", "machines")
+HIDDEN_CHOICES = ("", "machines")
 SYSTEM_PODS = ("", "dns", "all")
-STARTS = ("cluster", "machines")
+START_CHOICES = ("cluster", "machines")
 RATE_MAX = 40
 ETCD_QUOTA_MAX = 8192  # MiB; the largest that etcd recommends
-CERTIFICATES_MAX = 365 * 24 * 3600
+CERTIFICATE_LIFETIME_MAX = 365 * 24 * 3600
 PAST_MAX = 40  # commands
 ACCIDENTS_MAX = 10
 ROUNDS_MAX = 10
@@ -68,7 +68,7 @@ class ClusterSpec:
     hidden: str = ""
     system_pods: str = ""  # which of them pages and checks see; see explain/scope.py
     warm_up: int = 30  # seconds of cluster time before the learner arrives
-    certificates: int = CERTIFICATES_MAX  # seconds until those of the control plane expire
+    certificates: int = CERTIFICATE_LIFETIME_MAX  # seconds until those of the control plane expire
     api_seats: int = 600  # requests that an API server executes at once
     api_speed: int = SPEED  # objects that it lists per second
     start: str = "cluster"  # with "machines", Kubernetes is not installed
@@ -148,17 +148,17 @@ def parse_spec(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
         ("api_seats", 3, 6_000),
         ("api_speed", 10, SPEED),
         ("seed", 0, 2**31 - 1),
-        ("certificates", 10, CERTIFICATES_MAX),
+        ("certificates", 10, CERTIFICATE_LIFETIME_MAX),
         ("warm_up", 30, WARM_UP_MAX),
     ):
         if not minimum <= fields[key] <= maximum:
             raise SpecError(f"{key} is {fields[key]}; it can be {minimum} to {maximum}.")
-    for key, choices in (("app", APPS), ("start", STARTS), ("version", tuple(map(str, VERSIONS)))):
+    for key, choices in (("app", APPS), ("start", START_CHOICES), ("version", tuple(map(str, VERSIONS)))):
         if fields[key] not in choices:
             raise SpecError(f"{key} is {str(fields[key])[:40]!r}; it can be {' or '.join(choices)}.")
     if fields["start"] == "machines" and (fields["app"] != "none" or fields["objects"]):
         raise SpecError("Machines without Kubernetes have no objects, and their app must be none.")
-    if fields["hidden"] not in HIDDEN:
+    if fields["hidden"] not in HIDDEN_CHOICES:
         raise SpecError(f"hidden is {str(fields['hidden'])[:40]!r}; it can be machines, or missing.")
     fields["objects"] = _parse_objects(fields["objects"])
     fields["past"] = _parse_past(fields["past"], fields["warm_up"])
@@ -218,7 +218,7 @@ def parse_past_command(line: str) -> tuple[Instant, ByColleague]:
     if match is None or len(line) > PAST_LINE_LENGTH_MAX:
         raise SpecError(f"{line[:40]!r} is not valid in past. An example is '@12s kubectl cordon worker-3'.")
     try:
-        return parse_duration(match["at"]), ByColleague(command_from(match["command"]))
+        return parse_duration(match["at"]), ByColleague(parse_command(match["command"]))
     except CommandError as error:
         raise SpecError(str(error)) from error
 
@@ -226,7 +226,7 @@ def parse_past_command(line: str) -> tuple[Instant, ByColleague]:
 def parse_accident(line: str) -> Fault:
     """Parse a line of `accidents`. Raises SpecError."""
     try:
-        command = command_from(line)
+        command = parse_command(line)
     except CommandError as error:
         raise SpecError(str(error)) from error
     if not isinstance(command, StartFault):

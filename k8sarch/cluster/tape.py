@@ -19,7 +19,7 @@ from dataclasses import dataclass
 import orjson
 
 from .cluster import Cluster
-from .commands import CommandError, command_from
+from .commands import CommandError, parse_command
 from .kernel.clock import Instant, format_instant, parse_duration
 from .spec import ClusterSpec, SpecError, parse_spec
 
@@ -58,7 +58,7 @@ class Tape:
             if at > until:
                 break
             cluster.run(at)
-            cluster.execute(command_from(line))
+            cluster.execute(parse_command(line))
         cluster.run(until)
         return cluster
 
@@ -102,7 +102,7 @@ def parse_tape(text: str) -> Tape:
                         f"{format_instant(at)} is before {format_instant(lines[-1][0])}, "
                         "the instant of the command above"
                     )
-                lines.append((at, command_from(rest).line()))
+                lines.append((at, parse_command(rest).line()))
             elif line.strip() and not line.startswith("#"):
                 raise TapeError("a line of a tape begins with cluster, release, end, digest or @")
         except (SpecError, CommandError, ValueError) as error:

@@ -3,16 +3,16 @@
 from . import components, records
 from .causes import OF_MAX, Records, because, caused, records_of
 from .causes.stops import without_header
-from .knowledge import UNTIL, is_known
+from .knowledge import HIDDEN_MESSAGE, is_known
 from .scope import NODE_PROGRAMS, STATIC_PODS, Scope, component_of, component_with_manifest
-from .timers import Timer, TimerWatcher, timers_of
+from .timers import Timer, TimerWatcher, list_timers
 from .view import ClusterView, SavedObjects, StoredObjects
 
 __all__ = [
     "NODE_PROGRAMS",
     "OF_MAX",
     "STATIC_PODS",
-    "UNTIL",
+    "HIDDEN_MESSAGE",
     "ClusterView",
     "Records",
     "SavedObjects",
@@ -28,6 +28,6 @@ __all__ = [
     "is_known",
     "records",
     "records_of",
-    "timers_of",
+    "list_timers",
     "without_header",
 ]

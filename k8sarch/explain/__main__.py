@@ -88,8 +88,8 @@ def list_reasons(cluster: Cluster, why: str, as_json: bool = False) -> list[str]
 def print_story(story: Story, why: str | None = None) -> int:
     """Play a story, and print it with the results, and with the reasons for a thing at its end."""
     player = create_player(story)
-    seen, unmet = play_story(story, player)
-    for line, sentences in zip(story.lines, seen, strict=True):
+    outputs, unmet = play_story(story, player)
+    for line, sentences in zip(story.lines, outputs, strict=True):
         print(line.text)
         for sentence in sentences:
             print(f"    {sentence}")

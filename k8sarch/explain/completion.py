@@ -21,9 +21,12 @@ from k8sarch.cluster.terminal.typed import PROGRAMS
 from .view import ClusterView
 
 WORDS_MAX = 200
-BEGINS = re.compile(r"[|;&\n]|\$\(")  # after these, another command begins
-PODS, NODES = ("logs", "exec", "attach", "port-forward", "debug", "cp"), ("cordon", "uncordon", "drain")
-FIRST = {"top": ("nodes", "pods"), "taint": ("nodes",)}  # verb → the words that can follow it
+COMMAND_SEPARATOR = re.compile(r"[|;&\n]|\$\(")  # after these, another command begins
+POD_VERBS, NODE_VERBS = (
+    ("logs", "exec", "attach", "port-forward", "debug", "cp"),
+    ("cordon", "uncordon", "drain"),
+)
+FIRST_ARGUMENTS = {"top": ("nodes", "pods"), "taint": ("nodes",)}  # verb → the words that can follow it
 WITHOUT_OBJECTS = (  # verbs whose words name no objects
     *("create", "auth", "config", "run", "apply", "diff", "replace", "events"),
     *("version", "cluster-info", "api-resources", "api-versions"),
@@ -48,17 +51,17 @@ VALUES = {  # flag → its values
 
 def completions(cluster: Cluster, line: str) -> list[str]:
     """Return what the last word of a line can become, sorted. It can be empty."""
-    *earlier, command = BEGINS.split(line)
+    *earlier, command = COMMAND_SEPARATOR.split(line)
     *words, last = re.split(r"\s+", command.lstrip())
     if not words and earlier:
-        found: Iterable[str] = ("kubectl", *PROGRAMS)
+        candidates: Iterable[str] = ("kubectl", *PROGRAMS)
     elif not words:
-        found = ("kubectl",) if last and "kubectl".startswith(last) else VERBS
+        candidates = ("kubectl",) if last and "kubectl".startswith(last) else VERBS
     elif words[0] in PROGRAMS and words[0] not in VERBS:
-        found = files(cluster)
+        candidates = files(cluster)
     else:
-        found = Completion(cluster, words[words[0] in ("kubectl", "k") :]).words(last)
-    return sorted({word for word in found if word.startswith(last)})[:WORDS_MAX]
+        candidates = Completion(cluster, words[words[0] in ("kubectl", "k") :]).words(last)
+    return sorted({word for word in candidates if word.startswith(last)})[:WORDS_MAX]
 
 
 def files(cluster: Cluster) -> list[str]:
@@ -128,8 +131,8 @@ class Completion:
         plain = list(self.plain)
         if self.verb == "kustomize":
             return files(self.cluster)
-        if self.path in FIRST and not plain:
-            return FIRST[self.path]
+        if self.path in FIRST_ARGUMENTS and not plain:
+            return FIRST_ARGUMENTS[self.path]
         if subcommands(self.path):
             return () if plain or (self.verb == "apply" and not last) else subcommands(self.path)
         if self.path in ("config use-context", "config delete-context", "config set-context"):
@@ -147,15 +150,15 @@ class Completion:
         kind, slash, _ = last.partition("/")
         if slash:
             return (f"{kind}/{name}" for name in self.names(kind))
-        if self.verb in PODS or self.verb in NODES:
-            return () if plain else self.names("pods" if self.verb in PODS else "nodes")
+        if self.verb in POD_VERBS or self.verb in NODE_VERBS:
+            return () if plain else self.names("pods" if self.verb in POD_VERBS else "nodes")
         if plain:
             return () if "/" in plain[0] else (n for n in self.names(plain[0]) if n not in plain[1:])
         before, comma, part = last.rpartition(",")
-        only = KINDS.get(self.verb)
-        found = [each for each in self.kinds() if only is None or each.plural in only]
-        kinds = [each.plural for each in found if each.plural.startswith(part)]
-        if not kinds and any(part in each.short for each in found):
+        allowed = KINDS.get(self.verb)
+        resources = [resource for resource in self.kinds() if allowed is None or resource.plural in allowed]
+        kinds = [resource.plural for resource in resources if resource.plural.startswith(part)]
+        if not kinds and any(part in resource.short for resource in resources):
             kinds = [part]
         return (before + comma + kind for kind in kinds)
 
@@ -181,7 +184,12 @@ class Completion:
         """Return the names of the objects of a kind in the namespace of the line."""
         store = ClusterView(self.cluster).store()
         kind = next(
-            (each for each in self.kinds() if word in (each.plural, each.singular, *each.short)), None
+            (
+                resource
+                for resource in self.kinds()
+                if word in (resource.plural, resource.singular, *resource.short)
+            ),
+            None,
         )
         if store is None or kind is None:
             return []
@@ -196,9 +204,13 @@ class Completion:
     def containers(self, pod: str) -> list[str]:
         """Return the names of the containers of a pod."""
         store = ClusterView(self.cluster).store()
-        kind = next(each for each in RESOURCES if each.plural == "pods")
-        found = None if store is None else store.get(etcd_key(kind, self.namespace, pod))
-        if found is None:
+        kind = next(resource for resource in RESOURCES if resource.plural == "pods")
+        stored = None if store is None else store.get(etcd_key(kind, self.namespace, pod))
+        if stored is None:
             return []
-        spec = decode(found)["spec"]
-        return [each["name"] for part in ("initContainers", "containers") for each in spec.get(part) or ()]
+        spec = decode(stored)["spec"]
+        return [
+            container["name"]
+            for part in ("initContainers", "containers")
+            for container in spec.get(part) or ()
+        ]

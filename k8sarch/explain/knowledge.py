@@ -17,7 +17,7 @@ from k8sarch.cluster.kernel.journal import Change, Fact
 from k8sarch.cluster.outside import facts as outside
 from k8sarch.cluster.scheduler import facts as scheduler
 
-UNTIL = "This is hidden until the task is done. Nobody in the cluster can see it."
+HIDDEN_MESSAGE = "This is hidden until the task is done. Nobody in the cluster can see it."
 KNOWN: frozenset[type[Fact]] = frozenset(
     {
         apiserver.ObjectStored,
@@ -70,7 +70,7 @@ def is_known(change: Change) -> bool:
     return type(fact) in KNOWN and not (isinstance(fact, kernel.CommandGiven) and fact.sender == "colleague")
 
 
-def hidden_among(changes: Mapping[int, Change]) -> set[int]:
+def find_hidden(changes: Mapping[int, Change]) -> set[int]:
     """The numbers of the changes that are not known, and of what a colleague's commands printed."""
     hidden = {number for number, change in changes.items() if not is_known(change)}
     commands = {number for number in hidden if isinstance(changes[number].fact, kernel.CommandGiven)}

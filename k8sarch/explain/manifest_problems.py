@@ -20,7 +20,7 @@ DOCUMENT_COST = 20
 SEPARATOR = re.compile(r"^---.*\n?", re.MULTILINE)
 
 
-def problems_in(cluster: Cluster, text: str) -> list[ManifestProblem]:
+def find_problems(cluster: Cluster, text: str) -> list[ManifestProblem]:
     """Return the problems of a manifest, at most PROBLEMS_MAX."""
     try:
         parse_yaml_documents(text)

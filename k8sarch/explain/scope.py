@@ -28,7 +28,7 @@ NODE_PROGRAMS = ("kubelet", "runtime", "kube-proxy")
 MIRRORS = tuple(f"kube-system/{name}-{CONTROL_PLANE}" for name in STATIC_PODS.values())
 DAEMONS = ("kube-system/kube-proxy", "kube-system/kindnet")
 DNS = ("kube-system/coredns", "kube-system/kube-dns")
-OMITTED = {"": MIRRORS + DAEMONS + DNS, "dns": MIRRORS + DAEMONS, "all": ()}  # how their keys begin
+OMITTED_PREFIXES = {"": MIRRORS + DAEMONS + DNS, "dns": MIRRORS + DAEMONS, "all": ()}  # how their keys begin
 
 
 class Scope(NamedTuple):
@@ -38,7 +38,7 @@ class Scope(NamedTuple):
 
     def omits_object(self, key: str) -> bool:
         """Whether the object with this "namespace/name" is left out."""
-        return key.startswith(OMITTED[self.system_pods])
+        return key.startswith(OMITTED_PREFIXES[self.system_pods])
 
     def omits_node(self, name: str) -> bool:
         return self.system_pods != "all" and name.startswith(CONTROL_PLANE) and name[3:].isdigit()
@@ -85,5 +85,6 @@ def component_of(pod: str) -> str:
 def component_with_manifest(machine: str, path: str) -> str:
     """Return the address of the component whose manifest usually has the name of this file, or ""."""
     return next(
-        (f"{machine}/{each}" for each, name in STATIC_PODS.items() if path.endswith(f"/{name}.yaml")), ""
+        (f"{machine}/{program}" for program, name in STATIC_PODS.items() if path.endswith(f"/{name}.yaml")),
+        "",
     )

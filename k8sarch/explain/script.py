@@ -31,14 +31,14 @@ from k8sarch.cluster import (
     Tape,
     TerminalPrinted,
     TerminalWrote,
-    command_from,
-    command_typed,
+    extract_typed_text,
     minutes,
     ms,
+    parse_command,
     parse_duration,
+    parse_typed_command,
     parse_yaml_documents,
     seconds,
-    typed_in,
 )
 from k8sarch.cluster.commands import StartFault
 from k8sarch.cluster.terminal.typed import begins_program
@@ -122,10 +122,10 @@ class Execute:
         """Return the command, with any placeholders left as they are. Raises CommandError."""
         verb = self.line.partition(" ")[0]
         if verb == "kubectl":
-            return command_typed(self.line)
+            return parse_typed_command(self.line)
         if verb not in TAPE_VERBS and (self.is_awaited or begins_program(self.line)):
             return Script(self.line)
-        return command_from(self.line)
+        return parse_command(self.line)
 
     def without_waiting(self) -> "Execute":
         """Return a step with the same command that is not awaited."""
@@ -253,7 +253,7 @@ class Runner:
         for at, line in tape.lines[self.cluster.command_count :]:
             self.run_until(at)
             try:
-                self.execute(command_from(line))
+                self.execute(parse_command(line))
             except CommandError as error:
                 raise CommandError(
                     f"At {at / seconds(1):.1f} s this release refuses {line[:80]!r}: {error}"
@@ -325,7 +325,7 @@ class Runner:
 
     def _execute_and_wait(self, command: Command, timeout: int, *, is_polled: bool) -> str:
         """Return the output of the command, or "" if it was interrupted or runs in the background."""
-        cluster, typed = self.cluster, typed_in(command.line())
+        cluster, typed = self.cluster, extract_typed_text(command.line())
         deadline = cluster.now + timeout
         changes = self.execute(command)
         while True:

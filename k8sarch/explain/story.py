@@ -35,14 +35,14 @@ from fnmatch import fnmatchcase
 import yaml
 
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.cluster.commands import CommandError, command_from
+from k8sarch.cluster.commands import CommandError, parse_command
 from k8sarch.cluster.kernel.clock import Duration, Instant, parse_duration
 from k8sarch.cluster.kernel.facts import ProcessStarted
 from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.spec import WORKERS_HARD_MAX, SpecError, parse_spec
 from k8sarch.cluster.tape import Tape, TapeError, parse_tape
 
-from .causes import because, in_brief, named_by
+from .causes import because, format_brief, named_by
 from .script import Execute, Runner, list_sentences, parse_step
 from .view import ClusterView
 
@@ -122,7 +122,7 @@ class Player:
     def explain(self, reference: str) -> list[str]:
         """Return the chain of causes of a thing. Raises CommandError and LookupError."""
         subject = named_by(self.cluster, self.runner.fill_placeholders(reference))
-        self._chain = in_brief(because(self.cluster, subject))
+        self._chain = format_brief(because(self.cluster, subject))
         return self._chain
 
     def omits(self, change: Change) -> bool:
@@ -222,7 +222,7 @@ def parse_scenario(text: str) -> tuple[Tape, Duration]:
             instant = parse_duration(at[1:])
             if tape.lines and instant < tape.lines[-1][0]:
                 raise StoryError(f"{str(entry)[:60]!r} comes before the command above it")
-            tape = tape.with_line(instant, command_from(line).line())
+            tape = tape.with_line(instant, parse_command(line).line())
         return tape, parse_duration(str(data.get("until", "10m")))
     except (SpecError, CommandError, ValueError) as error:
         raise StoryError(str(error)) from error

@@ -58,7 +58,7 @@ LABELS = {  # name, or the part before its colon → (label, kind)
 OVER_A_CONNECTION = ("client: dial", "client: health", "client: calls")
 # Periodic timers that wait for a sign of another process. Only these can be affected by a fault.
 AWAITING = frozenset((*OVER_A_CONNECTION, "lease: renew deadline", "election"))
-TURNS = frozenset(name for name, (_, kind) in LABELS.items() if kind == ROUTINE)
+PERIODIC = frozenset(name for name, (_, kind) in LABELS.items() if kind == ROUTINE)
 NODE_LEASES = "/registry/leases/kube-node-lease/"
 LEASE_MESSAGE = "Then nothing happens until the grace period ends."
 
@@ -81,17 +81,17 @@ class Timer(NamedTuple):
     is_touched: bool
 
 
-def timers_of(cluster: Cluster) -> list[Timer]:
+def list_timers(cluster: Cluster) -> list[Timer]:
     """Return all running timers of all processes, and the leases."""
     world = cluster.world
-    found = [
-        timer_from(component, name, armed)
+    timers = [
+        describe_timer(component, name, armed)
         for machine in world.machines.values()
         for component in machine.components.values()
         for name, armed in component.armed.items()
     ]
     scope = Scope(cluster.spec.shown_system_pods)
-    return [*within(scope, found), *node_leases(cluster), *leader_leases(cluster)]
+    return [*within(scope, timers), *node_lease_timers(cluster), *leader_lease_timers(cluster)]
 
 
 def within(scope: Scope, timers: list[Timer]) -> list[Timer]:
@@ -115,40 +115,46 @@ class TimerWatcher:
         self.newest_state_change = -1
         self.components: list[Component] = []
         self.armed: list[dict[str, ArmedTimer]] = []  # of each component
-        self.counted = TURNS
+        self.counted = PERIODIC
         self.scope = Scope(cluster.spec.shown_system_pods)
         self.omitted: list[bool] = []  # of each component
 
     def collect(self) -> tuple[list[Timer], int]:
-        """Return the timers of `timers_of` that people wait for or that a fault affects, and the number of
+        """Return the timers of `list_timers` that people wait for or that a fault affects, and the number of
         all timers. Nine of ten are only counted."""
         world = self.cluster.world
         if world.newest_state_change != self.newest_state_change:
             self.newest_state_change = world.newest_state_change
-            self.components = [each for one in world.machines.values() for each in one.components.values()]
+            self.components = [
+                component for machine in world.machines.values() for component in machine.components.values()
+            ]
             self.armed = [component.armed for component in self.components]
-            self.omitted = [self.scope.omits_process(each.address) for each in self.components]
-            self.counted = TURNS - AWAITING if anything_down(world) else TURNS
-        found, count, counted = [], 0, self.counted
+            self.omitted = [self.scope.omits_process(component.address) for component in self.components]
+            self.counted = PERIODIC - AWAITING if is_anything_down(world) else PERIODIC
+        timers, count, counted = [], 0, self.counted
         down: dict[str, bool] = {}
         for index, armed in enumerate(self.armed):
             component, is_shown = self.components[index], not self.omitted[index]
             for name in armed:
-                if name in counted or (name in TURNS and not is_touched(component, name, down)):
+                if name in counted or (name in PERIODIC and not is_touched(component, name, down)):
                     count += is_shown
-                elif name not in TURNS and is_routine(component, name):
+                elif name not in PERIODIC and is_routine(component, name):
                     count += is_shown and not self.scope.omits_object(name.rpartition(" ")[2])
                 else:
-                    found.append(timer_from(component, name, armed[name]))
-        found = [*within(self.scope, found), *node_leases(self.cluster), *leader_leases(self.cluster)]
-        return found, count + len(found)
+                    timers.append(describe_timer(component, name, armed[name]))
+        timers = [
+            *within(self.scope, timers),
+            *node_lease_timers(self.cluster),
+            *leader_lease_timers(self.cluster),
+        ]
+        return timers, count + len(timers)
 
 
 def is_routine(component: Component, name: str) -> bool:
-    """Whether a timer with that name is periodic. Must agree with `timer_from`."""
-    known = LABELS.get(name) or LABELS.get(name.partition(":")[0])
-    if known is not None:
-        return known[1] == ROUTINE
+    """Whether a timer with that name is periodic. Must agree with `describe_timer`."""
+    label = LABELS.get(name) or LABELS.get(name.partition(":")[0])
+    if label is not None:
+        return label[1] == ROUTINE
     if name.startswith("queue: "):
         return not failures(component, name)
     return name.startswith("check ")
@@ -157,19 +163,19 @@ def is_routine(component: Component, name: str) -> bool:
 def is_touched(component: Component, name: str, down: dict[str, bool]) -> bool:
     """Whether a fault affects what the timer waits for. `down` caches the results."""
     names = (awaited(component, name), component.machine.name if name in OVER_A_CONNECTION else "")
-    for each in names:
-        if each not in down:
-            down[each] = is_affected(component.world, each)
+    for target in names:
+        if target not in down:
+            down[target] = is_affected(component.world, target)
     return down[names[0]] or down[names[1]]
 
 
-def timer_from(component: Component, name: str, armed: ArmedTimer) -> Timer:
+def describe_timer(component: Component, name: str, armed: ArmedTimer) -> Timer:
     """Convert one timer of a component."""
     world, address = component.world, component.address
-    known = LABELS.get(name) or LABELS.get(name.partition(":")[0])
+    label = LABELS.get(name) or LABELS.get(name.partition(":")[0])
     about, waits_on = f"components/{address}", ""
-    if known is not None:
-        what, kind = known
+    if label is not None:
+        what, kind = label
         waits_on = awaited(component, name)
     elif name.startswith("silence of "):
         node = name.removeprefix("silence of ")
@@ -180,7 +186,7 @@ def timer_from(component: Component, name: str, armed: ArmedTimer) -> Timer:
     elif name.startswith("queue: "):
         what, kind = queued(component, name)
     else:
-        what, kind, about = of_a_pod(component, name, armed.argument)
+        what, kind, about = describe_pod_timer(component, name, armed.argument)
     if name in OVER_A_CONNECTION and not is_affected(world, waits_on):
         waits_on = component.machine.name if is_affected(world, component.machine.name) else waits_on
     touched = is_affected(world, waits_on)
@@ -223,7 +229,7 @@ def failures(component: Component, name: str) -> int:
     return 0 if runner is None else runner.queue.failures.get(key, 0)
 
 
-def of_a_pod(component: Component, name: str, argument: Any) -> tuple[str, str, str]:
+def describe_pod_timer(component: Component, name: str, argument: Any) -> tuple[str, str, str]:
     """Describe a timer whose name contains a pod: its key for the scheduler, its uid for a kubelet or a
     machine."""
     head, _, tail = name.partition(": ")
@@ -250,7 +256,7 @@ def server_of(component: Component) -> str:
     return "" if client is None else client.server or client.previous_server
 
 
-def anything_down(world: World) -> bool:
+def is_anything_down(world: World) -> bool:
     """Whether `is_affected` can be true for anything."""
     if world.links.cuts:
         return True
@@ -275,29 +281,29 @@ def is_affected(world: World, name: str) -> bool:
     return world.is_down(machine_name) or bool(process) and world.is_down(f"{machine_name}/{process}")
 
 
-def node_leases(cluster: Cluster) -> list[Timer]:
+def node_lease_timers(cluster: Cluster) -> list[Timer]:
     """Return the Lease of each node, from the etcd member that has applied the most."""
     view = ClusterView(cluster)
     store = view.store()
     if store is None:
         return []
-    found = []
+    timers = []
     for key in store.keys_between(NODE_LEASES, NODE_LEASES + "~"):
         spec = store.live[key].value["spec"]
-        node, lasts = key.removeprefix(NODE_LEASES), seconds(spec.get("leaseDurationSeconds") or 40)
+        node, duration = key.removeprefix(NODE_LEASES), seconds(spec.get("leaseDurationSeconds") or 40)
         renewed = instant_of(spec.get("renewTime"))
         if renewed is not None and not view.scope.omits_node(node):
             if node in cluster.world.machines:
                 renewed = min(renewed - cluster.world.machines[node].clock_skew, cluster.now)
             touched = is_affected(cluster.world, node)
-            found.append(
+            timers.append(
                 Timer(
                     f"lease/{node}",
                     "",
                     f"Lease of {node}",
                     WATCH,
                     f"nodes/{node}",
-                    renewed + lasts,
+                    renewed + duration,
                     renewed,
                     LEASE_MESSAGE,
                     (),
@@ -305,39 +311,39 @@ def node_leases(cluster: Cluster) -> list[Timer]:
                     touched,
                 )
             )
-    return found
+    return timers
 
 
-def leader_leases(cluster: Cluster) -> list[Timer]:
+def leader_lease_timers(cluster: Cluster) -> list[Timer]:
     """Return when each waiting process may take a Lease that its holder no longer renews, by what the process
     itself has seen. A restarted holder has a new identity and waits, too."""
-    found = []
+    timers = []
     for name in ("scheduler", "controller-manager"):
         for component in ClusterView(cluster).processes(name):
             election = component.election
             if election.leads or election.record is None or is_renewed(cluster.world, election.record):
                 continue
-            found.append(
+            timers.append(
                 Timer(
                     f"{component.address} leader lease",
                     component.address,
                     "old lease",
                     ROUTINE,
                     f"components/{component.address}",
-                    election.record_changed + election.held_for,
+                    election.record_changed + election.lease_validity,
                     election.record_changed,
                     f"Then it may take the lease {election.lease}: "
-                    f"nobody has renewed it for {election.held_for // 1_000_000} s.",
+                    f"nobody has renewed it for {election.lease_validity // 1_000_000} s.",
                     (),
                     holder_address(election.record),
                     True,
                 )
             )
-    return found
+    return timers
 
 
 def is_renewed(world: World, lease: Document) -> bool:
     """Whether the holder of a leader's Lease is there to renew it, or nobody holds it."""
     process = cast("Candidate | None", holder_of(world, lease))
-    is_there = process is not None and process.election.leads and not is_affected(world, process.address)
-    return is_there or not Lease.holder.of(lease)
+    is_leading = process is not None and process.election.leads and not is_affected(world, process.address)
+    return is_leading or not Lease.holder.of(lease)

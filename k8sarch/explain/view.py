@@ -9,7 +9,7 @@ from k8sarch.cluster.api.conditions import condition_status
 from k8sarch.cluster.api.document import Document, get, key_of
 from k8sarch.cluster.api.resources.lease import holder_address
 from k8sarch.cluster.api.times import instant_of
-from k8sarch.cluster.apiserver.storage import FOLDERS, folder_named
+from k8sarch.cluster.apiserver.storage import FOLDERS, folder_of_plural
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.member import EtcdMember
 from k8sarch.cluster.etcd.messages import KeyValue
@@ -37,7 +37,7 @@ class StoredObjects(ABC):
 
     def objects(self, resource: str, namespace: str | None = None) -> list[Document]:
         """Return the stored objects of a kind, of one namespace or of all, in the order of their keys."""
-        prefix = folder_named(resource) if "." in resource else FOLDERS[resource]
+        prefix = folder_of_plural(resource) if "." in resource else FOLDERS[resource]
         if namespace is not None:
             prefix += f"{namespace}/"
         return self._in_folder(prefix)

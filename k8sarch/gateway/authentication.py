@@ -26,14 +26,14 @@ URL = re.compile(r"/clusters/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?:/ke
 
 
 @transaction.atomic
-def new_key(sandbox_id: UUID) -> str:
+def create_key(sandbox_id: UUID) -> str:
     """Create a key for this sandbox and return it. Deletes its oldest keys above CLIENT_KEYS_MAX, and all
     expired keys."""
     key = secrets.token_urlsafe(32)
     ClientKey.objects.filter(expires_at__lte=timezone.now()).delete()
     others = ClientKey.objects.filter(sandbox=sandbox_id).order_by("-expires_at", "-pk")
-    kept = list(others.values_list("pk", flat=True)[: CLIENT_KEYS_MAX - 1])
-    others.exclude(pk__in=kept).delete()
+    newest_ids = list(others.values_list("pk", flat=True)[: CLIENT_KEYS_MAX - 1])
+    others.exclude(pk__in=newest_ids).delete()
     expires = timezone.now() + timedelta(hours=CLIENT_KEY_HOURS)
     ClientKey.objects.create(sandbox_id=sandbox_id, digest=_digest_of(sandbox_id, key), expires_at=expires)
     return key
@@ -63,11 +63,11 @@ async def authenticate(scope: Scope) -> tuple[UUID, Scope]:
     sandbox_id, key = UUID(match[1]), match[2] or bearer_token(scope["headers"])
     if not key or not await sync_to_async(_is_valid)(sandbox_id, key):
         raise Unauthorized
-    skipped = len(scope["path"]) - len(match[3] or "")  # ASCII, so the raw path has as many bytes
-    kept = [(name, value) for name, value in scope["headers"] if name not in (b"authorization", b"cookie")]
-    inner = {**scope, "path": match[3] or "/", "headers": kept}
+    prefix_length = len(scope["path"]) - len(match[3] or "")  # ASCII, so the raw path has as many bytes
+    headers = [(name, value) for name, value in scope["headers"] if name not in (b"authorization", b"cookie")]
+    inner = {**scope, "path": match[3] or "/", "headers": headers}
     if "raw_path" in scope:
-        inner["raw_path"] = scope["raw_path"][skipped:] or b"/"
+        inner["raw_path"] = scope["raw_path"][prefix_length:] or b"/"
     return sandbox_id, inner
 
 

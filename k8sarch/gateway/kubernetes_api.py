@@ -60,7 +60,7 @@ from k8sarch.cluster import (
 )
 from k8sarch.gateway import protobuf
 from k8sarch.gateway.container_sockets import Socket
-from k8sarch.gateway.port_forwarding import CHANNELS, PROTOCOL, Forwarding, PlainForwarding, asked_ports
+from k8sarch.gateway.port_forwarding import CHANNELS, PROTOCOL, Forwarding, PlainForwarding, parse_ports
 from k8sarch.sandbox.limits import (
     API_ANSWER_BYTES_MAX,
     API_BODY_BYTES_MAX,
@@ -75,10 +75,10 @@ from k8sarch.site.asgi_types import Receive, Scope, Send
 log = logging.getLogger(__name__)
 Response = tuple[int, Document, tuple[str, ...]]  # status code, body, warnings
 MAX = "max"
-EVENTS_A_TURN = 300
-ENTRIES_A_TURN = 8  # of a list that is encoded
+EVENTS_PER_SLICE = 300
+ENTRIES_PER_SLICE = 8  # of a list that is encoded
 INDENTED_MAX = 256 * 1024  # bytes; indenting can make an answer fifty times as long
-TURN = 0.01  # real seconds between two turns, unless the speed is "max"
+SLICE_SECONDS = 0.01  # real seconds between two turns, unless the speed is "max"
 SOCKET = re.compile(r"/api/v1/namespaces/[^/]+/pods/[^/]+/(exec|attach|portforward)")
 JSON = b"application/json"
 PLAIN = b"text/plain"
@@ -105,7 +105,7 @@ NO_SCRIPTS = ((b"content-security-policy", b"sandbox"), (b"x-content-type-option
 
 # These clients get indented JSON, because people read it.
 # Source: apiserver `pkg/endpoints/handlers/negotiation/negotiate.go` (isPrettyPrint).
-READERS = (b"curl", b"Wget", b"Mozilla/5.0")
+PRETTY_USER_AGENTS = (b"curl", b"Wget", b"Mozilla/5.0")
 is_indented: ContextVar[bool] = ContextVar("is_indented", default=False)  # the response to this request
 
 
@@ -156,11 +156,11 @@ class Gateway:
         self.sockets += 1
         try:
             check_sender(dict(scope["headers"]))
-            who = "&".join(_identity(scope["headers"]))
+            identity = "&".join(_identity(scope["headers"]))
             if path.endswith("/portforward"):
-                await self._forward(scope, f"{path}?{who}", receive, send)
+                await self._forward(scope, f"{path}?{identity}", receive, send)
             else:
-                await Socket(scope, receive, send, self, who).serve()
+                await Socket(scope, receive, send, self, identity).serve()
         except StatusError:
             await send({"type": "websocket.close"})
         finally:
@@ -169,7 +169,7 @@ class Gateway:
     async def _forward(self, scope: Scope, path: str, receive: Receive, send: Send) -> None:
         """Serve `kubectl port-forward`, or that of another client. Raises StatusError."""
         code, _ = await self.ask("GET", path, None)  # a path with its query
-        is_tunnel, ports = PROTOCOL in scope["subprotocols"], asked_ports(scope["query_string"])
+        is_tunnel, ports = PROTOCOL in scope["subprotocols"], parse_ports(scope["query_string"])
         if code != 200 or not (is_tunnel or ports):
             await send({"type": "websocket.close"})
         elif is_tunnel:
@@ -184,8 +184,8 @@ class Gateway:
         """Tell a client why its WebSocket was refused. Raises StatusError."""
         if self.sockets >= self.sockets_max:
             raise ServiceUnavailable(f"{self.sockets_max} commands are running, the maximum; end one of them")
-        asked = {key: values[-1] for key, values in parse_qs(query).items() if key == "container"}
-        code, document = await self.ask("GET", f"{path}?{'&'.join((urlencode(asked), *who))}", None)
+        parameters = {key: values[-1] for key, values in parse_qs(query).items() if key == "container"}
+        code, document = await self.ask("GET", f"{path}?{'&'.join((urlencode(parameters), *who))}", None)
         if code == 200:
             raise BadRequest("unable to upgrade: only WebSockets are served; use kubectl 1.31 or newer")
         if "text" in document:
@@ -203,7 +203,7 @@ class Gateway:
             return
         if proxied := PROXY_PATH.fullmatch(path):
             target, rest = proxied.groups("/")
-            await self._pass_on(scope, target, rest, query, receive, send)
+            await self._proxy(scope, target, rest, query, receive, send)
             return
         if method == "GET":
             aggregated = path in ("/api", "/apis") and b"as=APIGroupDiscoveryList" in headers.get(
@@ -227,31 +227,33 @@ class Gateway:
                 await respond(send, 200, None, schemas, JSON)
                 return
         kind = _media_type(headers)
-        document = await self.parsed(await whole_body(receive), method, kind)
+        document = await self.parsed(await read_body(receive), method, kind)
         if kind == protobuf.MEDIA_TYPE:
             kind = "application/json"
-        other = find_other_version(path)
-        if other is not None:
-            path, query = other.stored_place(path, query)
-            document = other.converted(document) if isinstance(document, dict) else document
+        other_version = find_other_version(path)
+        if other_version is not None:
+            path, query = other_version.to_stored_url(path, query)
+            document = other_version.converted(document) if isinstance(document, dict) else document
         document = shift_body_timestamps(path, document, -self.ahead)
-        form = _asked_form(headers.get(b"accept", b"").decode("latin-1"))
+        form = _preferred_form(headers.get(b"accept", b"").decode("latin-1"))
         manager = _default_manager(headers) if method in WRITES and "fieldManager=" not in query else ""
         query = "&".join(filter(None, (query, form and f"as={form}", manager, *_identity(scope["headers"]))))
         if "sinceTime=" in query:
-            query = SINCE.sub(lambda found: _since_moved(found, -self.ahead), query)
+            query = SINCE.sub(lambda match: _shift_since_time(match, -self.ahead), query)
         target = f"{path}?{query}" if query else path
         async with self.call(method, target, kind, document) as (call, future):
             code, document, warnings = await future
             if code == 200 and not document:
                 is_log = "follow=" in query and path.endswith("/log")
-                await self.stream(call, receive, send, is_log=is_log, other=other)
+                await self.stream(call, receive, send, is_log=is_log, other=other_version)
             else:
                 async with self.answering:
                     if "text" in document and "kind" not in document:
                         await respond(send, code, None, _log_bytes(document, self.ahead), PLAIN)
                     else:
-                        await respond(send, code, await self.served(document, other), warnings=warnings)
+                        await respond(
+                            send, code, await self.served(document, other_version), warnings=warnings
+                        )
                     await asyncio.sleep(0)  # lets Twisted free the buffer before the next answer
 
     @asynccontextmanager
@@ -267,19 +269,19 @@ class Gateway:
             document = shift_timestamps(document, self.ahead)
             return other.served(document) if other else document
 
-        part = entries_field(answer)
-        if not part or len(answer[part]) <= ENTRIES_A_TURN:
+        field = entries_field(answer)
+        if not field or len(answer[field]) <= ENTRIES_PER_SLICE:
             return converted(answer)
         encoded, size = [], 0
-        for start in range(0, len(answer[part]), ENTRIES_A_TURN):
-            some = converted({**answer, part: answer[part][start : start + ENTRIES_A_TURN]})
-            encoded.append(orjson.dumps(some[part])[1:-1])
+        for start in range(0, len(answer[field]), ENTRIES_PER_SLICE):
+            chunk = converted({**answer, field: answer[field][start : start + ENTRIES_PER_SLICE]})
+            encoded.append(orjson.dumps(chunk[field])[1:-1])
             size += len(encoded[-1])
             if size > API_ANSWER_BYTES_MAX:
                 raise Timeout(f"the list has more than {API_ANSWER_BYTES_MAX} bytes; ask for it in pages")
             await asyncio.sleep(0)
         entries = b"[%b]" % b",".join(encoded)
-        return {**some, part: orjson.Fragment(entries)}
+        return {**chunk, field: orjson.Fragment(entries)}
 
     async def parsed(self, body: bytes, method: str, kind: str) -> Any:
         """Return the document in the body of a request. Raises StatusError."""
@@ -287,11 +289,11 @@ class Gateway:
             try:
                 with cost.budget(cost.EVENT_COST_MAX):
                     is_yaml = kind == APPLY_PATCH
-                    document = _from_yaml(body, self.yaml_bytes_max) if is_yaml else protobuf.decoded(body)
+                    document = _parse_yaml(body, self.yaml_bytes_max) if is_yaml else protobuf.decoded(body)
             except cost.TooExpensive as error:
                 raise RequestEntityTooLarge("it has too many fields to decode; send JSON") from error
         elif not body or method == "PATCH" or kind == "application/json":  # the cluster checks patch types
-            document = _decoded(body)
+            document = _parse_json(body)
         else:
             raise UnsupportedMediaType(
                 "the body of the request was in an unknown format - accepted media types include: "
@@ -301,11 +303,11 @@ class Gateway:
             raise BadRequest(f"the object {problem}")
         return document
 
-    async def _pass_on(
+    async def _proxy(
         self, scope: Scope, target: str, path: str, query: str, receive: Receive, send: Send
     ) -> None:
         """Proxy a request for `path` to a program in the cluster. Raises StatusError."""
-        body = (await whole_body(receive)).decode("latin-1")
+        body = (await read_body(receive)).decode("latin-1")
         line = f"{scope['method']} {path}{f'?{query}' if query else ''} HTTP/1.1"
         target = f"{target}?{'&'.join(_identity(scope['headers']))}"
         code, answer = await self.ask("GET", target, {"request": f"{line}\r\n\r\n{body}"})
@@ -314,7 +316,7 @@ class Gateway:
             return
         head, _, text = answer["response"].partition("\r\n\r\n")
         first, *lines = head.split("\r\n")
-        headers = dict(each.split(": ", 1) for each in lines)
+        headers = dict(header.split(": ", 1) for header in lines)
         kind = headers.get("Content-Type", "text/plain").encode()
         await respond(send, int(first.split()[1]), None, text.encode(), kind)
 
@@ -380,7 +382,7 @@ class Gateway:
             self.give(HangUp(call))
             raise ServiceUnavailable(f"{self.watches_max} watches are open, the maximum; end one of them")
         self.watches += 1
-        gone = asyncio.ensure_future(_hung_up(receive))
+        disconnect = asyncio.ensure_future(_wait_for_disconnect(receive))
         queue = self.streams[call]
         try:
             # nginx would hold back small events
@@ -394,7 +396,7 @@ class Gateway:
             await send({"type": "http.response.body", "body": b"", "more_body": True})
             while True:
                 next_event = asyncio.ensure_future(queue.get())
-                await asyncio.wait((next_event, gone), return_when=asyncio.FIRST_COMPLETED)
+                await asyncio.wait((next_event, disconnect), return_when=asyncio.FIRST_COMPLETED)
                 if not next_event.done():
                     next_event.cancel()
                     self.give(HangUp(call))
@@ -411,7 +413,7 @@ class Gateway:
                     body = orjson.dumps({**event, "object": document}) + b"\n"
                 await send({"type": "http.response.body", "body": body, "more_body": True})
         finally:
-            gone.cancel()
+            disconnect.cancel()
             self.watches -= 1
 
     # Time
@@ -433,12 +435,12 @@ class Gateway:
                     await self._wake.wait()
                 cluster.run(
                     cluster.world.event_queue.next_instant(cluster.now) or cluster.now,
-                    events_max=EVENTS_A_TURN,
+                    events_max=EVENTS_PER_SLICE,
                 )
-                cluster.run(cluster.now + 1_000_000, events_max=EVENTS_A_TURN)
+                cluster.run(cluster.now + 1_000_000, events_max=EVENTS_PER_SLICE)
                 await asyncio.sleep(0)
             else:
-                await asyncio.sleep(TURN)
+                await asyncio.sleep(SLICE_SECONDS)
                 now = time.monotonic()
                 target = min(
                     target + (now - last) * 1_000_000 * float(self.speed),
@@ -446,8 +448,8 @@ class Gateway:
                 )
                 last = now
                 while (
-                    cluster.run(int(target), events_max=EVENTS_A_TURN) == EVENTS_A_TURN
-                    and time.monotonic() - now < TURN
+                    cluster.run(int(target), events_max=EVENTS_PER_SLICE) == EVENTS_PER_SLICE
+                    and time.monotonic() - now < SLICE_SECONDS
                 ):
                     pass
             self.take_changes()
@@ -483,13 +485,13 @@ class Gateway:
 
 def _log_bytes(document: Document, seconds: int) -> bytes:
     """The body of a response in plain text. The timestamps of a log are moved by `seconds`."""
-    text = STAMP.sub(lambda found: shift_timestamp(found[0] + "Z", seconds)[:-1], document["text"])
+    text = STAMP.sub(lambda match: shift_timestamp(match[0] + "Z", seconds)[:-1], document["text"])
     return text.encode()
 
 
-def _since_moved(found: re.Match[str], seconds: int) -> str:
+def _shift_since_time(match: re.Match[str], seconds: int) -> str:
     """The parameter `sinceTime` of a query, moved."""
-    return found[1] + quote(shift_timestamp(unquote(found[2]), seconds))
+    return match[1] + quote(shift_timestamp(unquote(match[2]), seconds))
 
 
 def too_large_status(bytes_max: int) -> bytes:
@@ -502,7 +504,7 @@ def broken() -> InternalError:
     return InternalError("the simulated cluster stopped because of an error in k8sarch; start it again")
 
 
-async def _hung_up(receive: Receive) -> None:
+async def _wait_for_disconnect(receive: Receive) -> None:
     """Return when the client has disconnected."""
     while (await receive())["type"] != "http.disconnect":
         pass
@@ -525,8 +527,8 @@ def check_sender(headers: dict[bytes, bytes]) -> None:
 
 def _media_type(headers: dict[bytes, bytes]) -> str:
     """Return the type of the body without its parameters; JSON by default, as upstream."""
-    named = headers.get(b"content-type", JSON).decode("latin-1").partition(";")[0].strip().lower()
-    return named or "application/json"
+    media_type = headers.get(b"content-type", JSON).decode("latin-1").partition(";")[0].strip().lower()
+    return media_type or "application/json"
 
 
 def bearer_token(headers: list[tuple[bytes, bytes]]) -> str:
@@ -552,19 +554,19 @@ def _default_manager(headers: dict[bytes, bytes]) -> str:
     if _media_type(headers) == APPLY_PATCH:
         return ""
     program = headers.get(b"user-agent", b"").decode("latin-1").partition("/")[0]
-    program = "".join(each for each in program[:128] if " " <= each <= "~")
+    program = "".join(character for character in program[:128] if " " <= character <= "~")
     return f"fieldManager={quote(program)}" if program else ""
 
 
 def _wants_indents(scope: Scope) -> bool:
     """Whether the response to a request is indented."""
-    asked = parse_qs(scope["query_string"].decode("ascii", "replace"), keep_blank_values=True).get("pretty")
-    if asked:
-        return asked[-1].lower() not in ("0", "false")
-    return dict(scope["headers"]).get(b"user-agent", b"").startswith(READERS)
+    pretty = parse_qs(scope["query_string"].decode("ascii", "replace"), keep_blank_values=True).get("pretty")
+    if pretty:
+        return pretty[-1].lower() not in ("0", "false")
+    return dict(scope["headers"]).get(b"user-agent", b"").startswith(PRETTY_USER_AGENTS)
 
 
-def _asked_form(accept: str) -> str:
+def _preferred_form(accept: str) -> str:
     """The form that the header `Accept` prefers: one of FORMS, or "" for whole objects."""
     for choice in accept.split(","):
         kind, *pairs = (part.strip() for part in choice.split(";"))
@@ -577,7 +579,7 @@ def _asked_form(accept: str) -> str:
     return ""
 
 
-async def whole_body(receive: Receive) -> bytes:
+async def read_body(receive: Receive) -> bytes:
     """Read the body of a request. The server has already checked its size (web_server.py)."""
     body = bytearray()
     while True:
@@ -589,7 +591,7 @@ async def whole_body(receive: Receive) -> bytes:
             return bytes(body)
 
 
-def _decoded(body: bytes) -> Any:
+def _parse_json(body: bytes) -> Any:
     """Parse a JSON body; None if it is empty. Raises BadRequest if it is not JSON."""
     if not body:
         return None
@@ -599,7 +601,7 @@ def _decoded(body: bytes) -> Any:
         raise BadRequest(find_json_error(body.decode(errors="replace")) or str(error)) from error
 
 
-def _from_yaml(body: bytes, bytes_max: int) -> Any:
+def _parse_yaml(body: bytes, bytes_max: int) -> Any:
     """Parse a YAML body, or return None if it is empty. kubectl sends JSON, which is also YAML and takes a
     hundredth of the time. Raises BadRequest, and RequestEntityTooLarge for other YAML over `bytes_max`."""
     with suppress(orjson.JSONDecodeError):
@@ -613,9 +615,9 @@ def _from_yaml(body: bytes, bytes_max: int) -> Any:
     return documents[0] if documents else None
 
 
-def _quoted(text: str) -> str:
+def _quote_header(text: str) -> str:
     """A text in quotes, as a header has it. Other characters than printable ASCII become question marks."""
-    plain = "".join(each if " " <= each <= "~" else "?" for each in text)
+    plain = "".join(character if " " <= character <= "~" else "?" for character in text)
     return '"' + plain.replace("\\", "\\\\").replace('"', '\\"') + '"'
 
 
@@ -640,7 +642,7 @@ async def respond(
                 (b"content-type", kind),
                 (b"content-length", str(len(text)).encode()),
                 *NO_SCRIPTS,
-                *((b"warning", f"299 - {_quoted(each)}".encode()) for each in warnings),
+                *((b"warning", f"299 - {_quote_header(warning)}".encode()) for warning in warnings),
             ],
         }
     )

@@ -130,12 +130,12 @@ class PlainForwarding:
         await send_on_channel(self.send, channel, content)
 
 
-def asked_ports(query: bytes) -> list[int]:
+def parse_ports(query: bytes) -> list[int]:
     """The ports that a client library requests with `ports=80,443`. Empty if one of them is invalid."""
-    named = ",".join(parse_qs(query.decode("ascii", "replace")).get("ports", [])).split(",")
-    ports = [int(each) for each in named if each.isascii() and each.isdigit() and len(each) < 6]
-    is_good = len(ports) == len(named) <= PORTS_MAX and all(0 < port < 65_536 for port in ports)
-    return ports if is_good else []
+    words = ",".join(parse_qs(query.decode("ascii", "replace")).get("ports", [])).split(",")
+    ports = [int(word) for word in words if word.isascii() and word.isdigit() and len(word) < 6]
+    is_valid = len(ports) == len(words) <= PORTS_MAX and all(0 < port < 65_536 for port in ports)
+    return ports if is_valid else []
 
 
 async def _request_from_pod(ask: Ask, path: str, port: str, request: bytes) -> tuple[bytes, bytes]:

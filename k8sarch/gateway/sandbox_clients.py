@@ -28,13 +28,12 @@ from k8sarch.cluster import (
     RequestEntityTooLarge,
     ServiceUnavailable,
     StatusError,
-    command_from,
+    parse_command,
 )
 from k8sarch.gateway.authentication import authenticate
 from k8sarch.gateway.kubernetes_api import Gateway, Response, respond
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.limits import (
-    ANSWERED_WITHIN,
     CLIENT_BODY_BYTES_MAX,
     CLIENT_CALLS_MAX,
     CLIENT_KEY_HOURS,
@@ -48,6 +47,7 @@ from k8sarch.sandbox.limits import (
     COMMANDS_PER_SECOND,
     FRAME_PERIOD,
     MANIFEST_LINE_MAX,
+    PAUSED_READ_TIMEOUT,
     create_questions_budget,
 )
 from k8sarch.sandbox.protocol.requests import LimitReached, RequestError
@@ -55,10 +55,10 @@ from k8sarch.site.asgi_types import Receive, Scope, Send
 from k8sarch.site.limits import Bucket
 
 FOLLOWS = re.compile(r"[?&](watch|follow)=(?!false|0)", re.IGNORECASE)
-READS = ("GET", "HEAD")
-DRIFT = 5  # seconds by which the ages that a client sees may be wrong
+READ_METHODS = ("GET", "HEAD")
+DRIFT_MAX = 5  # seconds by which the ages that a client sees may be wrong
 # Numbers of calls. A tape may have some of an earlier process, so they continue from the real clock.
-NUMBERS = count(time.time_ns() // 1_000_000)
+CALL_NUMBERS = count(time.time_ns() // 1_000_000)
 NO_SERVER = "No server is available to handle this request"  # the words of HAProxy
 NO_PAGE = "this sandbox is not open: open its page, which runs its clock, and try again"
 PAUSED = "the clock of this sandbox is paused, and no API server answered at once; let the clock run"
@@ -86,7 +86,7 @@ class SandboxGateway(Gateway):
         self.cluster = self.sandbox.cluster
         ahead = round((datetime.now(UTC) - EPOCH).total_seconds()) - self.cluster.now // 1_000_000
         # It changes rarely, because clients send back the timestamps that they got.
-        if abs(ahead - self.ahead) > DRIFT:
+        if abs(ahead - self.ahead) > DRIFT_MAX:
             self.ahead = ahead
 
     async def serve_socket(self, scope: Scope, path: str, receive: Receive, send: Send) -> None:
@@ -114,15 +114,15 @@ class SandboxGateway(Gateway):
         """Count the block against the budget for reading, and against the sandbox's share of the CPU."""
         async with self._computing:
             await asyncio.sleep(0)  # lets other tasks run between two queued requests
-            await self._room_to_read()
+            await self._wait_for_read_budget()
             async with sandboxes.take_turn(self.sandbox):
-                begun = time.thread_time()
+                started = time.thread_time()
                 try:
                     yield
                 finally:
-                    self.reading.spend(time.thread_time() - begun)
+                    self.reading.spend(time.thread_time() - started)
 
-    async def _room_to_read(self) -> None:
+    async def _wait_for_read_budget(self) -> None:
         """Wait until the budget for reading allows more."""
         while not self.reading.has_room(time.monotonic()):
             await asyncio.sleep(FRAME_PERIOD)
@@ -133,21 +133,21 @@ class SandboxGateway(Gateway):
     ) -> AsyncIterator[tuple[int, asyncio.Future[Response]]]:
         """Send a request to the cluster, and yield its number and its response. Raises StatusError."""
         self.check_waiting()
-        call = ApiCall(next(NUMBERS), method, target, document, kind)
-        begun = time.thread_time()
+        call = ApiCall(next(CALL_NUMBERS), method, target, document, kind)
+        started = time.thread_time()
         _check_line(call)
-        self.reading.spend(time.thread_time() - begun)
+        self.reading.spend(time.thread_time() - started)
         number = call.call
         future = self.answers[number] = asyncio.get_running_loop().create_future()
         self.streams[number] = asyncio.Queue()
         follows = FOLLOWS.search(target) is not None
         try:
-            if method in READS and document is None and not follows:
+            if method in READ_METHODS and document is None and not follows:
                 await self.read(call)
             else:
                 await self.command(call, future)
             if follows:
-                self.ends[number] = asyncio.create_task(self._end_in_time(number))
+                self.ends[number] = asyncio.create_task(self._expire_watch(number))
             yield number, future
         except LimitReached as error:
             raise Forbidden("request", "", str(error)) from error
@@ -165,7 +165,7 @@ class SandboxGateway(Gateway):
 
     async def read(self, call: ApiCall) -> None:
         """Let a copy of the cluster answer. Raises RequestError and ServiceUnavailable."""
-        await self._room_to_read()
+        await self._wait_for_read_budget()
         answer = await sandboxes.read(self.sandbox, call, self.reading)
         if answer is None:
             raise ServiceUnavailable(NO_SERVER)
@@ -183,7 +183,7 @@ class SandboxGateway(Gateway):
             await self._check_not_undone()
             raise
         branch, playback = sandbox.branch, sandbox.playback
-        last = sandbox.now + ANSWERED_WITHIN
+        deadline = sandbox.now + PAUSED_READ_TIMEOUT
         while not answer.done():
             await self._check_not_undone()
             if not sandboxes.is_open(sandbox) or sandbox.branch is not branch or sandbox.stopped:
@@ -191,7 +191,7 @@ class SandboxGateway(Gateway):
             if not sandbox.viewers:
                 raise ServiceUnavailable(NO_PAGE)
             if playback.stands and playback.search is None:
-                if playback.is_halted or sandbox.now >= last:
+                if playback.is_halted or sandbox.now >= deadline:
                     raise ServiceUnavailable(PAUSED)
                 playback.let_answer(sandbox.now)
             await asyncio.wait((answer,), timeout=FRAME_PERIOD)
@@ -202,11 +202,11 @@ class SandboxGateway(Gateway):
             await sandboxes.wait_for_undo(self.sandbox.id)
             raise InternalError(UNDONE)
 
-    async def _end_in_time(self, number: int) -> None:
+    async def _expire_watch(self, number: int) -> None:
         """End a watch when the sandbox starts over or continues in another branch, or after
         CLIENT_WATCH_MAX. The client then lists and watches again."""
-        sandbox, branch, ends = self.sandbox, self.sandbox.branch, time.monotonic() + CLIENT_WATCH_MAX
-        while sandboxes.is_open(sandbox) and sandbox.branch is branch and time.monotonic() < ends:
+        sandbox, branch, deadline = self.sandbox, self.sandbox.branch, time.monotonic() + CLIENT_WATCH_MAX
+        while sandboxes.is_open(sandbox) and sandbox.branch is branch and time.monotonic() < deadline:
             await asyncio.sleep(CLOCK_PERIOD)
         self.streams[number].put_nowait(None)
         if sandbox.branch is branch:
@@ -252,7 +252,7 @@ def _check_line(command: ApiCall) -> None:
     if len(line) > CLIENT_LINE_MAX:
         raise RequestEntityTooLarge(f"limit is {CLIENT_LINE_MAX} characters")
     try:
-        is_same = command_from(line) == command
+        is_same = parse_command(line) == command
     except CommandError:
         is_same = False
     if not is_same:

@@ -15,9 +15,9 @@ from k8sarch.cluster import (
     Cluster,
     CommandError,
     Unauthorized,
-    command_from,
+    parse_command,
 )
-from k8sarch.gateway.kubernetes_api import Gateway, bearer_token, check_sender, respond, whole_body
+from k8sarch.gateway.kubernetes_api import Gateway, bearer_token, check_sender, read_body, respond
 from k8sarch.site.asgi_types import Receive, Scope, Send
 
 FAULTS_PATH = "/k8sarch/faults"
@@ -58,13 +58,13 @@ class StandaloneGateway(Gateway):
         check_sender(dict(scope["headers"]))
         if bearer_token(scope["headers"]):
             raise Unauthorized
-        line = (await whole_body(receive)).decode(errors="replace").strip()
+        line = (await read_body(receive)).decode(errors="replace").strip()
         if scope["method"] != "POST" or not line.startswith(("fault ", "heal ")):
             raise BadRequest(
                 'POST one line such as "fault power_off machine=worker-1", or "heal" for "fault"'
             )
         try:
-            command = command_from(line)
+            command = parse_command(line)
         except CommandError as error:
             raise BadRequest(str(error)) from error
         self.give(command)

@@ -9,7 +9,7 @@ from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
-from k8sarch.gateway.authentication import new_key, revoke_keys
+from k8sarch.gateway.authentication import create_key, revoke_keys
 from k8sarch.gateway.kubeconfig import kubeconfig_for
 from k8sarch.sandbox import api as sandboxes
 
@@ -20,7 +20,7 @@ FILE = "k8sarch.yaml"
 def connect(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Send a kubeconfig with a new key. The page stays open, because the response is a file."""
     _check_right(request, sandbox_id)
-    key, url = new_key(sandbox_id), request.build_absolute_uri(f"/clusters/{sandbox_id}")
+    key, url = create_key(sandbox_id), request.build_absolute_uri(f"/clusters/{sandbox_id}")
     content = kubeconfig_for(url, key) if request.is_secure() else kubeconfig_for(f"{url}/key/{key}")
     headers = {"Content-Disposition": f'attachment; filename="{FILE}"', "Cache-Control": "no-store"}
     return HttpResponse(content, content_type="application/yaml", headers=headers)

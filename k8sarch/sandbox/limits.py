@@ -23,7 +23,7 @@ REST_FACTOR = 4  # times the length of that slice: so one sandbox never takes mo
 # together, for BUSY_REST_FACTOR times the length of the slice. So they never take more than a third of a
 # core, however many there are.
 BUSY_REST_FACTOR = 2
-BUSY_KEPT = 60.0
+BUSY_DURATION = 60.0
 # Real seconds after a long slice in which no cluster computes. A request needs several loop iterations.
 PAUSE_AFTER_LONG_SLICE = 0.02
 # The part of a core for the requests and long slices of one account (see engine/core/cpu_shares.py), and for
@@ -127,7 +127,7 @@ SNAPSHOTS_MAX = 160  # snapshots of one branch: a little more than a busy hour
 SNAPSHOT_SPACING = 14_000  # work (branches.work_of) between two snapshots: about 0.1 s of computing to replay
 # Small snapshots are this many times as close, so that going back takes less than 0.1 s in all. Each costs
 # about 45 ms of computing, so only while at most SNAPSHOTS_DENSE_UP_TO clusters run.
-SNAPSHOTS_DENSER = 2.5
+DENSE_SNAPSHOT_FACTOR = 2.5
 SNAPSHOTS_DENSE_UP_TO = 10
 # Snapshots up to twice this size have that spacing. It grows with the size, because a snapshot of a cluster
 # with 880 pods takes a third of a second.
@@ -147,10 +147,10 @@ WARM_UP = 30_000_000
 SEEK_MAX = 3_600_000_000  # "run to the next change" gives up after one hour of cluster time (microseconds)
 ARRIVAL_MAX = 20.0  # real seconds that a command waits for a seek to end
 UNDO_ARRIVAL_MAX = 300.0  # real seconds that undoing a class fault waits for a seek; no user is waiting
-TURN_WITHIN = 40_000_000  # microseconds that the clock runs after a move, at most
+TURN_TIMEOUT = 40_000_000  # microseconds that the clock runs after a move, at most
 # Microseconds for which a paused clock runs until kubectl has read something. It takes some milliseconds; the
 # connection to a dead API server would take half a minute.
-ANSWERED_WITHIN = 500_000
+PAUSED_READ_TIMEOUT = 500_000
 # a fault for many sandboxes happens at a multiple of ten seconds (microseconds)
 FAULT_INSTANT_STEP = 10_000_000
 
@@ -162,7 +162,7 @@ APPROACH_SECONDS = (4, 2, 0)
 APPROACH_UNWATCHED = 0.1  # real seconds, for a cluster that follows its class while nobody watches it
 # A clock skips what is recorded of the way if the server needs this many times as long for it.
 APPROACH_LATE = 1.5
-SHOWN_SLOWLY = 1_000_000  # microseconds before a turning point
+SLOW_MOTION_SPAN = 1_000_000  # microseconds before a turning point
 SLOW_SPEED = 2 / 3  # cluster seconds per real second
 SLOWER_SPEED = 1 / 6
 # Microseconds that the server looks ahead for the next turning point. It takes about a second of computing.
@@ -192,7 +192,7 @@ CLOSED_MAX = 50  # sandboxes closed before a full collection, even if somebody w
 # Real seconds after which a closed sandbox is freed without a collection. Requests that wait for the database
 # may still use it until then.
 DISPOSED_AFTER = 5.0
-DISPOSED_APART = 0.2  # real seconds between two clusters of such a sandbox
+DISPOSE_INTERVAL = 0.2  # real seconds between two clusters of such a sandbox
 COLLECTIONS_WHEN_IDLE = 200  # collections of new objects before a full one while nobody watches a sandbox
 # Blocks of memory added since the last full collection. With more, an idle one delays pages too long.
 IDLE_BLOCKS_MAX = 500_000
@@ -217,7 +217,7 @@ QUEUE_JOIN_TIMEOUT = 10.0  # real seconds that a called page has to join
 IDLE_MAX = 1_800  # real seconds without a viewer until a sandbox is unloaded (its tape stays)
 UNUSED_MAX = 40  # sandboxes without a viewer that stay in memory; a busy one takes about 25 MiB
 # real seconds without a viewer in which that limit does not apply: a class may be reloading
-UNUSED_KEPT = 60.0
+UNUSED_GRACE_PERIOD = 60.0
 TEMPLATES_KEPT = 24  # warmed-up clusters kept for cloning, one for each spec
 # Recorded changes in all of them together: about 100 MB. Most have a few hundred, but the cluster of an
 # uploaded tape can have thousands.
@@ -332,7 +332,7 @@ TUNNEL_FRAMES_BURST = 1_000
 CLIENT_WATCH_MAX = 3_600.0  # real seconds until a watch ends; clients then open another
 # Microseconds of cluster time in which an API server has to answer a read: as long as kubectl waits for a
 # connection
-CLIENT_READ_WITHIN = 30_000_000
+CLIENT_READ_TIMEOUT = 30_000_000
 
 # The web server must let through what a page may send.
 assert FRAMES_A_SECOND >= COMMANDS_PER_SECOND + ACKS_PER_SECOND

@@ -18,7 +18,7 @@ from courses.catalogue.lesson import Lesson as Written
 from courses.catalogue.point import points_in
 from courses.learning.consumers import questions_of
 from courses.models import MarkKind
-from k8sarch.cluster import parse_duration, parse_spec, typed_in
+from k8sarch.cluster import extract_typed_text, parse_duration, parse_spec
 from k8sarch.sandbox.engine.jobs.trial import Trial
 from tests.browser.lessons import Reader, predict
 from tests.support.sampling import sampled
@@ -333,7 +333,7 @@ def follow(reader: Reader, lesson: Written) -> None:
             if index + 1 < len(answer) and reader.stage.now < until:  # the next command may need more
                 reader.stage.stand_at(until)
         elif not line.startswith(("fault ", "heal ")):
-            line = typed_in(line) or line
+            line = extract_typed_text(line) or line
             assert "{" in command or line in written, f"the text does not say: {line}"
             if "{revision}" in line:
                 status = reader.read("etcdctl endpoint status -w fields | grep Revision")
@@ -354,7 +354,7 @@ def solve(reader: Reader, lesson: Written) -> None:
         if line.startswith("run "):
             reader.stage.stand_at(reader.stage.now + parse_duration(line.removeprefix("run ")) / 1e6)
         else:
-            reader.type(typed_in(line))
+            reader.type(extract_typed_text(line))
     expect(reader.strip.locator(".quiz, .debrief")).to_have_count(0)
     reader.strip.get_by_role("button", name="Check my work").click()
     expect(reader.strip).to_have_attribute("data-passed", "yes")

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, SpecError, command_from, parse_spec, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, SpecError, parse_command, parse_spec, seconds
 
 FAULTS = ("fault isolate machine=worker-1", "fault power_off machine=worker-2")
 
@@ -24,15 +24,15 @@ def test_the_first_accident_follows_a_command_and_the_next_one_its_repair():
     cluster = cluster_of(seed=1)
     assert happened(cluster) == []
 
-    cluster.execute(command_from("kubectl get nodes"))
+    cluster.execute(parse_command("kubectl get nodes"))
     cluster.run(seconds(700))
     [first] = happened(cluster)
     other = next(line for line in FAULTS if line != first)
-    cluster.execute(command_from(other.replace("fault", "heal")))
+    cluster.execute(parse_command(other.replace("fault", "heal")))
     cluster.run(seconds(800))
     assert happened(cluster) == [first]
 
-    cluster.execute(command_from(first.replace("fault", "heal")))
+    cluster.execute(parse_command(first.replace("fault", "heal")))
     cluster.run(seconds(900))
     assert happened(cluster) == [first, other]
 

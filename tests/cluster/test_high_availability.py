@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, fields
 import pytest
 
 from k8sarch.cluster import FAULTS, Cluster, ClusterSpec, ObjectStored, condition_status
-from k8sarch.cluster.commands import command_from
+from k8sarch.cluster.commands import parse_command
 from k8sarch.cluster.kernel.clock import Duration, minutes, seconds
 from tests.support.clusters import started_cluster
 from tests.support.invariants.availability import DEPLOYED_WITHIN, EXCEPTIONS, SETTLED_WITHIN
@@ -55,7 +55,7 @@ class Outcome:
 def play_fault(fault: str) -> Outcome:
     cluster, outcome = started_cluster(SPEC, START), Outcome()
     machine = fault.split()[1].removeprefix("machine=")
-    cluster.execute(command_from(f"fault {fault}"))
+    cluster.execute(parse_command(f"fault {fault}"))
     unready: set[str] = set()
     for elapsed in range(seconds(5), DURATION + 1, seconds(5)):
         cluster.run(START + elapsed)
@@ -71,7 +71,7 @@ def play_fault(fault: str) -> Outcome:
         if unready:
             outcome.unready_until = elapsed
         if elapsed == SETTLED_WITHIN:
-            cluster.execute(command_from("kubectl create deployment new --image=nginx --replicas=2"))
+            cluster.execute(parse_command("kubectl create deployment new --image=nginx --replicas=2"))
     return outcome
 
 

@@ -6,9 +6,9 @@ from dataclasses import fields
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, parse_command, seconds
 from k8sarch.cluster.client.facts import RequestFailed
-from k8sarch.cluster.commands import command_typed
+from k8sarch.cluster.commands import parse_typed_command
 from k8sarch.cluster.logs.entry import Entry, formatted
 from k8sarch.cluster.logs.tables import TABLES, VARIANTS
 from k8sarch.cluster.shell.log import LOG_BYTES_MAX
@@ -29,7 +29,7 @@ def cluster() -> Cluster:
 
 
 def run(cluster: Cluster, line: str, wait: int = 1) -> str:
-    cluster.execute(command_from(line) if line.startswith("fault") else command_typed(line))
+    cluster.execute(parse_command(line) if line.startswith("fault") else parse_typed_command(line))
     cluster.run(cluster.now + seconds(wait))
     return "".join(getattr(change.fact, "text", "") for change in cluster.take_changes())
 

@@ -5,7 +5,7 @@ kube-proxy freezes on one node.
 import pytest
 
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.cluster.commands import command_from
+from k8sarch.cluster.commands import parse_command
 from k8sarch.cluster.kernel.clock import minutes, ms, seconds
 from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.spec import ClusterSpec
@@ -43,7 +43,7 @@ class Played:
 
     def do(self, line: str) -> None:
         """Carry out a line."""
-        self.cluster.execute(command_from(PLACEHOLDER.sub(lambda match: self.view.word(match[1]), line)))
+        self.cluster.execute(parse_command(PLACEHOLDER.sub(lambda match: self.view.word(match[1]), line)))
 
     def stored(self, resource: str, since: int = 0) -> list[Change]:
         """What was stored of a kind, heartbeats included."""

@@ -4,7 +4,7 @@ import gc
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, parse_command, seconds
 
 pytestmark = pytest.mark.slow
 
@@ -27,7 +27,7 @@ def test_dead_processes_leave_nothing_for_pythons_collector():
     gc.disable()
     try:
         for line in FAULTS:
-            cluster.execute(command_from(line))
+            cluster.execute(parse_command(line))
             cluster.run(cluster.now + seconds(60))
         cluster.run(cluster.now + seconds(300))  # the last timers of the dead come up
 

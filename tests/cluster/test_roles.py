@@ -5,7 +5,7 @@ from functools import cache
 import pytest
 
 from courses import catalogue
-from k8sarch.cluster import Cluster, ClusterSpec, CommandError, SpecError, command_from, parse_spec, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, CommandError, SpecError, parse_command, parse_spec, seconds
 from k8sarch.explain import ClusterView
 from k8sarch.explain.scenes.role import build_role_tables
 from tests.support.sampling import sampled
@@ -22,7 +22,7 @@ SCHEDULER, CONTROLLER, KUBELET, ETCD = CLUSTERS = (
 
 def play(cluster: Cluster, move: str) -> int:
     """Make a move, and wait for its effect. Returns the number of its change."""
-    number, latest = cluster.execute(command_from(f"move {move}")), cluster.now + seconds(30)
+    number, latest = cluster.execute(parse_command(f"move {move}")), cluster.now + seconds(30)
     while cluster.rounds.state == "settling":
         assert cluster.now < latest, f"no turn follows on {move}"
         cluster.run(cluster.now + 100_000)
@@ -152,7 +152,7 @@ def test_every_lesson_has_the_rounds_of_its_cluster():
 def test_no_request_fails_while_the_kubelet_is_silent():
     """Lesson 5.1 says so, and it depends on where db runs."""
     cluster = in_round(KUBELET, 4)
-    cluster.execute(command_from("fault kill_process machine=worker-2 process=kubelet"))
+    cluster.execute(parse_command("fault kill_process machine=worker-2 process=kubelet"))
     cluster.run(cluster.now + seconds(80))
 
     assert "RequestFailed" not in {type(change.fact).__name__ for change in cluster.take_changes()}

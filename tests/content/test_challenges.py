@@ -8,7 +8,7 @@ from courses import catalogue
 from courses.catalogue.proofs import prove
 from courses.learning.challenges import challenge_of
 from courses.models import LessonProgress, Step
-from k8sarch.cluster import RequestFailed, command_from, seconds
+from k8sarch.cluster import RequestFailed, parse_command, seconds
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks.experiments import Recording
 from k8sarch.sandbox.storage import store
@@ -53,7 +53,7 @@ async def result_after(client: AsyncClient, *lines: str) -> tuple[str, LessonPro
         owner, LESSON.number, LESSON.title, LESSON.own_cluster
     )
     for line in lines:
-        await sandboxes.execute(record.id, command_from(line))
+        await sandboxes.execute(record.id, parse_command(line))
     await client.post(address, headers=HTMX)
     await wait_for_jobs()
     return (await client.get(address, headers=HTMX)).text, await LessonProgress.objects.aget(learner=owner)

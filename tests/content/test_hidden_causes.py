@@ -22,7 +22,7 @@ from django.utils.html import strip_tags
 from courses import catalogue
 from courses.catalogue.lesson import Lesson, Prose
 from courses.learning import progress
-from k8sarch.cluster import ClusterSpec, command_from, parse_spec, seconds
+from k8sarch.cluster import ClusterSpec, parse_command, parse_spec, seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
@@ -99,9 +99,9 @@ def answers_of(lesson: Lesson) -> Iterator[str]:
     """What gives the cause away: in the cluster, and in the text of the lesson."""
     spec = spec_of(lesson)
     for line in (*(line.partition(" ")[2] for line in spec.past), *spec.accidents):
-        yield f"A colleague {command_from(line).describe().split()[1]}"
+        yield f"A colleague {parse_command(line).describe().split()[1]}"
         yield line.removeprefix("shell ")[:60]
-        yield command_from(line).describe().removeprefix("You ")[:60]
+        yield parse_command(line).describe().removeprefix("You ")[:60]
     for key in unusual_keys(spec):
         after = list(spec.plain())[list(spec.plain()).index(key) + 1 :]  # so that 2 does not match 2048
         yield f"{key} {getattr(spec, key)} {' '.join(after[:1])}"
@@ -254,8 +254,8 @@ def opened_lesson(number: str) -> tuple[Client, Lesson, SandboxRecord]:
 async def test_export_has_only_own_commands_until_the_task_is_done():
     client, lesson, record = await sync_to_async(opened_lesson)("8.1")
     export = sync_to_async(lambda: client.get("/me/export/").content.decode())
-    await host.execute(record.id, command_from("kubectl get pods"))
-    await host.execute(record.id, command_from("instructor kubectl get networkpolicies"))
+    await host.execute(record.id, parse_command("kubectl get pods"))
+    await host.execute(record.id, parse_command("instructor kubectl get networkpolicies"))
 
     hidden = await export()
     (await host.open(record.id)).reveal()

@@ -14,12 +14,12 @@ import pytest
 
 from courses import catalogue
 from courses.catalogue import shapes
-from courses.catalogue.durations import unproven
+from courses.catalogue.durations import find_unproven
 from courses.catalogue.lesson import Prose
 from courses.catalogue.point import points_in
 from courses.learning.chain_cards import first_mistake, solution, told
 from courses.learning.consumers import questions_of
-from courses.learning.points import question_of
+from courses.learning.points import build_question
 from courses.learning.progress import grade
 from k8sarch.cluster import CommandGiven, ObjectStored, ProcessStopped, seconds
 from k8sarch.diagrams.figures import FIGURES
@@ -266,13 +266,13 @@ def test_expected_prediction_is_graded_as_right(lesson):
 
 
 def test_every_duration_in_the_text_has_a_source_or_is_measured(lesson):
-    assert unproven(lesson, trial_after(lesson, lesson.task.answer).durations()) == []
+    assert find_unproven(lesson, trial_after(lesson, lesson.task.answer).durations()) == []
 
 
 def test_every_duration_in_a_lesson_without_an_answer_has_a_source():
     for lesson in LESSONS:
         if lesson not in WITH_ANSWER:
-            assert unproven(lesson, ()) == [], lesson.number
+            assert find_unproven(lesson, ()) == [], lesson.number
 
 
 @pytest.mark.lesson_has("predict")
@@ -591,7 +591,7 @@ def test_every_point_has_an_answer_when_the_task_is_passed(lesson):
     for way in ways(lesson):
         trial = trial_after(lesson, way)
         for point in points_in(lesson):
-            asked = question_of(
+            asked = build_question(
                 lesson, point, locate(trial.evidence, point.moment.fact, point.moment.where, point.right)
             )
             first = recorded(trial.evidence, trial.evidence.arrival, point.moment.fact, point.moment.where)

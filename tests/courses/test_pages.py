@@ -286,7 +286,7 @@ def test_lesson_text_is_cached_per_language_and_warmed_up(part, number_lesson):
         make_template_fragment_key(part, [number_lesson.number, language]) for language in ("en", "de")
     )
 
-    for _ in islice(warming.warming_up([number_lesson]), 3):  # the three parts
+    for _ in islice(warming.warm_up([number_lesson]), 3):  # the three parts
         pass
     made = fragments.get(of_english)
     fragments.set(of_english, "<p>What was kept.</p>")

@@ -18,7 +18,7 @@ from itertools import product
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from k8sarch.cluster import Change, Document, ProcessStopped, Script, TerminalPrinted, command_from
+from k8sarch.cluster import Change, Document, ProcessStopped, Script, TerminalPrinted, parse_command
 from k8sarch.cluster.etcd.raft import LEADER
 from tests.differential.kubelets import Kubelets
 from tests.differential.remote import API_SERVER_FLAGS, MANAGER_FLAGS, ControlPlane, Remote
@@ -120,7 +120,7 @@ class SimulatedMachines(InProcess, FaultTarget):
             return
         verb = "fault" if action in ("kill", "freeze") else "heal"
         fault = "kill_process" if action in ("kill", "start") else "freeze"
-        self.cluster.execute(command_from(f"{verb} {fault} machine={machine} process={name}"))
+        self.cluster.execute(parse_command(f"{verb} {fault} machine={machine} process={name}"))
         self.sleep(0)
         del self.exits[exits:]
 

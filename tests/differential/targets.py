@@ -20,7 +20,7 @@ from k8sarch.cluster import (
     Document,
     Script,
     TerminalPrinted,
-    command_from,
+    parse_command,
     parse_spec,
     seconds,
 )
@@ -183,11 +183,11 @@ class InProcess(Target):
     def kubectl(self, arguments: str, manifests: str = "") -> tuple[str, int]:
         line = f"kubectl {arguments}"
         script = Script(f"{line} {' '.join(input_flags(arguments))} <<'END'\n{manifests}\nEND")
-        answer = self._execute(script if manifests else command_from(line))
+        answer = self._execute(script if manifests else parse_command(line))
         return (answer.text, answer.exit_code) if isinstance(answer, TerminalPrinted) else NO_END
 
     def set_power(self, node: str, is_on: bool) -> None:
-        self.cluster.execute(command_from(power_command(node, is_on)))
+        self.cluster.execute(parse_command(power_command(node, is_on)))
 
     def _execute(self, command: Command) -> ApiAnswered | TerminalPrinted | None:
         self._answer, end = None, self.now() + KUBECTL_TIMEOUT

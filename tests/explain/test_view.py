@@ -1,6 +1,6 @@
 """Queries on the true state of a cluster."""
 
-from k8sarch.cluster import command_from, seconds
+from k8sarch.cluster import parse_command, seconds
 from k8sarch.cluster.apiserver.storage import FOLDERS
 from k8sarch.explain import ClusterView, SavedObjects
 from tests.support.workers import SMALL, clone_warm_cluster
@@ -15,7 +15,7 @@ def test_the_index_of_etcd_finds_the_same_objects_as_a_scan():
         "delete configmap a -n shop",
         "create configmap a -n shop",
     ):
-        cluster.execute(command_from(f"kubectl {line}"))
+        cluster.execute(parse_command(f"kubectl {line}"))
         cluster.run(cluster.now + seconds(1))
         view, scanned = ClusterView(cluster), SavedObjects(cluster)
         for resource in FOLDERS:

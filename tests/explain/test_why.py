@@ -8,7 +8,7 @@ from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.explain.__main__ import main
-from k8sarch.explain.causes import UnknownReference, as_lines, because, caused, in_brief, named_by
+from k8sarch.explain.causes import UnknownReference, as_lines, because, caused, format_brief, named_by
 from k8sarch.explain.story import Player
 
 pytestmark = pytest.mark.slow
@@ -547,7 +547,7 @@ def test_an_answer_as_text_has_the_chain_and_the_tables():
 
     assert lines[0].startswith("Why is shop/api-") and "● You cut the power of worker-2" in text
     assert "TaintToleration" in text and "The plan of the ReplicaSet controller" in text
-    assert in_brief(because(player.cluster, "machines/worker-2")) == [
+    assert format_brief(because(player.cluster, "machines/worker-2")) == [
         "60.0 s worker-2 lost its power; its processes are gone",
         "60.0 s You cut the power of worker-2",
     ]

@@ -6,7 +6,7 @@ from typing import Any
 
 import orjson
 
-from k8sarch.cluster import typed_in
+from k8sarch.cluster import extract_typed_text
 from k8sarch.explain.story import parse_story
 
 STORIES = Path(__file__).parent.parent / "stories"
@@ -104,7 +104,7 @@ def stories() -> list[list[str]]:
         for path in sorted(STORIES.rglob("*.story"))
     )
     commands = ([line for line in lines if not line.startswith(("must ", "why "))] for lines in found)
-    return [lines for lines in commands if any(map(typed_in, lines))]
+    return [lines for lines in commands if any(map(extract_typed_text, lines))]
 
 
 def documents_in(line: str) -> list[dict[str, Any]]:

@@ -10,12 +10,12 @@ from typing import Any
 import orjson
 import yaml
 
-from k8sarch.cluster import StatusError, Tape, TapeError, cost, parse_spec, typed_in
+from k8sarch.cluster import StatusError, Tape, TapeError, cost, extract_typed_text, parse_spec
 from k8sarch.cluster.api.resources import BY_KIND
 from k8sarch.cluster.api.schema import shapes
 from k8sarch.explain.completion import completions
-from k8sarch.explain.manifest_fields import fields_at
-from k8sarch.explain.manifest_problems import problems_in
+from k8sarch.explain.manifest_fields import suggest_fields
+from k8sarch.explain.manifest_problems import find_problems
 from k8sarch.explain.script import PLACEHOLDER
 from k8sarch.gateway import protobuf
 from k8sarch.sandbox.limits import (
@@ -25,7 +25,7 @@ from k8sarch.sandbox.limits import (
     TAPE_FILE_BYTES_MAX,
     TAPE_FILE_LINE_BYTES_MAX,
 )
-from k8sarch.sandbox.storage.tape_files import tape_of
+from k8sarch.sandbox.storage.tape_files import parse_tape_file
 from tests.cluster.apiserver.upstream.cases import MANIFESTS
 from tests.support.protobuf_bodies import RECORDED, encode_body
 
@@ -107,11 +107,13 @@ def type_hostile(target: Target, random: Random, line: str) -> None:
 
 def terminal(target: Target, random: Random) -> None:
     """Commands of kubectl, and their completion."""
-    line, *_ = story_up_to(target, random, lambda line: typed_in(line) and not corpus.documents_in(line))
+    line, *_ = story_up_to(
+        target, random, lambda line: extract_typed_text(line) and not corpus.documents_in(line)
+    )
     for _ in range(TRIES):
-        type_hostile(target, random, filled(target, typed_in(line)))
+        type_hostile(target, random, filled(target, extract_typed_text(line)))
         type_hostile(target, random, random.choice(corpus.READS))
-    unfinished = mutated_text(typed_in(line), random, LINE_LENGTH_MAX)
+    unfinished = mutated_text(extract_typed_text(line), random, LINE_LENGTH_MAX)
     target.inputs.append(f"complete {unfinished}")
     target.step("a completion", completions, target.cluster, unfinished)
 
@@ -172,8 +174,8 @@ def manifests(target: Target, random: Random) -> None:
     for _ in range(TRIES // 2):
         text = mutated_text(yaml.safe_dump(document), random, MANIFEST_LENGTH_MAX)
         target.send(do="apply", id="a", manifest=text)
-        target.step("the help of the editor", fields_at, target.cluster, text)
-        target.step("the errors in the editor", problems_in, target.cluster, text)
+        target.step("the help of the editor", suggest_fields, target.cluster, text)
+        target.step("the errors in the editor", find_problems, target.cluster, text)
         changed = mutated_document(document, shapes().get(document["kind"]), random)
         path = f"{path_of(document)}/{document['metadata']['name']}?fieldManager=a"
         target.call("PATCH", path, changed, "application/apply-patch+yaml")
@@ -224,7 +226,7 @@ def tapes(target: Target, random: Random) -> None:
         changed = mutated_text(text, random, TAPE_FILE_BYTES_MAX)
         target.inputs.append(f"tape {orjson.dumps(changed).decode()}")
         with suppress(TapeError):
-            target.step("reading a tape", tape_of, changed.encode(errors="replace"))
+            target.step("reading a tape", parse_tape_file, changed.encode(errors="replace"))
         target.command(mutated_text(filled(target, random.choice(lines)), random, TAPE_FILE_LINE_BYTES_MAX))
         target.command(f"machine add worker-{random.choice(NUMERALS)} zone=a")
     target.run(2)

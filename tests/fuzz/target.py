@@ -13,8 +13,8 @@ from k8sarch.cluster import (
     CommandError,
     Tape,
     WorldSnapshot,
-    command_from,
     cost,
+    parse_command,
     parse_spec,
     seconds,
 )
@@ -24,7 +24,7 @@ from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.core.template import Template
 from k8sarch.sandbox.engine.core.worker import Worker
-from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
+from k8sarch.sandbox.engine.delivery.scene_feed import build_scene_tables
 from k8sarch.sandbox.limits import CLIENT_BODY_BYTES_MAX, CLIENT_NODES_MAX, find_size_problem
 from k8sarch.sandbox.protocol.commands import build_command
 from k8sarch.sandbox.protocol.messages import encode
@@ -123,7 +123,7 @@ class Target:
         while self.step("an event", self._next_event, self.cluster.now):  # as the host does before a command
             pass
         with suppress(CommandError):
-            command = self.step("reading a command", command_from, line)
+            command = self.step("reading a command", parse_command, line)
             self.step("a command", self.worker.execute, self.sandbox, command, "a")
         self.run(0.1)
 
@@ -148,7 +148,7 @@ class Target:
         self.step("a snapshot", WorldSnapshot, (self.cluster, sandbox.projection))
         for name in SCENES:
             with suppress(RequestError):
-                self.step(f"the scene {name}", explain, sandbox, tables_of, sandbox, ShowScene(name))
+                self.step(f"the scene {name}", explain, sandbox, build_scene_tables, sandbox, ShowScene(name))
         for key in list(sandbox.projection.tables["pods"])[-2:]:
             with suppress(RequestError):
                 # without older history, which the server replays in many small steps

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from k8sarch.cluster import command_from, cost, seconds, toleration_seconds
+from k8sarch.cluster import cost, parse_command, seconds, toleration_seconds
 from k8sarch.cluster.api.cron import schedule_from
 
 from .cases import create, workload
@@ -210,7 +210,7 @@ def test_missed_events_are_handled_in_several_events(target):
 
 def pod_command(number: int) -> Any:
     pod = {"metadata": {"name": f"p{number}"}, "spec": {"containers": [CONTAINER], "schedulerName": "none"}}
-    return command_from(
+    return parse_command(
         f"api {1_000 + number} POST /api/v1/namespaces/default/pods application/json {json.dumps(pod)}"
     )
 

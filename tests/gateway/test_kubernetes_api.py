@@ -5,7 +5,7 @@ import asyncio
 import orjson
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, parse_command, seconds
 from k8sarch.gateway.kubernetes_api import Gateway
 
 PODS = "/api/v1/pods"
@@ -125,7 +125,7 @@ def web() -> Gateway:
     """A cluster with a running pod."""
     cluster = Cluster(ClusterSpec(control_planes=1, workers=1, app="none"))
     cluster.run(seconds(10))
-    cluster.execute(command_from("kubectl run web --image=nginx"))
+    cluster.execute(parse_command("kubectl run web --image=nginx"))
     cluster.run(seconds(20))
     return Gateway(cluster, "max")
 
@@ -177,7 +177,7 @@ async def test_invalid_or_forbidden_exec_is_refused(web):
 
 async def test_service_proxy_reaches_one_of_its_pods(web):
     for line in ("kubectl expose pod web --port=80", "kubectl create service clusterip none --tcp=80"):
-        web.cluster.execute(command_from(line))
+        web.cluster.execute(parse_command(line))
     web.cluster.run(seconds(25))
 
     async def asked(name: str) -> tuple[int, bytes]:
@@ -205,7 +205,7 @@ async def test_proxied_pages_are_sandboxed_by_csp(web):
 
 
 async def test_following_the_log_of_a_finished_container_ends(web):
-    web.cluster.execute(command_from("kubectl run done --image=busybox --restart=Never -- echo hi"))
+    web.cluster.execute(parse_command("kubectl run done --image=busybox --restart=Never -- echo hi"))
     web.cluster.run(seconds(40))
     task, sent = await start_get(web, "/api/v1/namespaces/default/pods/done/log", b"follow=true")
     await task

@@ -6,7 +6,7 @@ import zlib
 import pytest
 
 from k8sarch.gateway import spdy
-from k8sarch.gateway.port_forwarding import Forwarding, PlainForwarding, asked_ports, is_complete
+from k8sarch.gateway.port_forwarding import Forwarding, PlainForwarding, is_complete, parse_ports
 from k8sarch.sandbox.limits import TUNNEL_FRAMES_BURST, TUNNEL_FRAMES_PER_SECOND
 
 
@@ -77,8 +77,8 @@ async def test_errors_go_to_the_error_stream():
 
 
 async def test_plain_websocket_has_two_channels_per_port():
-    assert asked_ports(b"ports=8080,80&x=1") == [8080, 80]
-    assert asked_ports(b"ports=80,no") == asked_ports(b"ports=70000") == asked_ports(b"") == []
+    assert parse_ports(b"ports=8080,80&x=1") == [8080, 80]
+    assert parse_ports(b"ports=80,no") == parse_ports(b"ports=70000") == parse_ports(b"") == []
 
     parts = [b"\x02GET / HTTP/1.1\r\n", b"\x02\r\n"]
     openings = [b"\x00\x90\x1f", b"\x01\x90\x1f", b"\x02\x50\x00", b"\x03\x50\x00"]

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from k8sarch.asgi import application
 from k8sarch.gateway import sandbox_clients
-from k8sarch.gateway.kubernetes_api import APPLY_PATCH, ENTRIES_A_TURN
+from k8sarch.gateway.kubernetes_api import APPLY_PATCH, ENTRIES_PER_SLICE
 from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox.api import hand_over
 from k8sarch.sandbox.engine.host.host import host
@@ -171,7 +171,7 @@ async def test_long_list_is_encoded_in_parts():
         code, found = await call("GET", server, "/api/v1/events")
 
     names = [each["metadata"]["uid"] for each in found["items"]]
-    assert code == 200 and len(set(names)) == len(names) > ENTRIES_A_TURN
+    assert code == 200 and len(set(names)) == len(names) > ENTRIES_PER_SLICE
 
 
 async def test_large_custom_resource_definition_is_accepted():

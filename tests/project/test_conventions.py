@@ -14,7 +14,7 @@ import pytest
 from django.contrib.staticfiles import finders
 from pygments.token import STANDARD_TYPES
 
-from courses.catalogue.simplifications import docstring_of
+from courses.catalogue.simplifications import read_docstring
 from k8sarch.cluster.apiserver.admission import PLUGINS as ADMISSION_PLUGINS
 from k8sarch.cluster.controllers import CONTROLLERS
 from k8sarch.cluster.faults import FAULTS
@@ -136,7 +136,7 @@ def test_cluster_calls_no_nondeterministic_builtins():
 
 def test_the_page_of_simplifications_reads_each_docstring_as_python_does():
     for path in python_files("k8sarch/cluster"):
-        assert docstring_of(path) == (ast.get_docstring(tree(path), clean=False) or ""), path
+        assert read_docstring(path) == (ast.get_docstring(tree(path), clean=False) or ""), path
 
 
 def test_cluster_never_reads_the_wall_clock():

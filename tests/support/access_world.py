@@ -92,7 +92,7 @@ def create_world_without_moment() -> World:
         position=sandboxes.Position(1, "A", 30_000_000),
         sandbox=sandbox.id,
     )
-    offer = copies.offer_fork(help=copy, sent=sandboxes.Sent(sandbox.id, "A", 30_000_000), message="")
+    offer = copies.offer_fork(help=copy, sent=sandboxes.SentFork(sandbox.id, "A", 30_000_000), message="")
     asked = spotlight.ask(membership=membership)
     affected = ClassFault.objects.create(
         classroom=room, lesson=lesson.number, lines=[], label="x", at=40_000_000

@@ -4,7 +4,7 @@ from collections import deque
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from
+from k8sarch.cluster import Cluster, ClusterSpec, parse_command
 
 
 class Seen(NamedTuple):
@@ -27,7 +27,7 @@ def not_from_tape(seen: Iterable[Seen], spec: ClusterSpec, lines: Iterable[tuple
             elif not cluster.run(max(due, cluster.now), events_max=1):  # one instant can have many changes
                 if not waiting or waiting[0][0] > due:
                     break
-                cluster.execute(command_from(waiting.popleft()[1]))
+                cluster.execute(parse_command(waiting.popleft()[1]))
         journal.take_fresh()  # or it would keep every change
         if (journal.count, cluster.digest) != (each.number, each.digest):
             wrong.append(each)

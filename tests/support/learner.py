@@ -15,7 +15,7 @@ from courses.catalogue.lesson import Lesson
 from courses.learning.consumers import questions_of
 from k8sarch.cluster import Change, CommandError, Tape, WorldSnapshot, parse_duration, seconds
 from k8sarch.sandbox.engine.jobs.trial import RUN, Trial
-from k8sarch.sandbox.limits import TURN_WITHIN
+from k8sarch.sandbox.limits import TURN_TIMEOUT
 
 RETURNS_MAX = 3  # times that a learner goes back before giving up
 STRIDE = seconds(20)  # between two looks at the page, at least
@@ -134,12 +134,12 @@ class Learner(Trial):
 
     def make_move(self) -> bool:
         """Wait for the turn, and do what the component would. Returns whether the round has moved on."""
-        rounds, latest = self.sandbox.cluster.rounds, self.now + TURN_WITHIN
+        rounds, latest = self.sandbox.cluster.rounds, self.now + TURN_TIMEOUT
         if moves := rounds.moves():
             self.play([f"move {rounds.role.expected() if rounds.turn() else moves[0]}"])
         while rounds.state in ("settling", "open") and not rounds.turn() and self.now < latest:
             self.play(["run 1s"])
-        return latest - TURN_WITHIN < self.now < latest
+        return latest - TURN_TIMEOUT < self.now < latest
 
     def follow(self) -> None:
         while (state := self.look()) is not None:

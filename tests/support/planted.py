@@ -64,7 +64,7 @@ def add_flags(monkeypatch, flags: dict[str, str], *programs: str) -> None:
 def vote_not_on_disk(monkeypatch):
     """The vote is kept in memory only: after a restart the member has no term and no vote."""
     monkeypatch.setattr(member.EtcdMember, "save", lambda self, step: None)
-    monkeypatch.setitem(member.CARRY_OUT, Save, member.EtcdMember.save)
+    monkeypatch.setitem(member.STEP_HANDLERS, Save, member.EtcdMember.save)
 
 
 def restarted_member_votes_twice(monkeypatch):

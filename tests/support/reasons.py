@@ -14,7 +14,7 @@ from typing import Any
 
 from k8sarch.cluster import transitions
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.cluster.commands import CommandError, command_from
+from k8sarch.cluster.commands import CommandError, parse_command
 from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.kernel.rng import Rng
@@ -86,7 +86,7 @@ def storm_of(
         nonlocal tape
         try:
             line = PLACEHOLDER.sub(lambda match: view.word(match[1]), line)
-            places[cluster.execute(command_from(line))] = len(tape.lines)
+            places[cluster.execute(parse_command(line))] = len(tape.lines)
         except (CommandError, LookupError):
             return ""
         tape = tape.with_line(cluster.now, line)
@@ -135,7 +135,7 @@ def played_without(tape: Tape, line: int, until: int) -> list[tuple[str, str, in
         if index != line:
             run_collecting(cluster, changes, at)
             try:
-                cluster.execute(command_from(text))
+                cluster.execute(parse_command(text))
             except CommandError:
                 continue
     run_collecting(cluster, changes, until)

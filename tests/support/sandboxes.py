@@ -9,7 +9,7 @@ from asgiref.sync import sync_to_async
 from django.test import AsyncClient
 
 from k8sarch.asgi import application
-from k8sarch.cluster import ClusterSpec, command_from, seconds
+from k8sarch.cluster import ClusterSpec, parse_command, seconds
 from k8sarch.sandbox.engine.actions import moments as engine_moments
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs.pool import jobs
@@ -98,7 +98,7 @@ async def sandbox_after(*commands: tuple[int, str], until: int) -> SandboxRecord
     sandbox = await host.open(record.id)
     for at, line in commands:
         host.worker.run_until(sandbox, at * SECOND)
-        await host.execute(record.id, command_from(line))
+        await host.execute(record.id, parse_command(line))
     host.worker.run_until(sandbox, until * SECOND)
     return record
 
@@ -115,7 +115,7 @@ async def create_moment(*, until: int = 31_000_000) -> Moment:
     """Save a moment of the owner "a", in a small cluster in which worker-2 lost its power at 30 s."""
     record = await sandbox_of("a", SMALL)
     sandbox = await host.open(record.id)
-    await host.execute(record.id, command_from(CUT))
+    await host.execute(record.id, parse_command(CUT))
     host.worker.run_until(sandbox, until)
     return await engine_moments.keep(host, record.id, "a", "nodes/worker-2")
 
@@ -140,7 +140,7 @@ async def execute_at(record: SandboxRecord, commands: dict[int, str]) -> None:
     """Give each command at its second."""
     for second, line in commands.items():
         host.worker.run_until(await host.open(record.id), seconds(second))
-        await host.execute(record.id, command_from(line))
+        await host.execute(record.id, parse_command(line))
 
 
 async def travel_to(record: SandboxRecord, second: int) -> None:

@@ -14,7 +14,7 @@ from courses.learning.consumers import questions_of
 from k8sarch.cluster import parse_duration
 from k8sarch.sandbox.checks import locate
 from k8sarch.sandbox.engine.core.frames import build_projection
-from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
+from k8sarch.sandbox.engine.delivery.scene_feed import build_scene_tables
 from k8sarch.sandbox.engine.jobs.tours import record_tour
 from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.projection.turning_points import COMMAND
@@ -30,7 +30,7 @@ def sample(trial: Trial, scene: str, focus: str = "", *, system: bool = False) -
         "focus": focus,
         "now": message["at"],
         "projection": {key: message[key] for key in ("tables", "at", "number")},
-        "tables": tables_of(sandbox, ShowScene(scene, focus, system)),
+        "tables": build_scene_tables(sandbox, ShowScene(scene, focus, system)),
     }
     return copy.deepcopy(found)
 

@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable
 from fnmatch import fnmatchcase
 
-from k8sarch.cluster import RESOURCES, command_from, condition_status, seconds, value_at
+from k8sarch.cluster import RESOURCES, condition_status, parse_command, seconds, value_at
 from k8sarch.cluster.kernel.component import FROZEN, RUNNING
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.checks import Part
@@ -72,7 +72,7 @@ def false_sentence(message: str, truth: Truth) -> str:
 
 
 def was_given(truth: Truth, told: str) -> bool:
-    given = (command_from(line).describe() for _, line in truth.tape.lines)
+    given = (parse_command(line).describe() for _, line in truth.tape.lines)
     told = told.replace("typed `", "typed: ").removesuffix("`").removesuffix(" …")
     return any(each.startswith(told) for each in given)
 

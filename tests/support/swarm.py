@@ -12,7 +12,7 @@ from multiprocessing import get_context
 from os import cpu_count
 
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.cluster.commands import CommandError, command_from
+from k8sarch.cluster.commands import CommandError, parse_command
 from k8sarch.cluster.kernel.clock import format_instant, minutes, ms, seconds
 from k8sarch.cluster.kernel.impairments import SENTENCES
 from k8sarch.cluster.kernel.rng import Rng
@@ -266,7 +266,7 @@ class Player:
         or nothing."""
         try:
             line = PLACEHOLDER.sub(lambda match: self.invariants.known.view.word(match[1]), line)
-            self.cluster.execute(command_from(line))
+            self.cluster.execute(parse_command(line))
         except (CommandError, LookupError):
             return ""
         self.result.tape = self.result.tape.with_line(self.cluster.now, line)

@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from k8sarch.cluster import Cluster, ClusterSpec, Tape, command_from
+from k8sarch.cluster import Cluster, ClusterSpec, Tape, parse_command
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.jobs.trial import templates
 from k8sarch.sandbox.projection.projection import Projection
@@ -34,7 +34,7 @@ def opened(spec=SPEC, lines=(), position=0):
 
 
 def act(worker, sandbox, line):
-    return worker.execute(sandbox, command_from(line))
+    return worker.execute(sandbox, parse_command(line))
 
 
 def replay(tape: Tape, at: int, earlier: Replayed | None = None) -> Replayed:

@@ -16,7 +16,7 @@ import orjson
 import pytest
 from websockets.sync.client import connect
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from
+from k8sarch.cluster import Cluster, ClusterSpec, parse_command
 from k8sarch.cluster.kernel.rng import Rng
 from tests.support.audit import Seen, not_from_tape
 from tests.support.servers import Server
@@ -244,7 +244,7 @@ def digest_of(server: Server, sandbox: UUID, letter: str, at: int) -> str:
         if line_at > at:
             break
         cluster.run(line_at)
-        cluster.execute(command_from(line))
+        cluster.execute(parse_command(line))
     cluster.run(at)
     return cluster.digest
 

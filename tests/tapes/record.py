@@ -13,7 +13,7 @@ from k8sarch.cluster import (
     ClusterSpec,
     Tape,
     TerminalPrinted,
-    command_from,
+    parse_command,
     release,
     seconds,
 )
@@ -69,7 +69,7 @@ def record(spec: ClusterSpec, commands: list[tuple[int, str]]) -> Tape:
     view = ClusterView(cluster)
     for at, line in commands:
         cluster.run(seconds(at))
-        command = command_from(PLACEHOLDER.sub(lambda match: view.word(match[1]), line))
+        command = parse_command(PLACEHOLDER.sub(lambda match: view.word(match[1]), line))
         cluster.execute(command)
         tape = tape.with_line(cluster.now, command.line())
     cluster.run(cluster.now + seconds(AFTER_LAST))

@@ -24,13 +24,16 @@ from k8sarch.sandbox.web.identity import known_owner
 def begin(request: HttpRequest, provider_id: str) -> HttpResponse:
     """Send the browser to the provider, to sign in or to connect the account that is signed in."""
     flow, target = Flow(request, provider_id), sessions.next_url(request)
-    connects = request.user.pk if "connect" in request.POST else None
-    flow.data = {"next": target if len(target) <= SIGN_IN_URL_CHARACTERS_MAX else "", "connects": connects}
+    connecting_user_id = request.user.pk if "connect" in request.POST else None
+    flow.data = {
+        "next": target if len(target) <= SIGN_IN_URL_CHARACTERS_MAX else "",
+        "connects": connecting_user_id,
+    }
     try:
         if "connect" in request.POST and not sessions.has_just_signed_in(request):
             messages.error(request, _("To prove that this is your account, sign out and in again first."))
             return redirect("courses:mine")
-        url = flow.begin(asks_again=bool(connects) or sessions.SIGNED_OUT in request.COOKIES)
+        url = flow.begin(asks_again=bool(connecting_user_id) or sessions.SIGNED_OUT_COOKIE in request.COOKIES)
     except Refused as refusal:
         return failure(request, flow, refusal)
     # Chromium applies `form-action` to each redirect after a form, and a provider may redirect to hosts that
@@ -68,7 +71,7 @@ def connect_or_sign_in(request: HttpRequest, flow: Flow) -> HttpResponse:
         sessions.sign_in_as(request, user)
         response = HttpResponseRedirect(target)
     request.session.set_expiry(timedelta(days=PROVIDER_SESSION_DAYS))
-    response.delete_cookie(sessions.SIGNED_OUT)
+    response.delete_cookie(sessions.SIGNED_OUT_COOKIE)
     return response
 
 

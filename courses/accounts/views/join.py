@@ -32,21 +32,21 @@ from k8sarch.sandbox.web.identity import OWNER, known_owner, new_owner, owner_of
 @require_http_methods(["GET", "HEAD", "POST"])
 def restore(request: HttpRequest) -> HttpResponse:
     if request.method != "POST":
-        return restore_page(request, PersonalCodeForm())
+        return render_restore_page(request, PersonalCodeForm())
     form = PersonalCodeForm(request.POST)
     if seconds := seconds_to_wait(request, form):
-        response = restore_page(request, form, status=429, minutes_to_wait=math.ceil(seconds / 60))
+        response = render_restore_page(request, form, status=429, minutes_to_wait=math.ceil(seconds / 60))
         response.headers["Retry-After"] = str(seconds)
         return response
     if not form.is_valid():
-        return restore_page(request, form, status=400)
+        return render_restore_page(request, form, status=400)
     try:
         browser = known_owner(request.session) or new_owner()  # a wrong code must not create a session
         owner = merging.restore_learner(browser=browser, **form.cleaned_data)
     except Refused as refusal:
         join_limits.record_failure(request)
         form.add_error("code", str(refusal))
-        return restore_page(request, form, status=400)
+        return render_restore_page(request, form, status=400)
     continue_as(request, owner, personal_codes.access_by_code(owner) if owner != browser else "")
     messages.success(request, _("Welcome back. Your progress and clusters were restored."))
     return redirect("courses:join")
@@ -54,12 +54,12 @@ def restore(request: HttpRequest) -> HttpResponse:
 
 def continue_as(request: HttpRequest, owner: str, access: str) -> None:
     """Let this browser act as that learner. Without `access`, it keeps the one that it has."""
-    before = open_sockets.session_name(request.session)
+    old_session_name = open_sockets.session_name(request.session)
     request.session[OWNER] = owner
     if access:
         request.session[personal_codes.ACCESS] = access
     request.session.cycle_key()
-    open_sockets.end([before])  # other pages of this browser reconnect as the learner
+    open_sockets.end([old_session_name])  # other pages of this browser reconnect as the learner
     pace.apply_to_learner(owner)
 
 
@@ -94,7 +94,7 @@ def replace_code(request: HttpRequest) -> HttpResponse:
     return redirect("courses:join")
 
 
-def restore_page(
+def render_restore_page(
     request: HttpRequest, form: PersonalCodeForm, status: int = 200, **extra: object
 ) -> HttpResponse:
     """The form. It asks whether the progress in this browser is theirs only if there is any."""
@@ -108,13 +108,13 @@ def restore_page(
 def join(request: HttpRequest) -> HttpResponse:
     if request.method != "POST":  # a visit creates no session
         code = request.GET.get("code", "")[:16]
-        mine = own_classes(known_owner(request.session))
+        classes_context = own_classes(known_owner(request.session))
         context = {
             "form": JoinForm(initial={"code": code}),
             # New learners, and visitors with a code in the link, need the form first.
-            "is_mine_first": bool(mine.get("memberships")) and not code,
+            "is_mine_first": bool(classes_context.get("memberships")) and not code,
             "waiting": claims.entries_for(request.user),
-            **mine,
+            **classes_context,
         }
         return render(request, "courses/accounts/join.html", context)
     owner = known_owner(request.session) or new_owner()  # a refused learner must not get a session
@@ -128,7 +128,7 @@ def join(request: HttpRequest) -> HttpResponse:
     if form.is_valid():
         join_code = normalize_code(form.cleaned_data["code"])
         if entry := claims.entries_for(request.user).filter(classroom__join_code=join_code).first():
-            return take_place(request, entry)
+            return claim_entry(request, entry)
         try:
             membership = classes.join(owner=owner, **form.cleaned_data)
         except classes.SignInRequired as refusal:
@@ -152,11 +152,11 @@ def join(request: HttpRequest) -> HttpResponse:
             messages.success(request, message)
             code = personal_codes.personal_code(owner)
             if code:
-                about = _(
+                code_message = _(
                     "Your personal code is %(code)s. Write it down. With it you can continue on another day "
                     "or device."
                 )
-                messages.info(request, about % {"code": code})
+                messages.info(request, code_message % {"code": code})
             lesson = catalogue.current().numbered(membership.classroom.lesson)
             return redirect(lesson.url if lesson else "courses:lessons")
     return render(
@@ -172,10 +172,10 @@ def join(request: HttpRequest) -> HttpResponse:
 def claim(request: HttpRequest) -> HttpResponse:
     form = ClassChoiceForm(request.POST)
     entry = claims.entries_for(request.user).filter(**form.cleaned_data).first() if form.is_valid() else None
-    return take_place(request, entry) if entry else redirect("courses:join")
+    return claim_entry(request, entry) if entry else redirect("courses:join")
 
 
-def take_place(request: HttpRequest, entry: Membership) -> HttpResponse:
+def claim_entry(request: HttpRequest, entry: Membership) -> HttpResponse:
     assert isinstance(request.user, User), "only an account has an address"
     try:
         claims.add_to_account(entry=entry, user=request.user, browser=owner_of(request.session))
@@ -201,8 +201,8 @@ def own_classes(owner: str | None) -> dict[str, object]:
 @require_POST
 def leave(request: HttpRequest) -> HttpResponse:
     form = ClassChoiceForm(request.POST)
-    own = Membership.objects.filter(learner=owner_of(request.session))
-    if form.is_valid() and not all(each.may_leave for each in own.filter(**form.cleaned_data)):
+    memberships = Membership.objects.filter(learner=owner_of(request.session))
+    if form.is_valid() and not all(member.may_leave for member in memberships.filter(**form.cleaned_data)):
         messages.error(request, _("This class keeps your grades. Ask your instructor to remove you."))
     elif form.is_valid():
         classes.leave(owner=owner_of(request.session), classroom_id=form.cleaned_data["classroom"])

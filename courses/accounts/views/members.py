@@ -129,7 +129,7 @@ def personal_link(request: HttpRequest, classroom: Classroom, member_id: int) ->
         membership.links.all().delete()
     else:
         with suppress(Refused):  # the page says why
-            claims.link_for(membership, request.user)
+            claims.get_or_create_link(membership, request.user)
     return redirect(reverse("courses:member", args=[classroom.pk, member_id], fragment="link"))
 
 

@@ -33,7 +33,7 @@ def page(request: HttpRequest, confirm: ConfirmForm) -> HttpResponse:
     context = {
         "memberships": reports.memberships_of(owner),
         "personal_code": personal_codes.personal_code(owner),
-        "counts": own_data.counts_of(owner),
+        "counts": own_data.count_data(owner),
         "connections": connections_of(request.user) if isinstance(request.user, User) else [],
         "rules": retention.RULES,
         "why_not": own_data.deletion_refusal(request.user, owner),
@@ -60,14 +60,14 @@ def remove(request: HttpRequest) -> HttpResponse:
     form = ConfirmForm(request.POST)
     if not form.is_valid():
         return page(request, form)
-    before = open_sockets.session_name(request.session)
+    old_session_name = open_sockets.session_name(request.session)
     try:
         own_data.remove(owner=known_owner(request.session) or "", user=request.user)
     except Refused as refusal:
         messages.error(request, str(refusal))
         return redirect("courses:mine")
     logout(request)
-    open_sockets.end([before])
+    open_sockets.end([old_session_name])
     messages.success(
         request, _("Everything stored about you was deleted, and so was the link to this browser.")
     )

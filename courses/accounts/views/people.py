@@ -52,7 +52,7 @@ def page(request: HttpRequest, classroom: Classroom, **refused: object) -> HttpR
     members = members_of(classroom, request.GET.get("select", ""))
     show = next((key for key in FILTERS if key == request.GET.get("show")), "all")
     order = next((key for key in ORDERS if key == request.GET.get("order")), "name")
-    leads = classroom.is_led_by(request.user)
+    is_lead = classroom.is_led_by(request.user)
     invitations = links.valid().filter(classroom=classroom, membership=None).order_by("expires_at")
     context = {
         "classroom": classroom,
@@ -64,8 +64,8 @@ def page(request: HttpRequest, classroom: Classroom, **refused: object) -> HttpR
         "unclaimed": sum(member.is_unclaimed for member in members),
         "instructors": classroom.instructors.order_by("username"),
         "assistants": set(classroom.assistants.all()),
-        "invitations": [(link, url_of(request, link)) for link in invitations] if leads else [],
-        "leads": leads,
+        "invitations": [(link, url_of(request, link)) for link in invitations] if is_lead else [],
+        "leads": is_lead,
         "invite": InvitationForm(),
         "confirm": ConfirmForm(),
         "joining": JoiningForm(),
@@ -127,7 +127,7 @@ def personal_links(request: HttpRequest, classroom: Classroom) -> HttpResponse:
                 entry.display_name,
                 entry.email,
                 entry.group,
-                url_of(request, claims.link_for(entry, request.user)),
+                url_of(request, claims.get_or_create_link(entry, request.user)),
             )
             for entry in entries.order_by("pk")
             if not claims.link_refusal(entry, request.user)

@@ -63,7 +63,7 @@ def earlier_progress(request: HttpRequest) -> HttpResponse:
     target = sessions.next_url(request) or sessions.start_page(request.user)
     if earlier and request.method != "POST":
         context = {
-            "counts": own_data.counts_of(earlier),
+            "counts": own_data.count_data(earlier),
             "memberships": reports.memberships_of(earlier),
             "next": target,
         }
@@ -71,7 +71,7 @@ def earlier_progress(request: HttpRequest) -> HttpResponse:
     if earlier and request.POST.get("is_mine"):
         merging.merge(source=earlier, target=owner_of(request.session))
         open_sockets.end([open_sockets.browser_name(earlier)])
-    request.session.pop(sessions.EARLIER, None)
+    request.session.pop(sessions.EARLIER_OWNER_KEY, None)
     return HttpResponseRedirect(target)
 
 
@@ -84,7 +84,7 @@ def sign_out(request: HttpRequest) -> HttpResponse:
     response = redirect("courses:home")
     if providers():
         response.set_cookie(
-            sessions.SIGNED_OUT,
+            sessions.SIGNED_OUT_COOKIE,
             "1",
             settings.SESSION_COOKIE_AGE,
             secure=settings.IS_TLS,

@@ -158,18 +158,18 @@ def own_fork_or_404(request: HtmxRequest, offer_id: int) -> tuple[Offer, str]:
 def answer_spotlight(request: HtmxRequest, spotlight_id: int) -> HttpResponse:
     """Agree to the spotlight, decline it, or end it."""
     rows = Spotlight.objects.select_related("membership")
-    requested = get_object_or_404(
+    spotlight_request = get_object_or_404(
         rows, pk=spotlight_id, membership__learner=known_owner(request.session) or "-"
     )
     form = DecisionForm(request.POST)
     answer = form.cleaned_data["answer"] if form.is_valid() else ""
     try:
         if answer == "agree":
-            spotlight.agree(spotlight=requested)
+            spotlight.agree(spotlight=spotlight_request)
         elif answer == "decline":
-            spotlight.decline(spotlight=requested)
+            spotlight.decline(spotlight=spotlight_request)
         elif answer == "end":
-            spotlight.end(spotlight=requested)
+            spotlight.end(spotlight=spotlight_request)
     except Refused as refusal:
         messages.error(request, str(refusal))
     return HttpResponse(status=204) if request.htmx else redirect_back(request)

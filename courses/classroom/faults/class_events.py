@@ -52,13 +52,13 @@ def advance(*, classroom: Classroom) -> None:
             class_fault.outcomes.exclude(state=FaultOutcome.REFUSED).values_list("sandbox", flat=True)
         )
         clusters = sandboxes.list_lesson_sandboxes(owners, lesson.number)
-        _send_to_event([each for each in clusters if each not in reached], lesson)
+        _send_to_event([sandbox_id for sandbox_id in clusters if sandbox_id not in reached], lesson)
     class_faults.update_curves(class_id=classroom.pk)
     affected = class_fault.outcomes.filter(state=FaultOutcome.DONE)
     arrived = affected.filter(arrived__gte=class_fault.event).count()
     if arrived * 2 > affected.count():
-        present = ClassFault.objects.filter(pk=class_fault.pk, event=class_fault.event)
-        present.update(event=class_fault.event + 1)  # unless another instructor was faster
+        unchanged = ClassFault.objects.filter(pk=class_fault.pk, event=class_fault.event)
+        unchanged.update(event=class_fault.event + 1)  # unless another instructor was faster
         class_fault.refresh_from_db(fields=["event"])
     _send_to_event(list(affected.values_list("sandbox", flat=True)), lesson, class_fault)
     notices.refresh_class(classroom.pk)

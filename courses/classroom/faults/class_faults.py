@@ -265,18 +265,20 @@ def _resume(classroom: Classroom) -> None:
         pending = sandboxes.list_pending_faults(ids)
         name = f"{NAME_PREFIX}{class_fault.pk}"
         on_tape = sandboxes.find_branches_with_command(ids, class_fault.at, class_fault.lines)
-        lost = _("The server stopped before the fault reached this cluster.")
+        lost_message = _("The server stopped before the fault reached this cluster.")
         record_outcomes(
             [
                 Outcome(name, row.sandbox, sandboxes.DONE, "", *on_tape[row.sandbox])
                 if row.sandbox in on_tape
-                else Outcome(name, row.sandbox, sandboxes.REFUSED, lost)
+                else Outcome(name, row.sandbox, sandboxes.REFUSED, lost_message)
                 for row in outcomes
                 if pending.get(row.sandbox) != name
             ],
             is_guess=True,
         )
-        async_to_sync(sandboxes.resume_faults)([each for each in ids if pending.get(each) == name])
+        async_to_sync(sandboxes.resume_faults)(
+            [sandbox_id for sandbox_id in ids if pending.get(sandbox_id) == name]
+        )
 
 
 class OpenCurve(NamedTuple):
@@ -295,8 +297,8 @@ class OpenCurve(NamedTuple):
 
 def update_curves(*, class_id: int) -> None:
     """Update the recovery curves and events of the class's faults now."""
-    if grown := async_to_sync(read_curves)(open_curves(class_id)):
-        save_curves(grown)
+    if changed_curves := async_to_sync(read_curves)(open_curves(class_id)):
+        save_curves(changed_curves)
 
 
 @followed
@@ -304,12 +306,12 @@ def open_curves(class_id: int) -> list[OpenCurve]:
     is_changing = Q(reached__lt=CURVE_SECONDS * SECOND) | Q(arrived__lt=F("fault__event"))
     rows = FaultOutcome.objects.filter(is_changing, fault__classroom=class_id, state=FaultOutcome.DONE)
     values = rows.annotate(at=F("fault__at"), event=F("fault__event")).values_list(*OpenCurve._fields)
-    return [OpenCurve(*each) for each in values.order_by("-pk")[:LEARNERS_MAX]]
+    return [OpenCurve(*row) for row in values.order_by("-pk")[:LEARNERS_MAX]]
 
 
 async def read_curves(rows: list[OpenCurve]) -> dict[int, dict[str, Any]]:
     """Read the clusters of these outcomes. Returns the new fields of those that changed, by key."""
-    limit, grown = CURVE_SECONDS * SECOND, {}
+    limit, changed_curves = CURVE_SECONDS * SECOND, {}
     for row in rows:
         recovery = await sandboxes.describe_recovery(
             row.sandbox, row.attempt, row.branch, row.at, CURVE_BEFORE_SECONDS * SECOND
@@ -319,19 +321,19 @@ async def read_curves(rows: list[OpenCurve]) -> dict[int, dict[str, Any]]:
         arrived = row.event if recovery.is_over or len(recovery.events) >= row.event else row.arrived
         reached = min(recovery.reached, limit)
         if (reached, len(recovery.events)) > (row.reached, len(row.events)) or arrived != row.arrived:
-            grown[row.pk] = {
+            changed_curves[row.pk] = {
                 "reached": reached,
                 "arrived": arrived,
                 "events": recovery.events,
                 "curve": [point for point in recovery.curve if point[0] <= limit],
-                "marks": {what: at for what, at in recovery.marks.items() if at <= limit},
+                "marks": {name: at for name, at in recovery.marks.items() if at <= limit},
             }
-    return grown
+    return changed_curves
 
 
 @transaction.atomic
-def save_curves(grown: dict[int, dict[str, Any]]) -> None:
-    for pk, fields in grown.items():
+def save_curves(changed_curves: dict[int, dict[str, Any]]) -> None:
+    for pk, fields in changed_curves.items():
         FaultOutcome.objects.filter(pk=pk).update(**fields)
 
 

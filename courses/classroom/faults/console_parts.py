@@ -5,7 +5,7 @@ from typing import Any
 from courses.classroom import presence
 from courses.classroom.faults import class_events, class_faults
 from courses.classroom.faults.forms import fault_buttons
-from courses.classroom.faults.recoveries import recovery_of
+from courses.classroom.faults.recoveries import load_recovery
 from courses.classroom.memo import followed
 from courses.classroom.parts import ConsolePart, ConsoleState, Selection
 from courses.classroom.predictions import boards
@@ -24,7 +24,7 @@ class NextEventPart(ConsolePart):
     def get_context(self, state: ConsoleState) -> dict[str, Any]:
         is_locked = state.classroom.pace == Pace.LOCKED and bool(state.classroom.lesson)
         class_fault = None if is_locked else class_events.current_fault(state.classroom)
-        return {"has_next_event": is_locked or (class_fault and not recovery_of(class_fault).is_over)}
+        return {"has_next_event": is_locked or (class_fault and not load_recovery(class_fault).is_over)}
 
 
 class ClassFaultPart(ConsolePart):
@@ -39,18 +39,18 @@ class ClassFaultPart(ConsolePart):
         context: dict[str, Any] = {"lesson": lesson}
         if lesson is not None:
             context["ready"] = fault_buttons(lesson)
-            context |= spread_of(state.classroom, lesson.number)
+            context |= measure_spread(state.classroom, lesson.number)
         class_fault = class_faults.latest(state.classroom)
         if class_fault is None:
             return {**context, "class_fault": None}
-        recovery = recovery_of(class_fault)
+        recovery = load_recovery(class_fault)
         present = presence.present_learners(state.classroom)
-        left = sum(row.membership.learner_id not in present for row in recovery.affected)
-        return {**context, **recovery.console_context(), "left": left}
+        absent_count = sum(row.membership.learner_id not in present for row in recovery.affected)
+        return {**context, **recovery.console_context(), "left": absent_count}
 
 
 @followed
-def spread_of(classroom: Classroom, lesson: str) -> dict[str, int]:
+def measure_spread(classroom: Classroom, lesson: str) -> dict[str, int]:
     """The times of the clusters furthest `behind` and `ahead`, in whole minutes; {} if they are close. It is
     read again whenever their positions are saved."""
     behind, ahead = sandboxes.measure_lesson_spread(list(presence.present_learners(classroom)), lesson)

@@ -101,8 +101,8 @@ class Recovery:
             if text != message:
                 others.setdefault(f"{in_clock(after)} {text}", []).append(row.membership.nickname)
         after = [after for _row, after, text in reached if text == message]
-        named = [(", ".join(names), text) for text, names in others.items()]
-        return ClassEvent(number, in_clock(int(median(after))), message, named)
+        other_groups = [(", ".join(names), text) for text, names in others.items()]
+        return ClassEvent(number, in_clock(int(median(after))), message, other_groups)
 
     @property
     def is_over(self) -> bool:
@@ -134,13 +134,13 @@ class Recovery:
         learners had not changed come first.
         """
 
-        def follows(row: FaultOutcome) -> bool:
+        def follows_class(row: FaultOutcome) -> bool:
             is_before = self.event is None or len(row.events) < self.event.number
             is_same = is_before or (self.event and row.events[self.event.number - 1][1] == self.event.message)
             return bool(is_same) and len(row.events) <= self.class_fault.event
 
         rows = [row for row in self.rows if row.state in (FaultOutcome.DONE, FaultOutcome.WAITING)]
-        return sorted(filter(follows, rows), key=lambda row: bool(dict(row.prepared).get("changed")))
+        return sorted(filter(follows_class, rows), key=lambda row: bool(dict(row.prepared).get("changed")))
 
     @cached_property
     def groups(self) -> list[GroupView]:
@@ -161,11 +161,11 @@ class Recovery:
         """The zone or machine that the fault hit, in words."""
         words = [word for line in self.class_fault.lines for word in line.split()]
         for key in ("zone=", "machine="):
-            named = [word.removeprefix(key) for word in words if word.startswith(key)]
-            if named and key == "zone=":
-                return non_breaking(_("zone %(zone)s") % {"zone": named[0].upper()})
-            if named:
-                return preparations.join_names(named)
+            targets = [word.removeprefix(key) for word in words if word.startswith(key)]
+            if targets and key == "zone=":
+                return non_breaking(_("zone %(zone)s") % {"zone": targets[0].upper()})
+            if targets:
+                return preparations.join_names(targets)
         return ""
 
     @cached_property
@@ -190,28 +190,28 @@ class Recovery:
         """(figure, description) pairs for the projector. A single group is not compared with others."""
         count, bands = len(self.affected), [group.band for group in self.groups]
         is_compared = len(bands) > 1
-        low = f"{max(band.low for band in bands):.0f} %" if bands else "–"
-        backs = [band.back for band in bands if band.back is not None]
-        between = f"{max(backs) - min(backs):.0f} s" if len(backs) > 1 else "–"
-        is_so_far = any(band.has_fallen and band.back is None for band in bands)
+        best_low = f"{max(band.low for band in bands):.0f} %" if bands else "–"
+        recovery_times = [band.back for band in bands if band.back is not None]
+        spread = f"{max(recovery_times) - min(recovery_times):.0f} s" if len(recovery_times) > 1 else "–"
+        is_incomplete = any(band.has_fallen and band.back is None for band in bands)
         healthy = sum(curve.back is not None or not curve.has_fallen for curve in self.affected_curves)
-        everybody = _("%(some)d of %(all)d") % {"some": healthy, "all": count} if count else "–"
-        apart = (
-            between,
+        healthy_text = _("%(some)d of %(all)d") % {"some": healthy, "all": count} if count else "–"
+        spread_figure = (
+            spread,
             _("between the first and the last group so far")
-            if is_so_far
+            if is_incomplete
             else _("between the first and the last group"),
         )
         return [
             (str(count), ngettext("cluster had the fault", "clusters had the fault", count)),
             (
-                low,
+                best_low,
                 _("median of the lowest rates in the best group")
                 if is_compared
                 else _("median of the lowest rates"),
             ),
-            *([apart] if is_compared else []),
-            (everybody, _("answered every request of the last 10 s")),
+            *([spread_figure] if is_compared else []),
+            (healthy_text, _("answered every request of the last 10 s")),
         ]
 
     @property
@@ -300,10 +300,10 @@ class Recovery:
         for group in self.groups:
             middle = dict(group.band.middle())
             for curve in group.band.curves:
-                away = sum(abs(rate - middle.get(at, rate)) for at, rate in curve.drawn)
+                distance = sum(abs(rate - middle.get(at, rate)) for at, rate in curve.drawn)
                 x, y = label_position(curve, middle, self.axis)
                 line = curves.line_path(curve, self.axis)
-                views.append(ClusterView(curve.name, curve.key, group, line, curve.low, away, x, y))
+                views.append(ClusterView(curve.name, curve.key, group, line, curve.low, distance, x, y))
         views.sort(key=lambda view: (-view.away, view.name.casefold()))
         return [
             replace(
@@ -328,21 +328,21 @@ def label_position(curve: Curve, middle: dict[float, float], axis: curves.Axis) 
 def group_heading(band: Band, total: int) -> str:
     """The first line of a group's legend. What it says is true of every cluster that it counts."""
     count, fallen = len(band.curves), [curve for curve in band.curves if curve.has_fallen]
-    backs = sorted(round(curve.back / SECOND) for curve in fallen if curve.back is not None)
+    recovery_times = sorted(round(curve.back / SECOND) for curve in fallen if curve.back is not None)
     values: dict[str, object] = {"some": count, "all": total}
     if not fallen and band.reached < curves.LAST:
         return _("%(some)d of %(all)d, no request lost so far") % values
     if not fallen:
         return _("%(some)d of %(all)d, no request lost") % values
-    if not backs and len(fallen) == count:
+    if not recovery_times and len(fallen) == count:
         return _("%(some)d of %(all)d, not recovered yet") % values
-    if len(backs) < len(fallen):
-        values["failing"] = len(fallen) - len(backs)
+    if len(recovery_times) < len(fallen):
+        values["failing"] = len(fallen) - len(recovery_times)
         return _("%(some)d of %(all)d, %(failing)d of these not recovered yet") % values
     if band.whole:
         return _("%(some)d of %(all)d, %(whole)d of these lost no request") % {**values, "whole": band.whole}
-    span = _("%(at)d s") if backs[0] == backs[-1] else _("%(at)d to %(last)d s")
-    values["back"] = non_breaking(span % {"at": backs[0], "last": backs[-1]})
+    span = _("%(at)d s") if recovery_times[0] == recovery_times[-1] else _("%(at)d to %(last)d s")
+    values["back"] = non_breaking(span % {"at": recovery_times[0], "last": recovery_times[-1]})
     return _("%(some)d of %(all)d, recovered after %(back)s") % values
 
 
@@ -360,7 +360,7 @@ def describe_outcome(curve: Curve) -> str:
     return _("recovered after %(at).0f s") % {"at": curve.back / SECOND}
 
 
-def recovery_of(class_fault: ClassFault) -> Recovery:
+def load_recovery(class_fault: ClassFault) -> Recovery:
     """The recovery of a fault, cached until its rows change, because consoles and projectors ask every
     second.
     """
@@ -380,4 +380,4 @@ def recovery_of(class_fault: ClassFault) -> Recovery:
 
 def named_context(class_fault: ClassFault) -> dict[str, Any]:
     """The context for the page with names, which link to the clusters."""
-    return {**recovery_of(class_fault).console_context(), "is_named": True}
+    return {**load_recovery(class_fault).console_context(), "is_named": True}

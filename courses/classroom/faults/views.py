@@ -42,9 +42,9 @@ def class_fault(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
         message = " ".join(str(error) for errors in form.errors.values() for error in errors)
         return part_response(request, classroom, PART, refusal=message, class_fault_form=form, is_other=True)
     fault = build_fault(form.cleaned_data)
-    reach = class_faults.count_affected(classroom, lesson)
-    if reach["clusters"] and not request.POST.get("is_confirmed"):
-        confirmation = {"fault": fault, "form": form, **reach}
+    counts = class_faults.count_affected(classroom, lesson)
+    if counts["clusters"] and not request.POST.get("is_confirmed"):
+        confirmation = {"fault": fault, "form": form, **counts}
         if request.htmx:
             return part_response(request, classroom, PART, class_fault_asked=confirmation)
         context = {"classroom": classroom, "class_fault_asked": confirmation}

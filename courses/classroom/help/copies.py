@@ -21,7 +21,7 @@ from courses.errors import Refused
 from courses.models import Hand, Help, Membership, Offer, OfferAnswer, OfferKind
 from courses.practice import attempts
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.api import Position, Sent
+from k8sarch.sandbox.api import Position, SentFork
 from k8sarch.sandbox.protocol.requests import Right
 from k8sarch.sandbox.web.rights import DRIVE, TRAVEL
 
@@ -47,8 +47,8 @@ def helps_of(user: User | AnonymousUser) -> QuerySet[Help]:
     """The copies that this account opened in classes that it teaches."""
     if not user.is_authenticated:
         return Help.objects.none()
-    classes = rights.taught_by(user).values("id")
-    return Help.objects.filter(by=user.pk, membership__classroom__in=classes).select_related(
+    class_ids = rights.taught_by(user).values("id")
+    return Help.objects.filter(by=user.pk, membership__classroom__in=class_ids).select_related(
         "membership__classroom", "membership__learner"
     )
 
@@ -61,7 +61,7 @@ def position_of(help: Help) -> Position:
 # Moments
 
 
-def moment_of(membership: Membership, hand: Hand | None = None) -> tuple[UUID, Position]:
+def find_moment(membership: Membership, hand: Hand | None = None) -> tuple[UUID, Position]:
     """The sandbox and moment to help with: that of the raised hand, or the learner's current one. Raises
     Refused without a cluster.
     """
@@ -81,7 +81,7 @@ def check_sandbox(membership: Membership, sandbox_id: UUID) -> None:
     record = sandboxes.load_record(sandbox_id)
     if record is None or record.owner != membership.learner_id:
         raise Refused(_("This cluster of %(nickname)s no longer exists.") % {"nickname": membership.nickname})
-    if attempts.examining_class(record) not in (None, membership.classroom_id):
+    if attempts.find_exam_class_id(record) not in (None, membership.classroom_id):
         raise Refused(_("This cluster belongs to an exam of another class."))
 
 
@@ -135,7 +135,7 @@ def make_fork(*, help: Help) -> None:
     Help.objects.filter(pk=help.pk).update(is_fork=True)
 
 
-def offer_fork(*, help: Help, sent: Sent, message: str) -> Offer:
+def offer_fork(*, help: Help, sent: SentFork, message: str) -> Offer:
     """Offer the learner a fork that was sent, with a note."""
     with transaction.atomic():
         Help.objects.filter(pk=help.pk).update(sent_at=timezone.now())

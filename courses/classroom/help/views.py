@@ -45,7 +45,7 @@ async def help_open(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     user = await request.auser()
     assert isinstance(user, User), "class_view lets nobody else in"
     membership, source, position, refusal = await sync_to_async(requested_moment)(request, classroom)
-    of = await sync_to_async(hand_reference)(request, membership)
+    reference = await sync_to_async(hand_reference)(request, membership)
     if source is None or position is None:
         messages.error(request, refusal)
         return redirect(console_url(classroom, membership))
@@ -53,13 +53,13 @@ async def help_open(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
         by=user, membership=membership, sandbox=source, position=position
     )
     if existing is not None:
-        return redirect(copy_url(existing, of))
+        return redirect(copy_url(existing, reference))
 
     def on_created(sandbox_id: UUID) -> str:
         created = copies.open_copy(
             by=user, membership=membership, source=source, position=position, sandbox=sandbox_id
         )
-        return copy_url(created, of)
+        return copy_url(created, reference)
 
     record = await sync_to_async(sandboxes.load_record)(source)
     try:
@@ -86,8 +86,8 @@ async def help_open(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
 def hand_reference(request: HtmxRequest, membership: Membership) -> str:
     """What the raised hand refers to, or ""."""
     form = MomentForm(request.POST)
-    number = form.cleaned_data["hand"] if form.is_valid() else None
-    hand = Hand.objects.filter(membership=membership, pk=number or 0).first()
+    hand_id = form.cleaned_data["hand"] if form.is_valid() else None
+    hand = Hand.objects.filter(membership=membership, pk=hand_id or 0).first()
     return hand.of if hand is not None else ""
 
 
@@ -116,7 +116,7 @@ def requested_moment(
             copies.check_sandbox(membership, data["sandbox"])
             return membership, data["sandbox"], form.position(), ""
         hand = Hand.objects.filter(membership=membership, pk=data["hand"]).first()
-        source, position = copies.moment_of(membership, hand)
+        source, position = copies.find_moment(membership, hand)
         copies.check_sandbox(membership, source)
         return membership, source, position, ""
     except Refused as refusal:
@@ -134,7 +134,7 @@ def help_page(request: HtmxRequest, classroom: Classroom, help_id: int) -> HttpR
         "help": copy,
         "membership": copy.membership,
         "classroom": classroom,
-        "lesson": catalogue.current().numbered(lesson_of(copy)),
+        "lesson": catalogue.current().numbered(load_lesson_number(copy)),
         "sandbox": record,
         "socket": f"/ws/sandboxes/{copy.sandbox}/",
         "hand": Hand.objects.filter(membership=copy.membership, lowered_at=None).first(),
@@ -142,7 +142,7 @@ def help_page(request: HtmxRequest, classroom: Classroom, help_id: int) -> HttpR
     return render(request, "courses/help/page.html", context)
 
 
-def lesson_of(copy: Help) -> str:
+def load_lesson_number(copy: Help) -> str:
     """The number of the lesson whose cluster was copied, or ""."""
     source = sandboxes.load_record(copy.source)
     return source.lesson if source is not None else ""
@@ -259,9 +259,9 @@ def create_offer(request: HtmxRequest, classroom: Classroom, kind: str) -> HttpR
             return part_response(request, classroom, OffersPart())
         except Refused as error:
             refusal = str(error)
-    filled = {**offers.empty_forms(), kind: form}
+    offer_forms = {**offers.empty_forms(), kind: form}
     return part_response(
-        request, classroom, OffersPart(), refusal=refusal, offer_forms=filled, offer_open=kind
+        request, classroom, OffersPart(), refusal=refusal, offer_forms=offer_forms, offer_open=kind
     )
 
 

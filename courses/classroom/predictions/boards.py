@@ -91,7 +91,7 @@ def show(*, classroom: Classroom, lesson: Lesson) -> Board:
         sessions.record(classroom_id=classroom.pk, kind=BOARD, message=lesson.number)
         board = Board.objects.create(classroom=classroom, lesson=lesson.number)
         surplus = Board.objects.filter(classroom=classroom).order_by("-pk")[BOARDS_MAX:]
-        Board.objects.filter(pk__in=[each.pk for each in surplus]).delete()
+        Board.objects.filter(pk__in=[old_board.pk for old_board in surplus]).delete()
     _notify(classroom)
     return board
 
@@ -157,29 +157,31 @@ def board_view(classroom: Classroom, lesson: Lesson, row: Board | None) -> Board
     """The predictions of the class in `lesson`; None if it has no questions."""
     if lesson.predict is None:
         return None
-    own = Prediction.objects.filter(learner__memberships__classroom=classroom, lesson=lesson.number)
-    predictions = list(own.only("choice", "number", "shape", "measured"))
+    rows = Prediction.objects.filter(learner__memberships__classroom=classroom, lesson=lesson.number)
+    predictions = list(rows.only("choice", "number", "shape", "measured"))
     is_revealed = row is not None and row.revealed_at is not None
-    result = tuple(
+    question_results = tuple(
         _question_result(question, predictions, is_revealed=is_revealed)
         for question in lesson.predict.questions
     )
     misconceptions = Counter(
         tag
-        for each in (predictions if is_revealed else ())
+        for prediction in (predictions if is_revealed else ())
         for tag in progress.misconceptions_of(
-            lesson.predict, {"choice": each.choice, "number": each.number, "shape": each.shape}, each.measured
+            lesson.predict,
+            {"choice": prediction.choice, "number": prediction.number, "shape": prediction.shape},
+            prediction.measured,
         )
     )
     measurable = {question.kind for question in lesson.predict.questions if question.measure}
     return BoardView(
         lesson=lesson,
         row=row,
-        asked=result,
+        asked=question_results,
         committed=len(predictions),
         members=classroom.attendees.count(),
         misconceptions=tuple(sorted(misconceptions.items(), key=lambda pair: (-pair[1], pair[0]))),
-        results=sum(measurable <= each.measured.keys() for each in predictions),
+        results=sum(measurable <= prediction.measured.keys() for prediction in predictions),
     )
 
 
@@ -187,34 +189,38 @@ def _question_result(
     question: Question, predictions: Iterable[Prediction], *, is_revealed: bool
 ) -> QuestionResult:
     """The answers of the class to one question. The result is left out before the reveal."""
-    answers = [getattr(each, question.kind) for each in predictions]
+    answers = [getattr(prediction, question.kind) for prediction in predictions]
     answers = [answer for answer in answers if answer not in ("", None)]
-    results = [each.measured[question.kind] for each in predictions if question.kind in each.measured]
-    values = [each["value"] for each in results] if is_revealed else []
-    near = sum(bool(each["is_right"]) for each in results) if is_revealed else 0
+    results = [
+        prediction.measured[question.kind]
+        for prediction in predictions
+        if question.kind in prediction.measured
+    ]
+    values = [result["value"] for result in results] if is_revealed else []
+    near = sum(bool(result["is_right"]) for result in results) if is_revealed else 0
     builders: dict[str, Callable[[Question, Any, Any], tuple[Distribution, str]]] = {
-        "number": _numbers,
-        "shape": _shapes,
-        "choice": _choices,
+        "number": _chart_numbers,
+        "shape": _chart_shapes,
+        "choice": _chart_choices,
     }
     build = builders[question.kind]
     distribution, truth = build(question, answers, values)
     return QuestionResult(question, distribution, len(values), near, truth)
 
 
-def _numbers(question: Question, answers: list[int], values: list[float]) -> tuple[Distribution, str]:
-    middle = median(values) if values else None
+def _chart_numbers(question: Question, answers: list[int], values: list[float]) -> tuple[Distribution, str]:
+    true_value = median(values) if values else None
     chart = histogram(
         answers,
         smallest=question.smallest,
         largest=question.largest,
-        true=middle,
+        true=true_value,
         within_percent=question.within_percent,
     )
-    return chart, "" if middle is None else f"{tenths(middle)} {question.unit}".strip()
+    return chart, "" if true_value is None else f"{tenths(true_value)} {question.unit}".strip()
 
 
-def _choices(question: Question, answers: list[str], values: list[bool]) -> tuple[Distribution, str]:
+def _chart_choices(question: Question, answers: list[str], values: list[bool]) -> tuple[Distribution, str]:
     """Bars in the lesson's order. The right answer is marked if most clusters confirm it."""
     is_confirmed = bool(values) and sum(values) * 2 > len(values)
     counts = Counter(answers)
@@ -226,7 +232,7 @@ def _choices(question: Question, answers: list[str], values: list[bool]) -> tupl
     return bar_chart(bars), truth
 
 
-def _shapes(question: Question, answers: list[str], values: list[str]) -> tuple[Distribution, str]:
+def _chart_shapes(question: Question, answers: list[str], values: list[str]) -> tuple[Distribution, str]:
     """Bars of the predicted and the measured shapes. Clusters of a class may differ."""
     picked, measured = Counter(answers), Counter(values)
     bars = [
@@ -262,16 +268,18 @@ def _cached_board_view(
 
 def own_answers(membership: Membership, lesson: Lesson) -> list[str]:
     """What the member predicted in the lesson, in words; empty before predicting."""
-    own = Prediction.objects.filter(learner_id=membership.learner_id, lesson=lesson.number).first()
-    if own is None or lesson.predict is None:
+    prediction = Prediction.objects.filter(learner_id=membership.learner_id, lesson=lesson.number).first()
+    if prediction is None or lesson.predict is None:
         return []
     return [
-        text for text in (_describe_answer(question, own) for question in lesson.predict.questions) if text
+        text
+        for text in (_describe_answer(question, prediction) for question in lesson.predict.questions)
+        if text
     ]
 
 
-def _describe_answer(question: Question, own: Prediction) -> str:
-    answer = getattr(own, question.kind)
+def _describe_answer(question: Question, prediction: Prediction) -> str:
+    answer = getattr(prediction, question.kind)
     return "" if answer in ("", None) else reports.describe_prediction(question, answer).removesuffix(".")
 
 

@@ -14,7 +14,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from courses import catalogue
-from courses.classroom.faults.recoveries import recovery_of
+from courses.classroom.faults.recoveries import load_recovery
 from courses.classroom.help import offers
 from courses.classroom.memo import followed, polled
 from courses.classroom.predictions import boards
@@ -70,7 +70,7 @@ def current_content(classroom: Classroom) -> Content:
 
 def representative(class_fault: ClassFault) -> FaultOutcome | None:
     """The cluster that the projector shows for the whole class; None if no cluster can stand for it."""
-    candidates = recovery_of(class_fault).candidates
+    candidates = load_recovery(class_fault).candidates
     return next((row for row in candidates if is_presentable(row.sandbox)), None)
 
 
@@ -105,7 +105,7 @@ def board_context(classroom: Classroom, row: Row) -> dict[str, Any]:
 def curves_context(classroom: Classroom, row: Row) -> dict[str, Any]:
     """How each cluster recovers after a class fault."""
     assert isinstance(row, ClassFault), "the mode is about a class fault"
-    return recovery_of(row).projector_context()
+    return load_recovery(row).projector_context()
 
 
 def cluster_context(classroom: Classroom, row: Row) -> dict[str, Any]:

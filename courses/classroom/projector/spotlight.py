@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import notices
-from courses.classroom.help.copies import moment_of
+from courses.classroom.help.copies import find_moment
 from courses.errors import Refused
 from courses.models import Classroom, Membership, Spotlight
 
@@ -33,7 +33,7 @@ def ask(*, membership: Membership, is_named: bool = False) -> Spotlight:
     """Ask a learner to show their cluster. Asking again changes nothing, but asking for the name too is a new
     request, so that an answer to the old one does not show it. Raises Refused if there is no cluster.
     """
-    sandbox, _position = moment_of(membership)
+    sandbox, _position = find_moment(membership)
     with transaction.atomic():
         request = open_requests(membership.classroom_id).filter(membership=membership).last()
         if request is not None and request.agreed_at is None and request.is_named != is_named:

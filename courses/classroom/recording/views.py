@@ -51,9 +51,9 @@ def replay_page(request: HtmxRequest, classroom: Classroom, session_id: int) -> 
     context = {"classroom": session.classroom, "session": session, "snapshot": snapshot, "whole": duration}
     if request.htmx:
         return render(request, "courses/recording/_snapshot.html", context)
-    placed = replay.track_events(session)
+    timeline_events = replay.track_events(session)
     context |= {
-        "placed": placed,
+        "placed": timeline_events,
         "along": round(100 * snapshot.second / duration, 2),
         "ruler": replay.ruler(session),
         "lasted": formats.format_duration(replay.seconds_of(session)),

@@ -111,7 +111,7 @@ def _attendees_of(classroom: Classroom) -> list[str]:
 
 @followed
 def saved_summaries_of(classroom: Classroom) -> dict[str, dict[str, Any]]:
-    return attempts.summaries_for([classroom], _attendees_of(classroom))
+    return attempts.load_visible_summaries([classroom], _attendees_of(classroom))
 
 
 @polled
@@ -173,10 +173,10 @@ def _tile(
     is_stuck: bool,
 ) -> Tile:
     seconds = (now - row.progressed_at).total_seconds() if row.progressed_at else None
-    alive = summary if summary is not None and summary["alive"] else None
-    machines = [*alive["control_planes"], *alive["workers"]] if alive else []
-    success = None if alive is None or alive["success"] is None else round(alive["success"])
-    elsewhere = row.lesson is not None and classroom.lesson not in ("", row.lesson.number)
+    live_state = summary if summary is not None and summary["alive"] else None
+    machines = [*live_state["control_planes"], *live_state["workers"]] if live_state else []
+    success = None if live_state is None or live_state["success"] is None else round(live_state["success"])
+    is_elsewhere = row.lesson is not None and classroom.lesson not in ("", row.lesson.number)
     has_left = not presence.has_learner(row.learner_id)
     age = describe_progress_age(seconds, is_done=row.is_done, is_stuck=is_stuck)
     return Tile(
@@ -184,14 +184,16 @@ def _tile(
         progress_age=_("has left") if has_left else age,
         has_left=has_left,
         is_stuck=is_stuck,
-        boxes=cluster_boxes(tuple(alive["control_planes"]), tuple(alive["workers"])) if alive else (),
+        boxes=cluster_boxes(tuple(live_state["control_planes"]), tuple(live_state["workers"]))
+        if live_state
+        else (),
         cluster_summary=describe_cluster(machines, exists=summary is not None),
         spark=""
-        if alive is None or success is None
-        else SPARKLINES.record(str(alive["sandbox_id"]), alive["at"], success),
+        if live_state is None or success is None
+        else SPARKLINES.record(str(live_state["sandbox_id"]), live_state["at"], success),
         success=success,
         sandbox_id=str(summary["sandbox_id"]) if summary else "",
-        elsewhere=row.lesson.number if elsewhere and row.lesson else "",
+        elsewhere=row.lesson.number if is_elsewhere and row.lesson else "",
         hand_up=describe_hand_age((now - row.hand.raised_at).total_seconds()) if row.hand else "",
     )
 

@@ -57,13 +57,13 @@ def register(*, link: OneTimeLink, configuration_url: str, token: str, tool: Too
         fields = {ours: text_of(configuration, theirs) for ours, theirs in FIELDS.items()}
         fields |= {"name": link.note, "is_active": "on"}
         check_issuer(fields, configuration_url)
-        valid_form({**fields, "client_id": link.pk.hex})  # before the LMS stores anything
+        validate_form({**fields, "client_id": link.pk.hex})  # before the LMS stores anything
         keys.create_first()  # the LMS may read it at once
         endpoint = text_of(configuration, "registration_endpoint")
         answer = json_of(session.post(endpoint, json=describe_tool(tool, configuration)))
     fields["client_id"] = text_of(answer, "client_id")
     fields["deployment_id"] = text_of(answer.get(TOOL_CONFIGURATION), "deployment_id")
-    form = valid_form(fields)
+    form = validate_form(fields)
     try:
         with transaction.atomic():
             links.use_up(link)
@@ -88,7 +88,7 @@ def check_issuer(fields: dict[str, str], configuration_url: str) -> None:
         )
 
 
-def valid_form(fields: dict[str, str]) -> PlatformForm:
+def validate_form(fields: dict[str, str]) -> PlatformForm:
     form = PlatformForm(fields)
     if not form.is_valid():
         name, errors = next(iter(form.errors.items()))
@@ -98,7 +98,7 @@ def valid_form(fields: dict[str, str]) -> PlatformForm:
 
 
 def describe_tool(tool: ToolUrls, configuration: dict[str, Any]) -> dict[str, Any]:
-    offered = configuration.get("scopes_supported")
+    supported = configuration.get("scopes_supported")
     return {
         "application_type": "web",
         "client_name": "k8sarch",
@@ -108,7 +108,7 @@ def describe_tool(tool: ToolUrls, configuration: dict[str, Any]) -> dict[str, An
         "redirect_uris": [tool.launch],
         "jwks_uri": tool.keys,
         "token_endpoint_auth_method": "private_key_jwt",
-        "scope": " ".join(each for each in SCOPES if not isinstance(offered, list) or each in offered),
+        "scope": " ".join(scope for scope in SCOPES if not isinstance(supported, list) or scope in supported),
         TOOL_CONFIGURATION: {
             "domain": urlsplit(tool.launch).netloc,
             "description": _("Learn the architecture of Kubernetes with a live simulated cluster."),

@@ -39,14 +39,14 @@ def overview(request: HttpRequest) -> HttpResponse:
 
 
 def overview_page(request: HttpRequest, form: LinkForm) -> HttpResponse:
-    unused = links.valid().filter(kind=LinkKind.PLATFORM).order_by("expires_at")
+    unused_links = links.valid().filter(kind=LinkKind.PLATFORM).order_by("expires_at")
     context = {
         "platforms": LtiRegistration.objects.order_by("name", "pk").annotate(
             classes=Count("deployments__courses", distinct=True),
             inactive=Count("deployments", Q(deployments__is_active=False), distinct=True),
         ),
         "links": [
-            (each, public_url(request, "courses:lti_register", links.token_of(each))) for each in unused
+            (link, public_url(request, "courses:lti_register", links.token_of(link))) for link in unused_links
         ],
         "keys": keys.published(),
         "form": form,
@@ -58,8 +58,8 @@ def overview_page(request: HttpRequest, form: LinkForm) -> HttpResponse:
 @login_required
 def change_links(request: HttpRequest) -> HttpResponse:
     operator = operator_or_403(request)
-    if (revoked := RevokeLinkForm(request.POST)).is_valid():
-        OneTimeLink.objects.filter(kind=LinkKind.PLATFORM, pk=revoked.cleaned_data["revoke"]).delete()
+    if (revoke_form := RevokeLinkForm(request.POST)).is_valid():
+        OneTimeLink.objects.filter(kind=LinkKind.PLATFORM, pk=revoke_form.cleaned_data["revoke"]).delete()
         messages.success(request, _("The link no longer works."))
     elif (form := LinkForm(request.POST)).is_valid():
         links.create(kind=LinkKind.PLATFORM, made_by=operator, note=form.cleaned_data["note"])
@@ -95,9 +95,9 @@ def edit(request: HttpRequest, platform_id: int | None = None) -> HttpResponse:
     platform = None if platform_id is None else get_object_or_404(LtiRegistration, pk=platform_id)
     if platform and "delete" in request.POST:
         return delete(request, platform)
-    if platform and (switch := DeploymentForm(request.POST)).is_valid():
-        chosen = platform.deployments.filter(deployment_id=switch.cleaned_data["deployment"])
-        chosen.update(is_active=switch.cleaned_data["activates"])
+    if platform and (deployment_form := DeploymentForm(request.POST)).is_valid():
+        deployments = platform.deployments.filter(deployment_id=deployment_form.cleaned_data["deployment"])
+        deployments.update(is_active=deployment_form.cleaned_data["activates"])
         return redirect("courses:platform", platform.pk)
     form = PlatformForm(request.POST or None, instance=platform)
     if form.is_valid():

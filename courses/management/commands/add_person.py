@@ -34,8 +34,8 @@ class Command(BaseCommand):
         except ValidationError as error:
             raise CommandError("; ".join(error.messages)) from error
         user, is_new = users.add_person(name=name, email=email, is_instructor=options["instructor"])
-        may = "can create classes" if user.has_perm(users.CREATE_CLASSES) else "cannot create classes"
-        self.stdout.write(f"{'New account' if is_new else 'Account'} {user.get_username()}: {may}.")
+        permission = "can create classes" if user.has_perm(users.CREATE_CLASSES) else "cannot create classes"
+        self.stdout.write(f"{'New account' if is_new else 'Account'} {user.get_username()}: {permission}.")
         if user.last_login:  # people who were invited choose their own names
             self.stdout.write(f"It was last used on {user.last_login:%Y-%m-%d}. Make sure that it is theirs.")
         self.stdout.write(f"Choose a password at {address.rstrip('/')}{users.password_url(user)}")

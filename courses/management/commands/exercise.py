@@ -33,23 +33,23 @@ class Command(BaseCommand):
         self, *, action: str, files: list[Path], variant: list[int] | None, way: str, **options: object
     ) -> None:
         gc.set_threshold(*GC_THRESHOLDS)
-        given = yaml_text.read(sys.stdin.read()) if action == "blind" and not sys.stdin.isatty() else ()
+        commands = yaml_text.read(sys.stdin.read()) if action == "blind" and not sys.stdin.isatty() else ()
         problems = []
         for path in files:
             try:
                 exercise = exercise_in(path)
-                for each in map(
+                for current_variant in map(
                     exercise.variant, variant or (exercise.samples if action == "check" else [0])
                 ):
-                    name = f"{path.stem}, variant {each.number}"
+                    name = f"{path.stem}, variant {current_variant.number}"
                     self.stdout.write(self.style.MIGRATE_HEADING(name))
                     if action == "check":
-                        problems += [f"{name}: {problem}" for problem in find_problems(each)]
+                        problems += [f"{name}: {problem}" for problem in find_problems(current_variant)]
                     elif action == "play":
-                        self.play(each, getattr(each, way, ()), is_blind=False)
+                        self.play(current_variant, getattr(current_variant, way, ()), is_blind=False)
                     else:
-                        lines = given.get(path.stem, ()) if isinstance(given, dict) else given
-                        self.play(each, lines, is_blind=True)
+                        lines = commands.get(path.stem, ()) if isinstance(commands, dict) else commands
+                        self.play(current_variant, lines, is_blind=True)
             except (ValueError, OSError) as error:
                 problems.append(str(error))
         if problems:
@@ -69,8 +69,8 @@ class Command(BaseCommand):
         assessment = headless.assess(variant.criteria)
         if not is_blind:
             self.print_terminal("Probes", headless, since=command_count)
-        for say, is_met in assessment.results:
-            self.stdout.write(f"[{'x' if is_met else ' '}] {say}")
+        for description, is_met in assessment.results:
+            self.stdout.write(f"[{'x' if is_met else ' '}] {description}")
         self.stdout.write(f"{'Passed' if assessment.is_passed else 'Failed'}: {assessment.message}")
 
     def print_terminal(self, title: str, headless: HeadlessCluster, since: int) -> None:

@@ -15,8 +15,8 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 from courses import catalogue
 from courses.catalogue import chains, json_schema, lesson_file
 from courses.catalogue.document import LessonError
-from courses.catalogue.durations import unproven
-from courses.catalogue.fields import GIVEN
+from courses.catalogue.durations import find_unproven
+from courses.catalogue.fields import INJECTED_ARGUMENTS
 from courses.catalogue.lesson import Lesson
 from courses.catalogue.proofs import prove
 from courses.catalogue.tour import tour_of
@@ -58,7 +58,7 @@ class Command(BaseCommand):
         for path in files:
             path = path.resolve()
             try:
-                lesson, clusters = lesson_file.read(path), catalogue.clusters_in(path.parents[2])
+                lesson, clusters = lesson_file.read(path), catalogue.read_clusters(path.parents[2])
                 clusters |= {lesson.cluster: lesson.own_cluster} if lesson.own_cluster else {}
                 if action == "chain":
                     self.save_chain(lesson, clusters, path.parents[1] / "chains.yaml")
@@ -136,7 +136,7 @@ class Command(BaseCommand):
             for position in slider.positions:
                 spec, experiment = slider.build_run(position, lesson.files)
                 recording = experiment.record(Cluster(spec))
-                figures = ", ".join(f"{each.name} {each.value(recording):g}" for each in slider.metrics)
+                figures = ", ".join(f"{metric.name} {metric.value(recording):g}" for metric in slider.metrics)
                 self.stdout.write(f"  {' '.join(position)}: {figures}")
                 problems += slider.find_false_claims(position, recording)
         for problem in problems:
@@ -153,7 +153,11 @@ class Command(BaseCommand):
         ):
             self.stdout.write(self.style.MIGRATE_HEADING(title))
             for name, function in functions.items():
-                arguments = [each for each in signature(function).parameters if each not in GIVEN]
+                arguments = [
+                    parameter
+                    for parameter in signature(function).parameters
+                    if parameter not in INJECTED_ARGUMENTS
+                ]
                 self.stdout.write(f"  {name}({', '.join(arguments)}): {getdoc(function)}")
         self.stdout.write(self.style.MIGRATE_HEADING("Turning points (on:)"))
         self.stdout.write(f"  {', '.join(sorted(EVENTS))}")
@@ -174,12 +178,12 @@ class Command(BaseCommand):
                 for command, output in recorded["terminal"]:
                     self.stdout.write(f"$ {command}\n{output}")
         if lesson.task is None:
-            return self.report(unproven(lesson, ()))
-        asked, spec = questions_of(lesson), clusters[lesson.cluster]
-        idle_verdict = Trial(spec, asked, ["run 120s"], lesson.files).verdict
+            return self.report(find_unproven(lesson, ()))
+        questions, spec = questions_of(lesson), clusters[lesson.cluster]
+        idle_verdict = Trial(spec, questions, ["run 120s"], lesson.files).verdict
         self.stdout.write(f"After 120 s without a command: {format_part_state(idle_verdict['parts'][0])}")
 
-        trial = Trial(spec, asked, lesson.task.answer, lesson.files)
+        trial = Trial(spec, questions, lesson.task.answer, lesson.files)
         verdict = trial.verdict
         self.stdout.write("\nThe clock stops (seconds of cluster time, and since the last command):")
         for point in trial.turning_points():
@@ -197,18 +201,22 @@ class Command(BaseCommand):
             self.stdout.write("\nThe cards, in order:")
         for card in solution(cards or ()):
             self.stdout.write(f"{card['moment']['at'] / 1e6:9.3f}  {card['message']}")
-        wrong = Trial(spec, asked, lesson.task.wrong, lesson.files).verdict if lesson.task.wrong else None
-        if wrong:
-            self.stdout.write(f"\nThe wrong way: {format_part_state(wrong['parts'][-1])}")
+        wrong_verdict = (
+            Trial(spec, questions, lesson.task.wrong, lesson.files).verdict if lesson.task.wrong else None
+        )
+        if wrong_verdict:
+            self.stdout.write(f"\nThe wrong way: {format_part_state(wrong_verdict['parts'][-1])}")
 
         failures = {
             "The first part is done without a command.": idle_verdict["parts"][0]["state"] == "done",
             "The answer does not complete the task.": not verdict["passed"],
             "The chain lacks a link.": lesson.explain is not None and cards is None,
-            "The wrong way completes the task.": wrong is not None and wrong["passed"],
+            "The wrong way completes the task.": wrong_verdict is not None and wrong_verdict["passed"],
             "The answer does not earn every mark.": not all(mark.is_earned for mark in marks),
         }
-        problems = unproven(lesson, trial.durations()) + [text for text, failed in failures.items() if failed]
+        problems = find_unproven(lesson, trial.durations()) + [
+            text for text, failed in failures.items() if failed
+        ]
         for question in lesson.predict.questions if lesson.predict else ():
             if question.kind not in verdict["measured"]:
                 remedy = (
@@ -232,12 +240,12 @@ def unknown_misconceptions(lesson: Lesson, path: Path) -> list[str]:
     """One problem for each misconception that has no correction."""
     file = path.parents[2] / "misconceptions.yaml"
     questions = lesson.predict.questions if lesson.predict else ()
-    lists = [each.choices for each in lesson.quizzes] + [each.choices for each in questions]
-    named = {choice.misconception for choices in lists for choice in choices}
-    named |= {each[1] for question in questions for each in (*question.misconceptions, *question.wrong)}
+    choice_lists = [each.choices for each in lesson.quizzes] + [each.choices for each in questions]
+    tags = {choice.misconception for choices in choice_lists for choice in choices}
+    tags |= {pair[1] for question in questions for pair in (*question.misconceptions, *question.wrong)}
     return [
         f"{place_of(tag, path)}: The misconception {tag!r} has no correction. Add one to {file}."
-        for tag in sorted(named - {"", *catalogue.read_corrections(file.parent)})
+        for tag in sorted(tags - {"", *catalogue.read_corrections(file.parent)})
     ]
 
 

@@ -19,7 +19,15 @@ from courses.models.authoring import AUTHORED_SLUG_PREFIX
 from courses.practice import authored
 from courses.term import assignments, extensions
 from courses.term.forms import AssignForm, AssignmentForm, ExtensionForm
-from courses.term.views.class_pages import FORM, form_page, posted, saving, term_view, to_term, user_of
+from courses.term.views.class_pages import (
+    FORM_METHODS,
+    atomic_save,
+    form_page,
+    post_data,
+    redirect_to_term,
+    term_view,
+    user_of,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,24 +42,24 @@ class Choice:
     assigned: Assignment | None
 
 
-@term_view(*FORM, role=Role.INSTRUCTOR)
+@term_view(*FORM_METHODS, role=Role.INSTRUCTOR)
 def assign(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """The query can preselect `week`, `lessons` and `exercises`."""
     usable = authored.usable_by(request.user)
     form = AssignForm(
-        posted(request), classroom=classroom, usable=usable, initial={"week": request.GET.get("week")}
+        post_data(request), classroom=classroom, usable=usable, initial={"week": request.GET.get("week")}
     )
     if form.is_valid():
-        with saving(form):
+        with atomic_save(form):
             data = {**form.cleaned_data, "classroom": classroom, "by": user_of(request)}
             lessons, slugs = dict.fromkeys(data.pop("lessons")), dict.fromkeys(data.pop("exercises"))
             rows = [assignments.assign(lesson=number, **data) for number in lessons]
             rows += [assignments.assign(exercise=slug, **data) for slug in slugs]
             message = ngettext("%d assignment was saved.", "%d assignments were saved.", len(rows))
             messages.success(request, message % len(rows))
-            return to_term(classroom, rows[0].week_id)
-    sent = request.POST or request.GET
-    groups = _groups(classroom, usable, {*sent.getlist("lessons"), *sent.getlist("exercises")})
+            return redirect_to_term(classroom, rows[0].week_id)
+    query = request.POST or request.GET
+    groups = _groups(classroom, usable, {*query.getlist("lessons"), *query.getlist("exercises")})
     return form_page(request, classroom, "assign", form, groups=groups)
 
 
@@ -60,8 +68,8 @@ def _groups(
 ) -> list[tuple[str, list[Choice], bool]]:
     """The choices by module, and whether any is ticked. A task is under the last module it needs."""
     assigned = {row.lesson or row.exercise: row for row in assignments.of_class(classroom)}
-    own = _("Your exercises")
-    groups: dict[str, list[Choice]] = defaultdict(list, {own: []})
+    own_group = _("Your exercises")
+    groups: dict[str, list[Choice]] = defaultdict(list, {own_group: []})
     modules = {}
 
     def add(group: str, name: str, key: str, title: str, minutes: int) -> None:
@@ -74,12 +82,12 @@ def _groups(
                 add(group, "lessons", lesson.number, f"{lesson.number} {lesson.title}", lesson.minutes)
     for slug, exercise in usable.items():
         needed = (modules[number] for number in reversed(modules) if number in exercise.lessons)
-        group = own if slug.startswith(AUTHORED_SLUG_PREFIX) else next(needed, _("Other exercises"))
+        group = own_group if slug.startswith(AUTHORED_SLUG_PREFIX) else next(needed, _("Other exercises"))
         add(group, "exercises", slug, exercise.title, exercise.minutes)
     return [(title, rows, any(row.is_ticked for row in rows)) for title, rows in groups.items() if rows]
 
 
-@term_view(*FORM, role=Role.INSTRUCTOR)
+@term_view(*FORM_METHODS, role=Role.INSTRUCTOR)
 def change(request: HttpRequest, classroom: Classroom, assignment_id: int) -> HttpResponse:
     """Change or unassign a lesson or an exercise. Exams have their own pages."""
     row = get_object_or_404(classroom.assignments.exclude(lesson="", exercise=""), pk=assignment_id)
@@ -97,8 +105,8 @@ def change(request: HttpRequest, classroom: Classroom, assignment_id: int) -> Ht
         row.delete()
         assignments.announce(classroom)
         messages.success(request, _("%(title)s is no longer assigned.") % {"title": title})
-        return to_term(classroom, row.week_id)
-    form = AssignmentForm(posted(request), classroom=classroom, initial=model_to_dict(row))
+        return redirect_to_term(classroom, row.week_id)
+    form = AssignmentForm(post_data(request), classroom=classroom, initial=model_to_dict(row))
     form.fields["points"].label = _("Points")
     form.fields["week"].help_text = _(
         "In another week, it takes that week's dates unless you change them here."
@@ -111,31 +119,31 @@ def change(request: HttpRequest, classroom: Classroom, assignment_id: int) -> Ht
         classroom.assignments.filter(pk=row.pk).update(**data)
         assignments.announce(classroom)
         messages.success(request, _("%(title)s is saved.") % {"title": title})
-        return to_term(classroom, week and week.pk)
+        return redirect_to_term(classroom, week and week.pk)
     return form_page(request, classroom, "assignment", form, assignment=row, title=title)
 
 
-@term_view(*FORM, role=Role.INSTRUCTOR)
+@term_view(*FORM_METHODS, role=Role.INSTRUCTOR)
 def extend(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """List, give and withdraw extensions. The query can preselect `membership` and `rows`."""
-    given = Extension.objects.filter(assignment__classroom=classroom)
-    back = redirect("courses:extensions", classroom.pk)
+    granted = Extension.objects.filter(assignment__classroom=classroom)
+    response = redirect("courses:extensions", classroom.pk)
     if "withdraw" in request.POST:
         ids = [text for text in request.POST.getlist("withdraw") if text.isdecimal() and len(text) < 19]
-        given.filter(pk__in=ids).delete()
+        granted.filter(pk__in=ids).delete()
         assignments.announce(classroom)
         messages.success(request, _("The extension is withdrawn."))
-        return back
+        return response
     initial = {name: request.GET.get(name) for name in ("membership", "rows")}
-    form = ExtensionForm(posted(request), classroom=classroom, initial=initial)
+    form = ExtensionForm(post_data(request), classroom=classroom, initial=initial)
     if form.is_valid():
-        with saving(form):
+        with atomic_save(form):
             count = extensions.extend(by=user_of(request), **form.cleaned_data)
             message = ngettext("%d assignment was extended.", "%d assignments were extended.", count)
             messages.success(request, message % count)
-            return back
+            return response
     groups = defaultdict(list)
-    for extension in given.select_related("assignment", "membership").order_by("assignment"):
+    for extension in granted.select_related("assignment", "membership").order_by("assignment"):
         key = (extension.membership_id, extension.due_at, extension.extra_minutes, extension.reason)
         groups[key].append((extension, assignments.title_of(extension.assignment)))
     return form_page(request, classroom, "extensions", form, given=list(groups.values()))

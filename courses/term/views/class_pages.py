@@ -19,7 +19,7 @@ from courses.classroom.access import Role, class_view
 from courses.errors import Refused
 from courses.models import Classroom
 
-FORM = ("GET", "HEAD", "POST")
+FORM_METHODS = ("GET", "HEAD", "POST")
 View = Callable[..., HttpResponse]
 
 
@@ -45,12 +45,12 @@ def user_of(request: HttpRequest) -> User:
     return request.user
 
 
-def posted(request: HttpRequest) -> QueryDict | None:
+def post_data(request: HttpRequest) -> QueryDict | None:
     return request.POST if request.method == "POST" else None
 
 
 @contextmanager
-def saving(form: forms.Form) -> Iterator[None]:
+def atomic_save(form: forms.Form) -> Iterator[None]:
     """A transaction. A refusal rolls it back, and becomes an error of the form."""
     try:
         with transaction.atomic():
@@ -66,7 +66,7 @@ def form_page(
     return render(request, f"courses/term/{name}.html", context, status=400 if form.errors else 200)
 
 
-def to_term(classroom: Classroom, week_id: int | None = None) -> HttpResponse:
+def redirect_to_term(classroom: Classroom, week_id: int | None = None) -> HttpResponse:
     """Redirect to the Term tab, with that week open."""
     return redirect(
         reverse("courses:term", args=[classroom.pk], query={"week": week_id} if week_id else None)

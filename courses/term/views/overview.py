@@ -15,7 +15,15 @@ from courses.identity import users
 from courses.models import Classroom
 from courses.term import copies, schedule, weeks
 from courses.term.forms import CopyForm, ZoneForm
-from courses.term.views.class_pages import FORM, form_page, posted, saving, term_view, to_term, user_of
+from courses.term.views.class_pages import (
+    FORM_METHODS,
+    atomic_save,
+    form_page,
+    post_data,
+    redirect_to_term,
+    term_view,
+    user_of,
+)
 from k8sarch.sandbox.web.identity import known_owner
 
 
@@ -43,39 +51,39 @@ def term(request: HttpRequest, classroom: Classroom) -> HttpResponse:
 @never_cache
 @require_safe
 def my_term(request: HttpRequest) -> HttpResponse:
-    terms, everything = [], []
+    terms, all_items = [], []
     for member in schedule.memberships_of(known_owner(request.session) or ""):
         classroom = member.classroom
         items = schedule.items_of(classroom, member)
         terms.append((classroom, schedule.sections_of(classroom, items), plans.current_week(classroom)))
-        everything += items
-    return render(request, "courses/term/mine.html", {"terms": terms, "asked": schedule.to_do(everything)})
+        all_items += items
+    return render(request, "courses/term/mine.html", {"terms": terms, "asked": schedule.to_do(all_items)})
 
 
-@term_view(*FORM, role=Role.INSTRUCTOR)
+@term_view(*FORM_METHODS, role=Role.INSTRUCTOR)
 def zone(request: HttpRequest, classroom: Classroom) -> HttpResponse:
-    form = ZoneForm(posted(request), initial={"time_zone": classroom.zone.key})
+    form = ZoneForm(post_data(request), initial={"time_zone": classroom.zone.key})
     if form.is_valid():
         weeks.set_zone(
             classroom, form.cleaned_data["time_zone"], keeps_times=form.cleaned_data["keeps_times"]
         )
         messages.success(request, _("The time zone is now %(zone)s.") % {"zone": classroom.time_zone})
-        return to_term(classroom)
+        return redirect_to_term(classroom)
     return form_page(request, classroom, "zone", form)
 
 
-@term_view(*FORM, role=Role.INSTRUCTOR)
+@term_view(*FORM_METHODS, role=Role.INSTRUCTOR)
 def copy(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     # An instructor from an LMS has no permission, but needs the copy for next term's course.
     if not request.user.has_perm(users.CREATE_CLASSES) and not hasattr(classroom, "lms_course"):
         raise PermissionDenied
-    form, first = CopyForm(posted(request)), copies.first_day(classroom)
-    if first is None:
+    form, first_day = CopyForm(post_data(request)), copies.first_day(classroom)
+    if first_day is None:
         del form.fields["begins"]
     if form.is_valid():
-        with saving(form):
+        with atomic_save(form):
             name, begins = form.cleaned_data["name"], form.cleaned_data.get("begins")
-            new = copies.copy_class(classroom=classroom, by=user_of(request), name=name, begins=begins)
+            new_class = copies.copy_class(classroom=classroom, by=user_of(request), name=name, begins=begins)
             messages.success(request, _("This is the new class. Check its dates against your holidays."))
-            return to_term(new)
-    return form_page(request, classroom, "copy", form, first=first)
+            return redirect_to_term(new_class)
+    return form_page(request, classroom, "copy", form, first=first_day)

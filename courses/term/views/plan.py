@@ -20,7 +20,15 @@ from courses.models import Classroom
 from courses.term import assignments, weeks
 from courses.term.dates import as_deadline
 from courses.term.forms import TermPlanForm, zones
-from courses.term.views.class_pages import FORM, form_page, posted, saving, term_view, to_term, user_of
+from courses.term.views.class_pages import (
+    FORM_METHODS,
+    atomic_save,
+    form_page,
+    post_data,
+    redirect_to_term,
+    term_view,
+    user_of,
+)
 
 
 @term_view("GET", "HEAD", role=Role.ASSISTANT)
@@ -29,7 +37,7 @@ def index(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     return render(request, "courses/term/plans.html", context)
 
 
-@term_view(*FORM, role=Role.ASSISTANT)
+@term_view(*FORM_METHODS, role=Role.ASSISTANT)
 def page(request: HttpRequest, classroom: Classroom, plan: str) -> HttpResponse:
     """One plan. A POST assigns those of its lessons that are not assigned yet."""
     chosen = plans.find(classroom, plan)
@@ -55,19 +63,19 @@ def page(request: HttpRequest, classroom: Classroom, plan: str) -> HttpResponse:
         messages.success(
             request, message % len(missing) if missing else _("All lessons were assigned already.")
         )
-    return to_term(classroom)
+    return redirect_to_term(classroom)
 
 
-@term_view(*FORM, role=Role.INSTRUCTOR)
+@term_view(*FORM_METHODS, role=Role.INSTRUCTOR)
 def for_term(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     planned = term_plan.current()
     if not planned:
         raise Http404("This course has no plan for a term.")
-    form = TermPlanForm(posted(request), initial={"time_zone": classroom.zone.key, "late_penalty": 10})
-    chosen = request.POST.get("time_zone", "")
-    with timezone.override(chosen if chosen in zones() else classroom.zone):
+    form = TermPlanForm(post_data(request), initial={"time_zone": classroom.zone.key, "late_penalty": 10})
+    zone_name = request.POST.get("time_zone", "")
+    with timezone.override(zone_name if zone_name in zones() else classroom.zone):
         if form.is_valid():
-            with saving(form):
+            with atomic_save(form):
                 data = dict(form.cleaned_data)
                 eve = timezone.localtime(data["starts_at"]) + timedelta(days=6)
                 data["due_at"] = data["due_at"] or as_deadline(eve.replace(hour=23, minute=59))
@@ -76,5 +84,5 @@ def for_term(request: HttpRequest, classroom: Classroom) -> HttpResponse:
                 messages.success(
                     request, _("The term is planned. For a holiday, edit the week after it and move it.")
                 )
-                return to_term(classroom)
+                return redirect_to_term(classroom)
     return form_page(request, classroom, "term_plan", form, planned=planned)

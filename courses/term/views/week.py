@@ -12,32 +12,39 @@ from courses.models.term import RULE_FIELDS
 from courses.term import assignments, weeks
 from courses.term.dates import shifted
 from courses.term.forms import MoveForm, QuestionForm, WeekForm
-from courses.term.views.class_pages import FORM, form_page, posted, saving, term_view, to_term
+from courses.term.views.class_pages import (
+    FORM_METHODS,
+    atomic_save,
+    form_page,
+    post_data,
+    redirect_to_term,
+    term_view,
+)
 
 
-@term_view(*FORM, role=Role.INSTRUCTOR)
+@term_view(*FORM_METHODS, role=Role.INSTRUCTOR)
 def add(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """The form proposes the rules of the last week, seven days later."""
     initial = {}
     if last := classroom.weeks.last():
         initial = model_to_dict(last, RULE_FIELDS)
         initial |= {name: shifted(initial[name], 7, classroom.zone) for name in ("starts_at", "due_at")}
-    form = WeekForm(posted(request), initial=initial)
+    form = WeekForm(post_data(request), initial=initial)
     if form.is_valid():
-        with saving(form):
-            return to_term(classroom, weeks.add(classroom=classroom, **form.cleaned_data).pk)
+        with atomic_save(form):
+            return redirect_to_term(classroom, weeks.add(classroom=classroom, **form.cleaned_data).pk)
     return form_page(request, classroom, "week", form)
 
 
-@term_view(*FORM, role=Role.INSTRUCTOR)
+@term_view(*FORM_METHODS, role=Role.INSTRUCTOR)
 def change(request: HttpRequest, classroom: Classroom, week_id: int) -> HttpResponse:
     week = get_object_or_404(classroom.weeks, pk=week_id)
-    form = WeekForm(posted(request), initial=model_to_dict(week))
+    form = WeekForm(post_data(request), initial=model_to_dict(week))
     if form.is_valid():
-        with saving(form):
+        with atomic_save(form):
             weeks.change(week, **form.cleaned_data)
             messages.success(request, _("The week is saved."))
-            return to_term(classroom, week.pk)
+            return redirect_to_term(classroom, week.pk)
     return form_page(request, classroom, "week", form, week=week, move=MoveForm())
 
 
@@ -49,29 +56,29 @@ def move(request: HttpRequest, classroom: Classroom, week_id: int) -> HttpRespon
         messages.success(request, _("The weeks were moved."))
     else:
         messages.error(request, _("Nothing was moved. Enter a number of days from -365 to 365."))
-    return to_term(classroom, week.pk)
+    return redirect_to_term(classroom, week.pk)
 
 
 @term_view("POST", role=Role.INSTRUCTOR)
 def delete(request: HttpRequest, classroom: Classroom, week_id: int) -> HttpResponse:
     weeks.remove(get_object_or_404(classroom.weeks, pk=week_id))
     messages.success(request, _("The week is deleted."))
-    return to_term(classroom)
+    return redirect_to_term(classroom)
 
 
-@term_view(*FORM, role=Role.INSTRUCTOR)
+@term_view(*FORM_METHODS, role=Role.INSTRUCTOR)
 def questions(request: HttpRequest, classroom: Classroom, week_id: int, question_id: int = 0) -> HttpResponse:
     """List the questions of a week, and add one; or change or delete the one with `question_id`."""
     week = get_object_or_404(classroom.weeks, pk=week_id)
     row = get_object_or_404(week.questions, pk=question_id) if question_id else PreparedQuestion(week=week)
-    back = redirect("courses:week_questions", classroom.pk, week.pk)
+    response = redirect("courses:week_questions", classroom.pk, week.pk)
     if question_id and "delete" in request.POST:
         row.delete()
         assignments.announce(classroom)
-        return back
-    form = QuestionForm(posted(request), week=week, initial=model_to_dict(row))
+        return response
+    form = QuestionForm(post_data(request), week=week, initial=model_to_dict(row))
     if form.is_valid():
-        with saving(form):
+        with atomic_save(form):
             weeks.save_question(PreparedQuestion(pk=row.pk, week=week, **form.cleaned_data))
-            return back
+            return response
     return form_page(request, classroom, "questions", form, week=week, question=row)

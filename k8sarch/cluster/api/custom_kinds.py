@@ -17,7 +17,7 @@ from ..kernel.cost import TooExpensive, budget, charge, unmetered
 from .custom_rules import NOT_CHECKED, Rules, broken_rules, is_blocking, rules_in
 from .document import Document, get, without
 from .errors import Problem, first_problems
-from .jsonpath import steps_of, values_at
+from .jsonpath import parse_path, values_at
 from .resource import AGE, NAME, Column, Resource, human_age
 from .resources.customresourcedefinition import CustomResourceDefinition, stored_version
 from .schema import ANY, Shape, conformed, metadata_shape
@@ -133,7 +133,7 @@ CELL_COST_MAX = 10_000
 
 def printed_column(column: Document) -> Column:
     """A column of additionalPrinterColumns."""
-    steps, kind = steps_of(column["jsonPath"]), column.get("type", "string")
+    steps, kind = parse_path(column["jsonPath"]), column.get("type", "string")
 
     def cell(view: Resource, now: Instant) -> Any:
         try:

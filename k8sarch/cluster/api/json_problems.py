@@ -5,7 +5,7 @@ Source: encoding/json, scanner.go.
 
 import json
 
-PLACES = {  # Python's message → the end of Go's message
+GO_CONTEXTS = {  # Python's message → the end of Go's message
     "Expecting property name enclosed in double quotes": "looking for beginning of object key string",
     "Illegal trailing comma before end of object": "looking for beginning of object key string",
     "Illegal trailing comma before end of array": "looking for beginning of value",
@@ -26,7 +26,7 @@ def find_json_error(text: str) -> str:
         letter = rest[:1]
         if not letter or error.msg.startswith("Unterminated"):
             return "unexpected end of JSON input"
-        return f"invalid character '{letter}' {PLACES.get(error.msg, 'looking for beginning of value')}"
+        return f"invalid character '{letter}' {GO_CONTEXTS.get(error.msg, 'looking for beginning of value')}"
     except RecursionError:
         return "exceeded max depth"
     except ValueError:  # Python refuses more than 4,300 digits

@@ -55,31 +55,31 @@ def parse_template(template: str) -> list[Node]:
     """Parse a template. Raises Invalid."""
     open_nodes: list[tuple[Any, list[Node]]] = [(None, [])]
     check_length(template)
-    place = 0
-    while (start := template.find("{", place)) >= 0:
-        found = PART.match(template, start)
-        if found is None:
+    position = 0
+    while (start := template.find("{", position)) >= 0:
+        match = PART.match(template, start)
+        if match is None:
             raise Invalid("unclosed action")
-        if found.start() > place:
-            open_nodes[-1][1].append(Node("text", template[place : found.start()]))
-        place, inside = found.end(), found[1].strip()
-        if re.match(r"range\b", inside):
+        if match.start() > position:
+            open_nodes[-1][1].append(Node("text", template[position : match.start()]))
+        position, action = match.end(), match[1].strip()
+        if re.match(r"range\b", action):
             if len(open_nodes) > RANGES_MAX:
                 raise Invalid(f"more than {RANGES_MAX} ranges within each other")
-            open_nodes.append((steps_of(inside.removeprefix("range").strip()), []))
-        elif inside == "end":
+            open_nodes.append((parse_path(action.removeprefix("range").strip()), []))
+        elif action == "end":
             if len(open_nodes) == 1:
                 raise Invalid("not in range, nothing to end")
             steps, body = open_nodes.pop()
             open_nodes[-1][1].append(Node("range", steps, tuple(body)))
-        elif inside[:1] in ('"', "'"):
-            open_nodes[-1][1].append(Node("text", literal(inside)))
-        elif CONSTANT.fullmatch(inside):
-            open_nodes[-1][1].append(Node("text", inside))
+        elif action[:1] in ('"', "'"):
+            open_nodes[-1][1].append(Node("text", literal(action)))
+        elif CONSTANT.fullmatch(action):
+            open_nodes[-1][1].append(Node("text", action))
         else:
-            open_nodes[-1][1].append(Node("path", steps_of(inside)))
-    if template[place:]:
-        open_nodes[-1][1].append(Node("text", template[place:]))
+            open_nodes[-1][1].append(Node("path", parse_path(action)))
+    if template[position:]:
+        open_nodes[-1][1].append(Node("text", template[position:]))
     while len(open_nodes) > 1:  # a range without {end} lasts to the end of the template
         steps, body = open_nodes.pop()
         open_nodes[-1][1].append(Node("range", steps, tuple(body)))
@@ -94,28 +94,28 @@ def check_length(text: str) -> None:
 
 def literal(text: str) -> str:
     """The value of a text in quotes."""
-    return ESCAPE.sub(lambda found: ESCAPES.get(found[1]) or chr(int(found[1][1:], 16)), text[1:-1])
+    return ESCAPE.sub(lambda match: ESCAPES.get(match[1]) or chr(int(match[1][1:], 16)), text[1:-1])
 
 
-def steps_of(path: str) -> list[Step]:
+def parse_path(path: str) -> list[Step]:
     """Parse a path: `.status.conditions[?(@.type=="Ready")].status`. Raises Invalid."""
     check_length(path)
     steps = []
     path = path.strip().removeprefix("$").removeprefix("@")
-    place = 0
-    while place < len(path):
-        found = STEP.match(path, place)
-        if found is None:
-            raise Invalid(f"unrecognized character in action: {path[place : place + 20]!r}")
-        place = found.end()
-        if found["deep"]:
+    position = 0
+    while position < len(path):
+        match = STEP.match(path, position)
+        if match is None:
+            raise Invalid(f"unrecognized character in action: {path[position : position + 20]!r}")
+        position = match.end()
+        if match["deep"]:
             steps.append(Step("deep"))
-        elif found["every"]:
+        elif match["every"]:
             steps.append(Step("every"))
-        elif found["key"]:
-            steps.append(Step("key", re.sub(r"\\(.)", r"\1", found["key"])))
-        elif found["bracket"] is not None:
-            steps += bracket(found["bracket"].strip())
+        elif match["key"]:
+            steps.append(Step("key", re.sub(r"\\(.)", r"\1", match["key"])))
+        elif match["bracket"] is not None:
+            steps += bracket(match["bracket"].strip())
     return steps
 
 
@@ -130,21 +130,25 @@ def bracket(text: str) -> list[Step]:
     if text.startswith("?(") and text.endswith(")") and (test := text[2:-1].strip()):
         if wrong := re.search(r"[&|~]", QUOTED.sub("", test)):
             raise Invalid(f"unrecognized character in action: U+{ord(wrong[0]):04X} '{wrong[0]}'")
-        found = COMPARISON.search(test, 1, len(test) - 1)
-        if found is None:
-            return [Step("filter", (steps_of(test), None, None))]
-        left, right = steps_of(test[: found.start()]), operand(test[found.end() :].strip())
-        return [Step("filter", (left, found[0], right))]
+        match = COMPARISON.search(test, 1, len(test) - 1)
+        if match is None:
+            return [Step("filter", (parse_path(test), None, None))]
+        left, right = parse_path(test[: match.start()]), parse_operand(test[match.end() :].strip())
+        return [Step("filter", (left, match[0], right))]
     numbers = text.split(":")
-    if len(numbers) > 3 or not all(re.fullmatch(r"-?[0-9]{0,9}", each) for each in numbers) or text == "-":
+    if (
+        len(numbers) > 3
+        or not all(re.fullmatch(r"-?[0-9]{0,9}", number) for number in numbers)
+        or text == "-"
+    ):
         raise Invalid(f"invalid array index {text[:40]}")
     if len(numbers) == 1:
         return [Step("index", int(text or 0))]
-    bounds = [int(each) if each.strip("-") else None for each in numbers]
+    bounds = [int(number) if number.strip("-") else None for number in numbers]
     return [Step("slice", slice(*(bounds if bounds[-1] != 0 else bounds[:2])))]
 
 
-def operand(text: str) -> Any:
+def parse_operand(text: str) -> Any:
     """The right side of a filter: a text, a number, true or false, or a path."""
     if text[:1] in ('"', "'"):
         return literal(text)
@@ -152,19 +156,19 @@ def operand(text: str) -> Any:
         return text == "true"
     if re.fullmatch(r"-?[0-9]{1,18}", text):
         return int(text)
-    return steps_of(text)
+    return parse_path(text)
 
 
 def values_at(steps: list[Step], document: Any) -> list[Any]:
     """All values at a path. Missing ones are left out."""
     charge(2 + len(steps) // 2)
     values = [document]
-    for kind, wanted in steps:
+    for kind, argument in steps:
         charge(len(values) // 2)
         if kind == "union":
-            values = [found for choice in wanted for value in values for found in values_at(choice, value)]
+            values = [child for choice in argument for value in values for child in values_at(choice, value)]
         else:
-            values = [found for value in values for found in step_into(kind, wanted, value)]
+            values = [child for value in values for child in step_into(kind, argument, value)]
     return values
 
 
@@ -178,14 +182,14 @@ def step_into(kind: str, wanted: Any, value: Any) -> list[Any]:
         case "slice":
             return children_of(value)[wanted] if isinstance(value, list) else []
         case "filter":
-            return [each for each in children_of(value) if is_chosen(each, *wanted)]
+            return [child for child in children_of(value) if matches_filter(child, *wanted)]
         case "deep":
             charge(1)
-            found, waiting = [], [value]
-            while waiting:
-                found.append(waiting.pop())
-                waiting += reversed(children_of(found[-1]))
-            return found
+            descendants, stack = [], [value]
+            while stack:
+                descendants.append(stack.pop())
+                stack += reversed(children_of(descendants[-1]))
+            return descendants
     return children_of(value)
 
 
@@ -197,21 +201,21 @@ def children_of(value: Any) -> list[Any]:
     return list(value.values()) if isinstance(value, dict) else value
 
 
-def is_chosen(value: Any, left: list[Step], operator: str | None, right: Any) -> bool:
+def matches_filter(value: Any, left: list[Step], operator: str | None, right: Any) -> bool:
     """Whether a value matches a filter."""
-    found = values_at(left, value)
-    if operator is None or not found:
-        return bool(found) and operator is None
+    values = values_at(left, value)
+    if operator is None or not values:
+        return bool(values) and operator is None
     if isinstance(right, list):
         right = next(iter(values_at(right, value)), None)
     if isinstance(right, dict | list):
-        return operator in ("==", "!=") and OPERATORS[operator](text_of(found[0]), text_of(right))
+        return operator in ("==", "!=") and OPERATORS[operator](text_of(values[0]), text_of(right))
     charge_bytes(len(right) if isinstance(right, str) else 0)
-    is_comparable = (right is not None and isinstance(found[0], type(right))) or operator in ("==", "!=")
-    return is_comparable and OPERATORS[operator](found[0], right)
+    is_comparable = (right is not None and isinstance(values[0], type(right))) or operator in ("==", "!=")
+    return is_comparable and OPERATORS[operator](values[0], right)
 
 
-def rendered(nodes: Sequence[Node], document: Any, missing: str = "", gap: str = " ") -> str:
+def render_template(nodes: Sequence[Node], document: Any, missing: str = "", gap: str = " ") -> str:
     """Fill in a template. `missing` replaces a path without values, and `gap` separates several values."""
     charge(1)
     parts = []
@@ -221,16 +225,16 @@ def rendered(nodes: Sequence[Node], document: Any, missing: str = "", gap: str =
         elif node.kind == "path":
             parts.append(gap.join(map(text_of, values_at(node.value, document))) or missing)
         else:
-            parts += [rendered(node.body, each) for each in values_at(node.value, document)]
+            parts += [render_template(node.body, item) for item in values_at(node.value, document)]
     return "".join(parts)
 
 
 def value_at(path: str, document: Any) -> str:
     """The values at a path like `.spec.replicas` as text, with spaces between them. Raises Invalid."""
-    return " ".join(map(text_of, values_at(_steps_of(path), document)))
+    return " ".join(map(text_of, values_at(_parse_path_cached(path), document)))
 
 
-_steps_of = cache(steps_of)  # for the paths of lessons, which are read again for every change
+_parse_path_cached = cache(parse_path)  # for the paths of lessons, which are read again for every change
 
 
 def text_of(value: Any) -> str:
@@ -238,6 +242,6 @@ def text_of(value: Any) -> str:
     if isinstance(value, str):
         charge_bytes(len(value))
         return value
-    written = orjson.dumps(value, option=orjson.OPT_SORT_KEYS)
-    charge(1 + len(written) // 50)  # afterwards: the size of a stored object is limited
-    return written.decode()
+    encoded = orjson.dumps(value, option=orjson.OPT_SORT_KEYS)
+    charge(1 + len(encoded) // 50)  # afterwards: the size of a stored object is limited
+    return encoded.decode()

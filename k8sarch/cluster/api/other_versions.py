@@ -17,7 +17,7 @@ from .resource import Resource
 from .resources.event import FIELDS_OF_V1, EventV1, event_from_v1, event_to_v1
 from .resources.horizontalpodautoscaler import HorizontalPodAutoscalerV1, autoscaler_from_v1, autoscaler_to_v1
 
-SELECTED = re.compile(r"(?<=\bfieldSelector=)[^&]*")
+FIELD_SELECTOR = re.compile(r"(?<=\bfieldSelector=)[^&]*")
 
 
 class OtherVersion(NamedTuple):
@@ -30,16 +30,16 @@ class OtherVersion(NamedTuple):
     served: Callable[[Document], Document]  # an object or a list to this version; others stay
     fields: dict[str, str]  # its field selectors → those of the stored version, where they differ
 
-    def stored_place(self, path: str, query: str) -> tuple[str, str]:
+    def to_stored_url(self, path: str, query: str) -> tuple[str, str]:
         """Path and query of a request in the stored version."""
 
-        def renamed(selector: re.Match[str]) -> str:
+        def rename_fields(selector: re.Match[str]) -> str:
             text = selector[0]
             for name, stored in self.fields.items():
                 text = text.replace(name, stored)
             return text
 
-        return self.path.sub(self.stored, path), SELECTED.sub(renamed, query)
+        return self.path.sub(self.stored, path), FIELD_SELECTOR.sub(rename_fields, query)
 
 
 OTHER_VERSIONS = (
@@ -67,9 +67,10 @@ def find_other_version(path: str) -> OtherVersion | None:
     return next((version for version in OTHER_VERSIONS if version.path.match(path)), None)
 
 
-def converters(kind: type[Resource], api_version: str) -> OtherVersion | None:
+def find_kind_version(kind: type[Resource], api_version: str) -> OtherVersion | None:
     """The second version of a built-in kind, if it is `api_version`."""
     wanted = kind.plural, api_version
     return next(
-        (each for each in OTHER_VERSIONS if (each.kind.plural, each.kind.api_version) == wanted), None
+        (version for version in OTHER_VERSIONS if (version.kind.plural, version.kind.api_version) == wanted),
+        None,
     )

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from ..kernel.cost import charge
 from .document import Document
 
-TOLERATED_MAX = 2**31  # seconds; the instant of an eviction must fit in 64 bits
+TOLERATION_SECONDS_MAX = 2**31  # seconds; the instant of an eviction must fit in 64 bits
 
 
 class Taint(NamedTuple):
@@ -68,5 +68,5 @@ def toleration_seconds(tolerations: Sequence[Document], taints: Sequence[Documen
             return 0
         wait = tolerations[first].get("tolerationSeconds")
         if wait is not None and (shortest is None or wait < shortest):
-            shortest = min(max(wait, 0), TOLERATED_MAX)
+            shortest = min(max(wait, 0), TOLERATION_SECONDS_MAX)
     return shortest

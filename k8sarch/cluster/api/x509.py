@@ -78,7 +78,7 @@ class CertificateRequest(NamedTuple):
     names: tuple[x509.GeneralName, ...]
 
     def attributes(self, identifier: x509.ObjectIdentifier) -> list[str]:
-        return [str(each.value) for each in self.subject.get_attributes_for_oid(identifier)]
+        return [str(attribute.value) for attribute in self.subject.get_attributes_for_oid(identifier)]
 
     @property
     def common_name(self) -> str:
@@ -103,10 +103,12 @@ def parse_request(encoded: str) -> CertificateRequest:
         raise ValueError(NO_REQUEST)
     try:
         request = x509.load_pem_x509_csr(pem)
-        lists = [
-            each.value for each in request.extensions if isinstance(each.value, x509.SubjectAlternativeName)
+        name_lists = [
+            extension.value
+            for extension in request.extensions
+            if isinstance(extension.value, x509.SubjectAlternativeName)
         ]
-        names = tuple(name for each in lists for name in each if type(name) in NAME_TYPES)
+        names = tuple(name for name_list in name_lists for name in name_list if type(name) in NAME_TYPES)
         parsed = CertificateRequest(request.subject, request.public_key(), names)
         is_signed = request.is_signature_valid
     except MALFORMED as error:
@@ -116,7 +118,7 @@ def parse_request(encoded: str) -> CertificateRequest:
     return parsed
 
 
-def builder(
+def make_builder(
     subject: x509.Name, public_key: Any, uid: str, start: Instant, end: Instant, issuer: x509.Name = ISSUER
 ) -> x509.CertificateBuilder:
     serial = int.from_bytes(blake2b(uid.encode(), digest_size=16).digest())
@@ -127,21 +129,25 @@ def key_usage(usages: list[str]) -> x509.KeyUsage:
     return x509.KeyUsage(*(any(usage in usages for usage in setters) for setters in KEY_USAGES))
 
 
-def signed(request: CertificateRequest, usages: list[str], uid: str, now: Instant, life: Duration) -> str:
+def sign_request(
+    request: CertificateRequest, usages: list[str], uid: str, now: Instant, lifetime: Duration
+) -> str:
     """Return the certificate for `status.certificate`. `uid` determines its serial number. Raises ValueError
     if the usages contradict each other."""
-    end = now + life - (0 if life < SHORT_LIFE else BACKDATE)
-    made = builder(request.subject, request.public_key, uid, now - BACKDATE, end)
+    end = now + lifetime - (0 if lifetime < SHORT_LIFE else BACKDATE)
+    draft = make_builder(request.subject, request.public_key, uid, now - BACKDATE, end)
     extended = dict.fromkeys(EXTENDED_USAGES[usage] for usage in usages if usage in EXTENDED_USAGES)
     if any(usage not in EXTENDED_USAGES for usage in usages):
-        made = made.add_extension(key_usage(usages), critical=True)
+        draft = draft.add_extension(key_usage(usages), critical=True)
     if extended:
-        made = made.add_extension(x509.ExtendedKeyUsage(map(x509.ObjectIdentifier, extended)), critical=False)
-    made = made.add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
-    made = made.add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(KEY.public_key()), False)
+        draft = draft.add_extension(
+            x509.ExtendedKeyUsage(map(x509.ObjectIdentifier, extended)), critical=False
+        )
+    draft = draft.add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
+    draft = draft.add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(KEY.public_key()), False)
     if request.names:
-        made = made.add_extension(x509.SubjectAlternativeName(request.names), critical=False)
-    return b64encode(made.sign(KEY, None).public_bytes(Encoding.PEM)).decode()
+        draft = draft.add_extension(x509.SubjectAlternativeName(request.names), critical=False)
+    return b64encode(draft.sign(KEY, None).public_bytes(Encoding.PEM)).decode()
 
 
 def expiry_of(encoded: str) -> Instant:
@@ -163,7 +169,9 @@ def public_key_text(key: Any) -> str:
 
 
 def name_of(common_name: str, organizations: tuple[str, ...] = ()) -> x509.Name:
-    groups = [x509.NameAttribute(x509.NameOID.ORGANIZATION_NAME, each) for each in organizations]
+    groups = [
+        x509.NameAttribute(x509.NameOID.ORGANIZATION_NAME, organization) for organization in organizations
+    ]
     return x509.Name([*groups, x509.NameAttribute(x509.NameOID.COMMON_NAME, common_name)])
 
 
@@ -174,25 +182,27 @@ def issue(
     names: tuple[str, ...],
     usages: tuple[str, ...],
     now: Instant,
-    life: Duration,
+    lifetime: Duration,
 ) -> str:
     """Return a certificate as kubeadm makes it. `subject`: common name and organizations. Raises TLSError."""
     charge(SIGNATURE_COST + 20 * (len(names) + len(subject[1])))
-    issuer, secret = signer[0].load().subject, signer[1]
+    issuer, issuer_key = signer[0].load().subject, signer[1]
     try:
-        made = builder(name_of(*subject), key.public_key(), key_text(key), now - BACKDATE, now + life, issuer)
-        made = made.add_extension(key_usage(["signing", "key encipherment"]), critical=True)
+        draft = make_builder(
+            name_of(*subject), key.public_key(), key_text(key), now - BACKDATE, now + lifetime, issuer
+        )
+        draft = draft.add_extension(key_usage(["signing", "key encipherment"]), critical=True)
         if usages:
-            made = made.add_extension(x509.ExtendedKeyUsage(map(x509.ObjectIdentifier, usages)), False)
-        made = made.add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
-        made = made.add_extension(
-            x509.AuthorityKeyIdentifier.from_issuer_public_key(secret.public_key()), False
+            draft = draft.add_extension(x509.ExtendedKeyUsage(map(x509.ObjectIdentifier, usages)), False)
+        draft = draft.add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
+        draft = draft.add_extension(
+            x509.AuthorityKeyIdentifier.from_issuer_public_key(issuer_key.public_key()), False
         )
         if names:
             hosts = [x509.DNSName(name) for name in names if not is_address(name)]
             addresses = [x509.IPAddress(ip_address(name)) for name in names if is_address(name)]
-            made = made.add_extension(x509.SubjectAlternativeName([*hosts, *addresses]), critical=False)
-        return made.sign(secret, None).public_bytes(Encoding.PEM).decode()
+            draft = draft.add_extension(x509.SubjectAlternativeName([*hosts, *addresses]), critical=False)
+        return draft.sign(issuer_key, None).public_bytes(Encoding.PEM).decode()
     except (ValueError, OverflowError):
         raise TLSError("unable to sign certificate: x509: invalid name or validity") from None
 
@@ -200,11 +210,11 @@ def issue(
 def authority(common_name: str, now: Instant) -> str:
     """Return the certificate of an authority whose key is derived from its name."""
     name, key = name_of(common_name), derive_key(common_name)
-    made = builder(name, key.public_key(), "", now - BACKDATE, now + days(3650), name)
-    made = made.add_extension(key_usage(["signing", "cert sign"]), critical=True)
-    made = made.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
-    made = made.add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), critical=False)
-    return made.sign(key, None).public_bytes(Encoding.PEM).decode()
+    draft = make_builder(name, key.public_key(), "", now - BACKDATE, now + days(3650), name)
+    draft = draft.add_extension(key_usage(["signing", "cert sign"]), critical=True)
+    draft = draft.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
+    draft = draft.add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), critical=False)
+    return draft.sign(key, None).public_bytes(Encoding.PEM).decode()
 
 
 CERTIFICATE = authority("kubernetes", 0)

@@ -36,7 +36,7 @@ def parse_yaml_documents(text: str, is_strict: bool = True) -> list[Any]:
     """
     charge_bytes(len(text))
     try:
-        return built_from(yaml.parse(text, Loader=yaml.CSafeLoader), is_strict)
+        return build_documents(yaml.parse(text, Loader=yaml.CSafeLoader), is_strict)
     except yaml.MarkedYAMLError as error:
         mark = error.problem_mark or error.context_mark
         line = f"line {mark.line + 1}: " if mark is not None else ""
@@ -45,7 +45,7 @@ def parse_yaml_documents(text: str, is_strict: bool = True) -> list[Any]:
         raise NotYaml(str(error).splitlines()[0]) from error
 
 
-def built_from(events: Iterable[yaml.Event], is_strict: bool = True) -> list[Any]:
+def build_documents(events: Iterable[yaml.Event], is_strict: bool = True) -> list[Any]:
     """Return the documents that these events describe. Raises YAMLError and ValueError.
 
     This limits the depth: PyYAML's C loader crashes the process on deep nesting.
@@ -73,7 +73,7 @@ def built_from(events: Iterable[yaml.Event], is_strict: bool = True) -> list[Any
             continue
         value: Any = {} if isinstance(event, yaml.MappingStartEvent) else []
         if isinstance(event, yaml.ScalarEvent):
-            value = scalar(event)
+            value = parse_scalar(event)
         if isinstance(parent, dict):
             parent[keys[-1]] = value
             keys[-1] = None
@@ -91,19 +91,19 @@ def wrong(message: str, event: Any) -> yaml.MarkedYAMLError:
     return yaml.MarkedYAMLError(problem=message, problem_mark=event.start_mark)
 
 
-def scalar(event: yaml.ScalarEvent) -> Any:
+def parse_scalar(event: yaml.ScalarEvent) -> Any:
     """Return the value of a word, a number or a text."""
     text: str = event.value
     if event.style or event.tag == STRING:
         return text
     if NULL.fullmatch(text):
         return None
-    if found := BOOLEAN.fullmatch(text):
-        return bool(found[1])
+    if match := BOOLEAN.fullmatch(text):
+        return bool(match[1])
     if INTEGER.fullmatch(text):
         number = int(text.replace("_", ""), 0)
-    elif found := OCTAL.fullmatch(text):
-        number = int(found[1], 8) * (-1 if text[0] == "-" else 1)
+    elif match := OCTAL.fullmatch(text):
+        number = int(match[1], 8) * (-1 if text[0] == "-" else 1)
     else:
         return float(text) if FLOAT.fullmatch(text) and not isinf(float(text)) else text
     if not -(2**63) <= number < 2**64:

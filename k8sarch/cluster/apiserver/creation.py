@@ -117,9 +117,9 @@ def check_path(request: Request, kind: type[Resource], metadata: Document) -> No
 def creation_outcome(request: Request, kind: type[Resource], context: Context) -> Write:
     """Decode, default, admit and validate a new object. Raises StatusError."""
     body = request.body
-    known = known_spec(body) if kind.shares_specs else None
+    cached = known_spec(body) if kind.shares_specs else None
     document, warnings = decode_body(
-        request, kind, body, None if known is None else known.as_sent, drops_empty=context.is_from_outside
+        request, kind, body, None if cached is None else cached.as_sent, drops_empty=context.is_from_outside
     )
     config = document
     sent_metadata = document.get("metadata") or {}
@@ -156,10 +156,10 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     else:
         metadata.pop("generation", None)
     document = kind.prepare_for_create({**document, "metadata": metadata})
-    if known is None:
+    if cached is None:
         document = kind.defaulted(document)
     else:
-        document = {**document, "spec": known.defaulted["spec"], "status": known.defaulted["status"]}
+        document = {**document, "spec": cached.defaulted["spec"], "status": cached.defaulted["status"]}
     as_defaulted = document
     attempt = context.attempt("create", request, kind, document, None)
     attempt = attempt._replace(name=name, is_name_generated=is_generated)
@@ -167,12 +167,12 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     if kind is CertificateSigningRequest:
         document = CertificateSigningRequest.requested_by(document, *context.user)
     problems = first_problems(object_metadata_problems(kind, document, None))
-    if known is None or not has_known_containers(document, known):
+    if cached is None or not has_known_containers(document, cached):
         problems += field_problems(kind, document)
         problems += first_problems(kind(document).problems_of_creation())
     if problems:
         raise Invalid(kind.qualified_kind(), name or sent_metadata.get("generateName", ""), problems)
-    if kind.shares_specs and known is None and not warnings:
+    if kind.shares_specs and cached is None and not warnings:
         remember_spec(body, as_defaulted, document)
     if kind.needs_addresses:
         document = with_addresses(document, context.objects.all("services"), context.taken)
@@ -220,8 +220,8 @@ def known_spec(body: Any) -> KnownSpec | None:
     """The cached result for this pod's spec, or None."""
     if not isinstance(body, dict) or body.keys() - POD_FIELDS:
         return None
-    known = KNOWN_SPECS.get(id(body.get("spec")))
-    return known if known is not None and known.as_sent["spec"] is body.get("spec") else None
+    cached = KNOWN_SPECS.get(id(body.get("spec")))
+    return cached if cached is not None and cached.as_sent["spec"] is body.get("spec") else None
 
 
 def has_known_containers(document: Document, known: KnownSpec) -> bool:

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from .server import APIServer
 
 
-def defined_kind(request: Request, cache: WatchCache) -> type[Resource] | None:
+def find_custom_kind(request: Request, cache: WatchCache) -> type[Resource] | None:
     """The custom kind of a request, or None if it is not defined."""
     definition = cache.find(DEFINITIONS, request.resource)
     if definition is None or not is_established(definition):
@@ -101,16 +101,21 @@ class Definitions:
         if definition is None or not CustomResourceDefinition(definition).is_being_deleted:
             return
         if any(
-            each.parent and each.kind.plural == name for each in self.server.writes.operations_in_flight()
+            operation.parent and operation.kind.plural == name
+            for operation in self.server.writes.operations_in_flight()
         ):
             return  # or each deleted object would start another deletion of all the others
-        left = [each for each in self.server.cache.all(name) if "deletionTimestamp" not in each["metadata"]]
-        if left and is_established(definition):
+        remaining = [
+            document
+            for document in self.server.cache.all(name)
+            if "deletionTimestamp" not in document["metadata"]
+        ]
+        if remaining and is_established(definition):
             self.ask(Request(0, "deletecollection", name, user=APISERVER))
         elif not self.server.cache.of_kind(name) or not is_established(definition):
             finalizers = CustomResourceDefinition.finalizers.of(definition)
             if CLEANUP in finalizers:
-                others = [each for each in finalizers if each != CLEANUP]
+                others = [finalizer for finalizer in finalizers if finalizer != CLEANUP]
                 self.patch(name, {"metadata": {"finalizers": others or None}})
 
     def ask(self, request: Request) -> None:

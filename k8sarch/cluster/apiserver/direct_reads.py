@@ -33,7 +33,7 @@ from .reads import list_document, selection_of
 from .server import APIServer
 
 Answer = tuple[int, str]  # status and body
-COUNT = "requests of containers"
+REQUEST_COUNT_KEY = "requests of containers"
 
 
 @dataclass(eq=False, slots=True)
@@ -48,7 +48,7 @@ class DirectRead:
         """Return the answer, or None if it comes later. `token`: the bearer token, or "". A client without
         `timeout` cannot wait, and bypasses flow control."""
         server = self.server
-        number = server.world.milestones.get(COUNT, 0)
+        number = server.world.milestones.get(REQUEST_COUNT_KEY, 0)
         try:
             user = server.identify_bearer(token) if token else server.identify(ANONYMOUS)
             try:
@@ -56,20 +56,20 @@ class DirectRead:
             except NoSuchPath:  # not the path of a kind
                 request = Request(number, "get", "", options={"forPath": (self.target.partition("?")[0],)})
         except StatusError as error:
-            return error.code, indented(error.status())
-        if not timeout or server.flow_control.admit(request, CONTAINER, user, self.delayed):
+            return error.code, format_json(error.status())
+        if not timeout or server.flow_control.admit(request, CONTAINER, user, self.on_delayed):
             return self.answer(request, user)
         if timeout < REQUEST_TIMEOUT:
             server.after(timeout, server.flow_control.cancel, (CONTAINER, number))
         return None
 
-    def delayed(self, ticket: Ticket, error: StatusError | None) -> None:
+    def on_delayed(self, ticket: Ticket, error: StatusError | None) -> None:
         before = meter.spent
         if error is None:
             answer = self.answer(ticket.request, ticket.user)
         else:
             self.server.flow_control.release((CONTAINER, ticket.request.id))
-            answer = error.code, f"{REJECTION}\n" if error.code == 429 else indented(error.status())
+            answer = error.code, f"{REJECTION}\n" if error.code == 429 else format_json(error.status())
         self.then(answer, meter.spent - before)
 
     def answer(self, request: Request, user: User) -> Answer:
@@ -78,47 +78,52 @@ class DirectRead:
         try:
             with request_budget(request):
                 if request.resource:
-                    return 200, indented(objects_for(server, request, user, query))
+                    return 200, format_json(read_objects(server, request, user, query))
                 demand(user, Asked("get", "", "", path=path), server.writes.objects)
                 if path == "/version":
-                    return 200, indented(served_version(server.world, server.address))
+                    return 200, format_json(served_version(server.world, server.address))
                 if path in REPORTS:
                     return 200, report(server.flow_control, path)
             if is_health_path(path):
                 return answer_health(server, self.target)
-            return 200, indented(discovery_document(path))
+            return 200, format_json(discovery_document(path))
         except StatusError as error:
-            return error.code, indented(error.status())
+            return error.code, format_json(error.status())
 
 
 def next_server(world: World, client: str) -> APIServer | None:
     """Choose the server for a request from the process at the address `client`."""
     servers = [world.process_as(f"{machine}/api-server", APIServer) for machine in world.machines]
     ready = [
-        each
-        for each in servers
-        if each and each.alive == RUNNING and each.is_ready and world.reaches(client, each.address, None)
+        server
+        for server in servers
+        if server
+        and server.alive == RUNNING
+        and server.is_ready
+        and world.reaches(client, server.address, None)
     ]
-    count = world.milestones[COUNT] = world.milestones.get(COUNT, 0) + 1
+    count = world.milestones[REQUEST_COUNT_KEY] = world.milestones.get(REQUEST_COUNT_KEY, 0) + 1
     return ready[count % len(ready)] if ready else None
 
 
-def indented(document: Document) -> str:
+def format_json(document: Document) -> str:
     """A document as programs get it that people read."""
     return orjson.dumps(document, option=orjson.OPT_INDENT_2).decode()
 
 
-def objects_for(server: APIServer, request: Request, user: User, query: str) -> Document:
+def read_objects(server: APIServer, request: Request, user: User, query: str) -> Document:
     """Return the object or the list that a request reads. Raises StatusError, TooExpensive."""
     authorize(user, request, server.writes.objects)
     kind = routes.kind_of(request, server.cache)
     if request.subresource or request.verb not in ("get", "list") or parse_qs(query).get("watch"):
         raise MethodNotAllowed(kind.qualified(), request.verb)
-    found = [cached.document for _, cached in server.cache.selected(kind.plural, selection_of(request, kind))]
-    for document in found:
+    documents = [
+        cached.document for _, cached in server.cache.selected(kind.plural, selection_of(request, kind))
+    ]
+    for document in documents:
         charge_bytes(charge_document(document).bytes)
     if request.verb == "list":
-        return list_document(kind, found, server.cache.revision)
-    if not found:
+        return list_document(kind, documents, server.cache.revision)
+    if not documents:
         raise NotFound(kind.qualified(), request.name or "")
-    return found[0]
+    return documents[0]

@@ -27,9 +27,9 @@ VERSION: Document = {
     "compiler": "",
     "platform": "linux/amd64",
 }
-RELEASED = re.compile(r"v(\d{1,9})(?:(alpha|beta)(\d{1,9}))?")
+VERSION_PATTERN = re.compile(r"v(\d{1,9})(?:(alpha|beta)(\d{1,9}))?")
 STAGES = ("", "beta", "alpha")
-PART_KINDS = {
+SUBRESOURCE_GVKS = {
     "scale": ("Scale", "autoscaling", "v1"),
     "binding": ("Binding", "", "v1"),
     "eviction": ("Eviction", "policy", "v1"),
@@ -66,9 +66,9 @@ def discovery_document(
         case ["version"]:
             return VERSION
         case ["api"]:
-            return aggregated([""], kinds) if is_aggregated else api_versions(server_address)
+            return aggregated_document([""], kinds) if is_aggregated else api_versions(server_address)
         case ["apis"]:
-            return aggregated(group_names(kinds), kinds) if is_aggregated else groups(kinds)
+            return aggregated_document(group_names(kinds), kinds) if is_aggregated else groups(kinds)
         case ["api", "v1"]:
             return resource_list("v1", kinds)
         case ["apis", group]:
@@ -97,31 +97,32 @@ def groups(kinds: Kinds) -> Document:
     return {
         "kind": "APIGroupList",
         "apiVersion": "v1",
-        "groups": [described(group, kinds) for group in group_names(kinds)],
+        "groups": [group_entry(group, kinds) for group in group_names(kinds)],
     }
 
 
 def versions_of(group: str, kinds: Kinds) -> list[str]:
     """The versions of a group, the preferred one first: "apps/v1"."""
     versions = dict.fromkeys(kind.api_version for kind in kinds if kind.group() == group)
-    return sorted(versions, key=rank)
+    return sorted(versions, key=version_sort_key)
 
 
-def rank(group_version: str) -> tuple[int, int, int]:
+def version_sort_key(group_version: str) -> tuple[int, int, int]:
     """The sort key of a version. The order is v2, v1, v1beta2, v1beta1, v1alpha1, others.
 
     Source: apimachinery `pkg/version/helpers.go` (CompareKubeAwareVersionStrings).
     """
-    parts = RELEASED.fullmatch(group_version.rpartition("/")[2])
+    parts = VERSION_PATTERN.fullmatch(group_version.rpartition("/")[2])
     if parts is None:
         return 3, 0, 0
     return STAGES.index(parts[2] or ""), -int(parts[1]), -int(parts[3] or 0)
 
 
-def described(group: str, kinds: Kinds) -> Document:
+def group_entry(group: str, kinds: Kinds) -> Document:
     """An API group as an entry of /apis."""
     versions = [
-        {"groupVersion": each, "version": each.rpartition("/")[2]} for each in versions_of(group, kinds)
+        {"groupVersion": version, "version": version.rpartition("/")[2]}
+        for version in versions_of(group, kinds)
     ]
     return {"name": group, "versions": versions, "preferredVersion": versions[0]}
 
@@ -130,15 +131,15 @@ def group_document(group: str, kinds: Kinds) -> Document:
     """/apis/GROUP."""
     if group not in group_names(kinds):
         raise NoSuchPath()
-    return {"kind": "APIGroup", "apiVersion": "v1", **described(group, kinds)}
+    return {"kind": "APIGroup", "apiVersion": "v1", **group_entry(group, kinds)}
 
 
 def kinds_in(group_version: str, kinds: Kinds) -> list[type[Resource]]:
     """The kinds of a group and version. Raises NoSuchPath when there are none."""
-    found = [kind for kind in kinds if kind.api_version == group_version]
-    if not found:
+    matching = [kind for kind in kinds if kind.api_version == group_version]
+    if not matching:
         raise NoSuchPath()
-    return found
+    return matching
 
 
 def path_name(kind: type[Resource]) -> str:
@@ -162,7 +163,7 @@ def resource_list(group_version: str, kinds: Kinds) -> Document:
         if kind.categories is not None:
             entry["categories"] = list(kind.categories)
         resources.append(entry)
-        resources += [part_entry(kind, part) for part in kind.subresources]
+        resources += [subresource_entry(kind, subresource) for subresource in kind.subresources]
     return {
         "kind": "APIResourceList",
         "apiVersion": "v1",
@@ -171,7 +172,7 @@ def resource_list(group_version: str, kinds: Kinds) -> Document:
     }
 
 
-def part_entry(kind: type[Resource], part: str) -> Document:
+def subresource_entry(kind: type[Resource], part: str) -> Document:
     """A subresource in an APIResourceList."""
     entry: Document = {
         "name": f"{path_name(kind)}/{part}",
@@ -180,13 +181,13 @@ def part_entry(kind: type[Resource], part: str) -> Document:
         "kind": kind.kind,
         "verbs": sorted(PARTS[part]),
     }
-    if part in PART_KINDS:
-        name, group, version = PART_KINDS[part]
+    if part in SUBRESOURCE_GVKS:
+        name, group, version = SUBRESOURCE_GVKS[part]
         entry |= {"kind": name, "group": group, "version": version}
     return entry
 
 
-def aggregated(groups: list[str], kinds: Kinds) -> Document:
+def aggregated_document(groups: list[str], kinds: Kinds) -> Document:
     """/api or /apis as an APIGroupDiscoveryList."""
     items = []
     for group in groups:
@@ -225,16 +226,16 @@ def aggregated_entry(kind: type[Resource]) -> Document:
         entry["shortNames"] = list(kind.short)
     if kind.categories:
         entry["categories"] = list(kind.categories)
-    parts = []
+    subresources = []
     for part in kind.subresources:
-        name, part_group, part_version = PART_KINDS.get(part, (kind.kind, group, version))
-        parts.append(
+        name, part_group, part_version = SUBRESOURCE_GVKS.get(part, (kind.kind, group, version))
+        subresources.append(
             {
                 "subresource": part,
                 "responseKind": {"group": part_group, "version": part_version, "kind": name},
                 "verbs": sorted(PARTS[part]),
             }
         )
-    if parts:
-        entry["subresources"] = parts
+    if subresources:
+        entry["subresources"] = subresources
     return entry

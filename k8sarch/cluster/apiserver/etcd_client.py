@@ -63,7 +63,7 @@ class EtcdClient(Part):
         server = self.server
         if not self.endpoints:  # a server without a command line
             return True
-        errors = [self.dial_error(each) for each in self.endpoints]
+        errors = [self.dial_error(endpoint) for endpoint in self.endpoints]
         if all(errors):
             self.fail(errors)
             return False
@@ -88,8 +88,8 @@ class EtcdClient(Part):
         elif address in self.server.connections:
             return ""
         else:
-            own = self.server.machine.tls(self.server.name, "etcd")
-            why = handshake_error(own, machine.tls("etcd", "server"), world.now, world.now)
+            client_tls = self.server.machine.tls(self.server.name, "etcd")
+            why = handshake_error(client_tls, machine.tls("etcd", "server"), world.now, world.now)
             return why and f"transport: authentication handshake failed: {why}"
         return f"transport: Error while dialing: dial tcp {endpoint.host}:{endpoint.port}: {why}"
 
@@ -110,7 +110,7 @@ class EtcdClient(Part):
 
     def causes(self) -> tuple[int, ...]:
         """Why there is no connection: what happened to etcd, or how this server was started."""
-        changed = self.server.changed_since(0, *(each.address for each in self.endpoints))
+        changed = self.server.changed_since(0, *(endpoint.address for endpoint in self.endpoints))
         return merge(changed, self.started_by if self.deadline is not None else ())
 
     def check_start(self, _: None) -> None:

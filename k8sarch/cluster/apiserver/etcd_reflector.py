@@ -134,15 +134,17 @@ class EtcdReflector(Part):
         because = (self.era or world.milestones["data replaced"],)
         before = {
             (plural, key): cached.document
-            for plural, kept in world.recorded_cache.objects.items()
-            for key, cached in kept.items()
+            for plural, cached_by_key in world.recorded_cache.objects.items()
+            for key, cached in cached_by_key.items()
         }
 
-        def record(verb: str, plural: str, key: str, document: Document, what: str) -> None:
+        def record(verb: str, plural: str, key: str, document: Document, remark: str) -> None:
             metadata = document["metadata"]
             names = metadata.get("namespace"), metadata["name"], metadata.get("uid", "")
-            fact = RoutineStored if plural in ("events", "leases") else ObjectStored
-            stored = fact(verb, plural, *names, revision, document, "etcd", what, (), (), (), (Remark(what),))
+            fact_class = RoutineStored if plural in ("events", "leases") else ObjectStored
+            stored = fact_class(
+                verb, plural, *names, revision, document, "etcd", remark, (), (), (), (Remark(remark),)
+            )
             world.replaced_objects.append((plural, key, document, (self.server.record(stored, because),)))
 
         uids = {(plural, key): document["metadata"].get("uid") for plural, key, document, _ in objects}
@@ -201,7 +203,7 @@ class EtcdReflector(Part):
         because = world.because
         number = self.find_change_number(revision)
         # it is already in the cache and only needs to be recorded
-        is_known = revision <= cache.revision
+        is_cached = revision <= cache.revision
         if not is_new and is_deletion_of_several(message.events):
             number = 0  # etcdctl deleted several objects, and the recorded change names only one
         for event in message.events:
@@ -212,7 +214,7 @@ class EtcdReflector(Part):
             document = self.decode_event(event)
             if is_new:
                 number = self.record_revision(plural, revision, event, document, because)
-            if is_known:
+            if is_cached:
                 continue
             causes = (number,) if number else because
             if event.kind == DELETE:
@@ -227,7 +229,7 @@ class EtcdReflector(Part):
                 server.machine.health_changed(server.name)
         if is_new:
             world.commit_details.pop(revision, None)
-        if not is_known:
+        if not is_cached:
             cache.revision = revision
         for operation in server.writes.committed.pop(revision, ()):
             server.writes.finish(operation, (number,) if number else because)
@@ -261,17 +263,17 @@ class EtcdReflector(Part):
         else:
             verb = "created" if old is None else "updated"
             transitions = find_transitions(plural, old, document)
-        fact = RoutineStored if is_routine(plural, old, document) else ObjectStored
-        if plural == "nodes" and fact is ObjectStored and not because:
+        fact_class = RoutineStored if is_routine(plural, old, document) else ObjectStored
+        if plural == "nodes" and fact_class is ObjectStored and not because:
             # A routine status report has no causes. If it changes the node, a fault has delayed it.
             because = (self.server.world.newest_state_change,)
         metadata = document["metadata"]
-        asked, round_ = self.server.world.commit_details.get(revision, ((), ()))
-        *request, user = asked or ("",)
+        journal_note, round_ = self.server.world.commit_details.get(revision, ((), ()))
+        *request, user = journal_note or ("",)
         handler = self.server.world.process_as(request[1], type(self.server)) if request else None
         writer = storage.writer_of(event.key_value.value) if event is not None else ""
         number = self.server.record(
-            fact(
+            fact_class(
                 verb,
                 plural,
                 metadata.get("namespace"),
@@ -315,7 +317,7 @@ class EtcdReflector(Part):
         stored."""
         self.is_following = False
         self.server.machine.health_changed(self.server.name)
-        done, self.server.writes.committed = self.server.writes.committed, {}
-        for operations in done.values():
+        committed, self.server.writes.committed = self.server.writes.committed, {}
+        for operations in committed.values():
             for operation in operations:
                 self.server.writes.finish(operation, operation.because)

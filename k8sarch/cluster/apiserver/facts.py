@@ -59,11 +59,11 @@ class ObjectStored(Fact):
         return None
 
     def describe(self) -> str:
-        named = f"{self.document['kind'].lower()} {self.key}"
+        subject = f"{self.document['kind'].lower()} {self.key}"
         if self.by == ETCDCTL and not self.request:
-            return f"etcdctl deleted {named} in etcd, rev {self.revision}"
-        did = "removed" if self.verb == "deleted" else "stored"
-        return f"The API server {did} {named}: {self.what}, rev {self.revision}"
+            return f"etcdctl deleted {subject} in etcd, rev {self.revision}"
+        action = "removed" if self.verb == "deleted" else "stored"
+        return f"The API server {action} {subject}: {self.what}, rev {self.revision}"
 
 
 @dataclass(frozen=True, slots=True)

@@ -55,7 +55,7 @@ API_SERVICE = {
         "ports": [{"name": "https", "port": 443, "targetPort": API_PORT}],
     },
 }
-DUTIES = {
+PRIORITY_DESCRIPTIONS = {
     "system-cluster-critical": "run in the cluster, but can be moved to another node if necessary.",
     "system-node-critical": "not be moved from their current node.",
 }
@@ -68,7 +68,7 @@ def priority_class(name: str, value: int) -> Document:
         "kind": "PriorityClass",
         "metadata": {"name": name},
         "value": value,
-        "description": f"Used for system critical pods that must {DUTIES[name]}",
+        "description": f"Used for system critical pods that must {PRIORITY_DESCRIPTIONS[name]}",
     }
 
 
@@ -112,7 +112,7 @@ def namespace_objects(namespace: str) -> list[Document]:
 def first_objects(namespaces: tuple[str, ...], control_planes: int = 1) -> tuple[KeyValue, ...]:
     """The entries in etcd. `namespaces`: those that exist from the start, besides the system's."""
     documents = [API_SERVICE, api_slice(control_planes), api_endpoints(control_planes)]
-    documents += [each for namespace in namespaces for each in namespace_objects(namespace)]
+    documents += [document for namespace in namespaces for document in namespace_objects(namespace)]
     return (*POLICY, *SYSTEM_OBJECTS, *map(stored, documents))
 
 
@@ -120,10 +120,10 @@ def stored(document: Document) -> KeyValue:
     """The entry in etcd for an object."""
     kind, metadata = BY_KIND[document["kind"]], document["metadata"]
     key = etcd_key(kind, metadata.get("namespace"), metadata["name"])
-    known = {**metadata, "uid": Rng(0, key).uuid(), "creationTimestamp": timestamp(0)}
-    document = {**document, "metadata": known}
+    full_metadata = {**metadata, "uid": Rng(0, key).uuid(), "creationTimestamp": timestamp(0)}
+    document = {**document, "metadata": full_metadata}
     if "selector" in document.get("spec", ()) or kind.kind == "Pod":  # these get a status from a controller
-        known |= {"generation": 1} if kind.counts_generation else {}
+        full_metadata |= {"generation": 1} if kind.counts_generation else {}
         document = merged(kind.prepare_for_create(document), {"status": document.get("status", {})})
     value = encode(kind.defaulted(document), APISERVER)
     return KeyValue(key, value, FIRST_REVISION, FIRST_REVISION, 1)
@@ -146,6 +146,6 @@ SYSTEM_OBJECTS = tuple(
         config_map("extension-apiserver-authentication", {"client-ca-file": CERTIFICATE}),
         config_map("kube-apiserver-legacy-service-account-token-tracking", {"since": timestamp(0)[:10]}),
         *(service_account(SYSTEM, name) for name in CONTROLLER_ACCOUNTS),
-        *(each for namespace in SYSTEM_NAMESPACES for each in namespace_objects(namespace)),
+        *(item for namespace in SYSTEM_NAMESPACES for item in namespace_objects(namespace)),
     )
 )

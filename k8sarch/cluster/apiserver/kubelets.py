@@ -36,7 +36,7 @@ NOT_REACHED = "error trying to reach service: dial tcp"
 LOG = "LOG"  # the type of a followed log's events
 
 
-class Forwarded(NamedTuple):
+class ForwardedRequest(NamedTuple):
     """A request that was forwarded. `path`: the path in the kubelet's API, or for `proxy` the pod's
     address."""
 
@@ -52,8 +52,8 @@ class Kubelets:
     def __init__(self, server: APIServer) -> None:
         self.server = server
         # number → request that has no answer yet; negative while its kubelet runs a long command
-        self.waiting: dict[int, Forwarded] = {}
-        self.following: dict[int, Forwarded] = {}  # number → request for a log that is followed
+        self.waiting: dict[int, ForwardedRequest] = {}
+        self.following: dict[int, ForwardedRequest] = {}  # number → request for a log that is followed
 
     def begin(self, operation: Operation) -> None:
         """Read the pod to find its node. Raises StatusError."""
@@ -67,9 +67,9 @@ class Kubelets:
         if request.subresource == "log":
             log_options(request.name or "", request.options, self.server.now)
         self.server.writes.locate(operation)
-        self.server.ask_etcd(operation, Range(self.server.next_id(), operation.key), self.pod_read)
+        self.server.ask_etcd(operation, Range(self.server.next_id(), operation.key), self.on_pod_read)
 
-    def pod_read(self, operation: Operation, answer: RangeReply) -> None:
+    def on_pod_read(self, operation: Operation, answer: RangeReply) -> None:
         """etcd returned the pod: ask the kubelet of its node. Raises StatusError."""
         request, server = operation.request, self.server
         if not answer.key_values:
@@ -77,14 +77,14 @@ class Kubelets:
         pod = storage.decode(answer.key_values[0])
         container = ""
         if request.subresource != "portforward":
-            container = container_of(pod, str(request.options.get("container") or ""))
+            container = choose_container(pod, str(request.options.get("container") or ""))
         if request.subresource == "log" and not get(pod, "spec.nodeName"):
             is_followed = is_true(request.options.get("follow"))
             body = {} if is_followed else {"text": ""}
             server.answer(operation.client, Response(request.id, 200, body), operation.because)
             if is_followed:
-                nothing = WatchEvents(request.id, ((LOG, {"text": ""}, ()),))
-                server.answer(operation.client, nothing, operation.because)
+                empty_log = WatchEvents(request.id, ((LOG, {"text": ""}, ()),))
+                server.answer(operation.client, empty_log, operation.because)
                 server.answer(operation.client, WatchEnded(request.id), operation.because)
             return
         number, key, uid = server.next_id(), f"{request.namespace}/{request.name}", pod["metadata"]["uid"]
@@ -117,18 +117,18 @@ class Kubelets:
         if node is None:
             raise NotFound("nodes", node_name)
         kubelet = f"{node_name}/kubelet"
-        self.waiting[message.id] = Forwarded(operation, kubelet, address_of(node), path)
+        self.waiting[message.id] = ForwardedRequest(operation, kubelet, address_of(node), path)
         self.server.send(kubelet, message, operation.because)
-        self.server.after(DIAL_TIMEOUT, self.not_answered, message.id, ())
+        self.server.after(DIAL_TIMEOUT, self.on_dial_timeout, message.id, ())
 
     # Answers
 
-    def still_runs(self, message: StillRuns) -> None:
+    def on_still_runs(self, message: StillRuns) -> None:
         """The kubelet was reached, and runs a long command."""
         forwarded = self.waiting.pop(message.id, None)
         if forwarded is not None:
             self.waiting[-message.id] = forwarded
-            self.server.after(message.takes + DIAL_TIMEOUT, self.not_answered, -message.id, ())
+            self.server.after(message.takes + DIAL_TIMEOUT, self.on_dial_timeout, -message.id, ())
 
     def answered(self, answer: KubeletAnswer, kubelet: str) -> None:
         """Forward an answer to the client. If the client is gone, tell the kubelet to stop."""
@@ -158,7 +158,7 @@ class Kubelets:
                 del self.following[answer.id]
                 server.answer(client, WatchEnded(number), because)
 
-    def not_answered(self, number: int) -> None:
+    def on_dial_timeout(self, number: int) -> None:
         """The kubelet did not answer in time."""
         self.fail(number, "i/o timeout")
 
@@ -171,18 +171,18 @@ class Kubelets:
         forwarded = self.waiting.pop(number, None)
         if forwarded is None:
             return
-        where = f"{forwarded.address}:{PORT}"
-        error: StatusError = BackendError(f"error dialing backend: dial tcp {where}: {why}")
+        host_port = f"{forwarded.address}:{PORT}"
+        error: StatusError = BackendError(f"error dialing backend: dial tcp {host_port}: {why}")
         if forwarded.operation.request.subresource == "log":
-            error = BackendError(f'Get "https://{where}/{forwarded.path}": dial tcp {where}: {why}')
+            error = BackendError(f'Get "https://{host_port}/{forwarded.path}": dial tcp {host_port}: {why}')
         elif forwarded.operation.request.subresource == "proxy":
             error = ServiceUnavailable(f"{NOT_REACHED} {forwarded.path}: {why}")
-        trouble = self.server.silence_causes(0, of=forwarded.kubelet.partition("/")[0])
-        self.server.fail(forwarded.operation, error, trouble)
+        causes = self.server.silence_causes(0, of=forwarded.kubelet.partition("/")[0])
+        self.server.fail(forwarded.operation, error, causes)
 
     # Followed logs
 
-    def follow(self, number: int, forwarded: Forwarded) -> None:
+    def follow(self, number: int, forwarded: ForwardedRequest) -> None:
         """Expect more answers to a request."""
         if not self.following:
             self.server.arm("followed logs", CHECK_PERIOD, self.check, then=THEN_CHECK)
@@ -219,10 +219,10 @@ def text_in(body: Any, key: str) -> str:
     return str(body.get(key) or "") if isinstance(body, dict) else ""
 
 
-def container_of(pod: Document, name: str) -> str:
+def choose_container(pod: Document, name: str) -> str:
     """The container of a request. The name is optional if the pod has only one. Raises BadRequest."""
     spec, pod_name = pod["spec"], pod["metadata"]["name"]
-    names = [each["name"] for part in CONTAINERS for each in spec.get(part) or ()]
+    names = [container["name"] for field in CONTAINERS for container in spec.get(field) or ()]
     if name:
         if name not in names:
             raise BadRequest(f"container {name} is not valid for pod {pod_name}")
@@ -236,5 +236,5 @@ def container_of(pod: Document, name: str) -> str:
 
 def address_of(node: Document) -> str:
     """The address at which the kubelet of a node is reached."""
-    addresses = {each["type"]: each["address"] for each in get(node, "status.addresses") or ()}
+    addresses = {entry["type"]: entry["address"] for entry in get(node, "status.addresses") or ()}
     return addresses.get("InternalIP") or node["metadata"]["name"]

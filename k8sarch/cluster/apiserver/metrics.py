@@ -73,16 +73,16 @@ class Metrics:
         is_about_nodes = operation.kind is NodeMetrics
         nodes = list(
             dict.fromkeys(
-                each["metadata"]["name"] if is_about_nodes else each["spec"].get("nodeName", "")
-                for each in self.selected(operation)
+                document["metadata"]["name"] if is_about_nodes else document["spec"].get("nodeName", "")
+                for document in self.selected(operation)
             )
         )
-        gathering = PendingScrape(operation, [node for node in nodes if node])
+        scrape = PendingScrape(operation, [node for node in nodes if node])
         number = server.next_id()
-        self.gathering[number] = gathering
-        for node in gathering.nodes:
+        self.gathering[number] = scrape
+        for node in scrape.nodes:
             server.send(f"{node}/kubelet", Measure(number), operation.because)
-        server.after(SCRAPE_TIMEOUT if gathering.nodes else 0, self.finish, number, operation.because)
+        server.after(SCRAPE_TIMEOUT if scrape.nodes else 0, self.finish, number, operation.because)
 
     def selected(self, operation: Operation) -> list[Document]:
         """The nodes or pods that the request selects, in the order of their keys."""
@@ -93,24 +93,24 @@ class Metrics:
 
     def measured(self, answer: Measured, sender: str) -> None:
         """A kubelet has answered. After the last answer, answer the client."""
-        gathering = self.gathering.get(answer.id)
-        if gathering is not None:
-            gathering.measured[sender.partition("/")[0]] = answer
-            if len(gathering.measured) == len(gathering.nodes):
+        scrape = self.gathering.get(answer.id)
+        if scrape is not None:
+            scrape.measured[sender.partition("/")[0]] = answer
+            if len(scrape.measured) == len(scrape.nodes):
                 self.finish(answer.id)
 
     def finish(self, number: int) -> None:
         """Answer the client with the measurements so far."""
-        gathering = self.gathering.pop(number, None)
-        if gathering is None:
+        scrape = self.gathering.pop(number, None)
+        if scrape is None:
             return
-        operation, server = gathering.operation, self.server
+        operation, server = scrape.operation, self.server
         request, kind = operation.request, operation.kind
         at = server.now // PERIOD * PERIOD
         items = [
-            {**described(kind, each, at), **usage}
-            for each in self.selected(operation)
-            if (usage := usage_in(gathering.measured, kind, each))
+            {**item_header(kind, document, at), **usage}
+            for document in self.selected(operation)
+            if (usage := usage_in(scrape.measured, kind, document))
         ]
         if not request.name:
             body: Document = {"kind": f"{kind.kind}List", "apiVersion": kind.api_version, "metadata": {}}
@@ -124,10 +124,10 @@ class Metrics:
             server.fail(operation, NotFound(f"{kind.kind.lower()}.metrics.k8s.io", key))
 
 
-def described(kind: type[Resource], document: Document, at: Instant) -> Document:
+def item_header(kind: type[Resource], document: Document, at: Instant) -> Document:
     """The fields of an item besides its usage. `at`: when it was measured."""
-    kept = ("name", "namespace", "labels")
-    metadata = {key: value for key, value in document["metadata"].items() if key in kept}
+    copied_fields = ("name", "namespace", "labels")
+    metadata = {key: value for key, value in document["metadata"].items() if key in copied_fields}
     return {
         "kind": kind.kind,
         "apiVersion": kind.api_version,

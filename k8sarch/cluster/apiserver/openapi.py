@@ -18,10 +18,10 @@ from ..api.errors import NoSuchPath
 from ..api.resource import Resource
 from ..api.resources import SERVED
 from ..api.schema import PREFIX, RELEASE, SUBRESOURCE_KINDS, definition_name, definitions, enums, types_of
-from .discovery import PART_KINDS, Kinds, kinds_in, path_name
+from .discovery import SUBRESOURCE_GVKS, Kinds, kinds_in, path_name
 from .routes import PARTS, PATCH_TYPES
 
-Customs = tuple[type[CustomResource], ...]
+CustomKinds = tuple[type[CustomResource], ...]
 SCHEMAS = "#/components/schemas/"
 META = "io.k8s.apimachinery.pkg.apis.meta.v1."
 METHODS = {
@@ -42,17 +42,24 @@ ACTIONS = {
     "delete": "delete",
 }
 STRATEGIC = "application/strategic-merge-patch+json"  # kubectl uses it if it is offered
-SELECTION = ("labelSelector", "fieldSelector", "limit", "continue", "resourceVersion", "resourceVersionMatch")
-WRITING = ("dryRun", "fieldManager", "fieldValidation")
-DELETING = ("dryRun", "gracePeriodSeconds", "propagationPolicy")
+SELECT_PARAMETERS = (
+    "labelSelector",
+    "fieldSelector",
+    "limit",
+    "continue",
+    "resourceVersion",
+    "resourceVersionMatch",
+)
+WRITE_PARAMETERS = ("dryRun", "fieldManager", "fieldValidation")
+DELETE_PARAMETERS = ("dryRun", "gracePeriodSeconds", "propagationPolicy")
 PARAMETERS: dict[str, tuple[str, ...]] = {
     "get": ("resourceVersion",),
-    "list": (*SELECTION, "allowWatchBookmarks", "sendInitialEvents", "timeoutSeconds", "watch"),
-    "create": WRITING,
-    "update": WRITING,
-    "patch": (*WRITING, "force"),
-    "delete": DELETING,
-    "deletecollection": (*DELETING, *SELECTION),
+    "list": (*SELECT_PARAMETERS, "allowWatchBookmarks", "sendInitialEvents", "timeoutSeconds", "watch"),
+    "create": WRITE_PARAMETERS,
+    "update": WRITE_PARAMETERS,
+    "patch": (*WRITE_PARAMETERS, "force"),
+    "delete": DELETE_PARAMETERS,
+    "deletecollection": (*DELETE_PARAMETERS, *SELECT_PARAMETERS),
 }
 TYPES = {
     "limit": "integer",
@@ -65,7 +72,7 @@ TYPES = {
 }
 
 
-def openapi_document(path: str, custom: Customs = ()) -> bytes:
+def openapi_document(path: str, custom: CustomKinds = ()) -> bytes:
     """The document at a path below /openapi, as JSON. `custom`: the custom kinds of the cluster. Raises
     NoSuchPath."""
     match path.strip("/").split("/"):
@@ -95,7 +102,7 @@ def folder(group_version: str) -> str:
     return f"apis/{group_version}" if "/" in group_version else f"api/{group_version}"
 
 
-def index(custom: Customs) -> Document:
+def index(custom: CustomKinds) -> Document:
     """/openapi/v3. Clients cache each document until its hash changes, with the release or a definition."""
     versions = dict.fromkeys((kind.api_version for kind in SERVED), RELEASE)
     for kind in custom:
@@ -105,8 +112,8 @@ def index(custom: Customs) -> Document:
         versions[kind.api_version] = str(crc32(content))
     return {
         "paths": {
-            folder(each): {"serverRelativeURL": f"/openapi/v3/{folder(each)}?hash={hashed}"}
-            for each, hashed in versions.items()
+            folder(version): {"serverRelativeURL": f"/openapi/v3/{folder(version)}?hash={digest}"}
+            for version, digest in versions.items()
         }
     }
 
@@ -132,25 +139,27 @@ def paths_of(kind: type[Resource]) -> Document:
     root = f"/{folder(kind.api_version)}"
     collection = f"{root}/namespaces/{{namespace}}" if kind.namespaced else root
     collection, root = f"{collection}/{path_name(kind)}", f"{root}/{path_name(kind)}"
-    named = ("namespace",) if kind.namespaced else ()
-    full = definition_name(kind)
+    scope_params = ("namespace",) if kind.namespaced else ()
+    definition = definition_name(kind)
     group, _, version = kind.api_version.rpartition("/")
-    known = {"group": group, "version": version, "kind": kind.kind}
-    places = [
-        (collection, named, ("list", "create", "deletecollection")),
-        (f"{collection}/{{name}}", (*named, "name"), ("get", "update", "patch", "delete")),
+    gvk = {"group": group, "version": version, "kind": kind.kind}
+    routes = [
+        (collection, scope_params, ("list", "create", "deletecollection")),
+        (f"{collection}/{{name}}", (*scope_params, "name"), ("get", "update", "patch", "delete")),
         *([(root, (), ("list",))] if kind.namespaced else []),
     ]
     paths = {}
-    for place, in_path, verbs in places:
+    for path, path_params, verbs in routes:
         served = tuple(verb for verb in verbs if verb in kind.verbs)
         if served:
-            paths[place] = path_item(in_path, served, full, known)
+            paths[path] = path_item(path_params, served, definition, gvk)
     for part in kind.subresources:
-        name, part_group, part_version = PART_KINDS.get(part, (kind.kind, group, version))
-        body = SUBRESOURCE_KINDS.get(name, full)
-        of_part = {"group": part_group, "version": part_version, "kind": name}
-        paths[f"{collection}/{{name}}/{part}"] = path_item((*named, "name"), PARTS[part], body, of_part)
+        name, part_group, part_version = SUBRESOURCE_GVKS.get(part, (kind.kind, group, version))
+        body = SUBRESOURCE_KINDS.get(name, definition)
+        part_gvk = {"group": part_group, "version": part_version, "kind": name}
+        paths[f"{collection}/{{name}}/{part}"] = path_item(
+            (*scope_params, "name"), PARTS[part], body, part_gvk
+        )
     if issubclass(kind, CustomResource):
         for item in paths.values():
             if "patch" in item:
@@ -158,12 +167,13 @@ def paths_of(kind: type[Resource]) -> Document:
     return paths
 
 
-def path_item(in_path: tuple[str, ...], verbs: tuple[str, ...], body: str, known: Document) -> Document:
+def path_item(path_params: tuple[str, ...], verbs: tuple[str, ...], body: str, known: Document) -> Document:
     """The operations of a path. `body` is the name of the definition that they read and write."""
     item: Document = {METHODS[verb]: operation(verb, body, known) for verb in verbs}
-    if in_path:
+    if path_params:
         item["parameters"] = [
-            {"name": each, "in": "path", "required": True, "schema": {"type": "string"}} for each in in_path
+            {"name": name, "in": "path", "required": True, "schema": {"type": "string"}}
+            for name in path_params
         ]
     return item
 
@@ -173,12 +183,12 @@ def operation(verb: str, body: str, known: Document) -> Document:
     answer = {"list": f"{body}List", "delete": f"{META}Status", "deletecollection": f"{META}Status"}.get(
         verb, body
     )
-    described: Document = {
+    spec: Document = {
         "x-kubernetes-action": ACTIONS.get(verb, verb),
         "x-kubernetes-group-version-kind": known,
         "parameters": [
-            {"name": each, "in": "query", "schema": {"type": TYPES.get(each, "string")}}
-            for each in PARAMETERS[verb]
+            {"name": name, "in": "query", "schema": {"type": TYPES.get(name, "string")}}
+            for name in PARAMETERS[verb]
         ],
         "responses": {
             "201" if verb == "create" else "200": {
@@ -188,15 +198,15 @@ def operation(verb: str, body: str, known: Document) -> Document:
         },
     }
     if verb in ("create", "update"):
-        described["requestBody"] = {"required": True, "content": {"application/json": reference(body)}}
+        spec["requestBody"] = {"required": True, "content": {"application/json": reference(body)}}
     elif verb == "patch":
-        described["requestBody"] = {
+        spec["requestBody"] = {
             "required": True,
-            "content": {each: reference(f"{META}Patch") for each in PATCH_TYPES},
+            "content": {media_type: reference(f"{META}Patch") for media_type in PATCH_TYPES},
         }
     elif verb in ("delete", "deletecollection"):
-        described["requestBody"] = {"content": {"application/json": reference(f"{META}DeleteOptions")}}
-    return described
+        spec["requestBody"] = {"content": {"application/json": reference(f"{META}DeleteOptions")}}
+    return spec
 
 
 def reference(name: str) -> Document:
@@ -214,11 +224,11 @@ def custom_schemas(kind: type[CustomResource]) -> Document:
         "metadata": {"$ref": f"{SCHEMAS}{META}ObjectMeta"},
     }
     group, _, version = kind.api_version.rpartition("/")
-    known = {"group": group, "version": version, "kind": kind.kind}
+    gvk = {"group": group, "version": version, "kind": kind.kind}
     items = {"type": "array", "items": {"$ref": SCHEMAS + name}}
     fields_of_list = {"metadata": {"$ref": f"{SCHEMAS}{META}ListMeta"}, "items": items}
     return {
-        name: {**schema, "properties": fields, "x-kubernetes-group-version-kind": [known]},
+        name: {**schema, "properties": fields, "x-kubernetes-group-version-kind": [gvk]},
         f"{name}List": {"type": "object", "properties": fields_of_list},
     }
 
@@ -226,16 +236,16 @@ def custom_schemas(kind: type[CustomResource]) -> Document:
 def schemas_for(paths: Document, custom: Document) -> Document:
     """The `custom` schemas as their authors wrote them, and the published definitions that the paths refer
     to, directly or through other definitions."""
-    schemas, raw, known = dict(custom), definitions(), enums()
-    waiting = sorted(references_in(paths)) + [f"{META}ObjectMeta", f"{META}ListMeta"] * bool(custom)
-    while waiting:
-        name = waiting.pop()
+    schemas, raw, all_enums = dict(custom), definitions(), enums()
+    pending = sorted(references_in(paths)) + [f"{META}ObjectMeta", f"{META}ListMeta"] * bool(custom)
+    while pending:
+        name = pending.pop()
         if name not in schemas:
-            schema = schemas[name] = converted(raw[name])
+            schema = schemas[name] = to_openapi_schema(raw[name])
             for field in ("apiVersion", "kind"):  # the API server does not publish these
                 schema.get("properties", {}).get(field, {}).pop("enum", None)
-            add_enums(schema.get("properties", {}), known.get(name, {}))
-            waiting += references_in(schemas[name])
+            add_enums(schema.get("properties", {}), all_enums.get(name, {}))
+            pending += references_in(schemas[name])
     return dict(sorted(schemas.items()))
 
 
@@ -254,23 +264,23 @@ def references_in(value: Any) -> set[str]:
     if not isinstance(value, dict):
         return set()
     target = value.get("$ref")
-    here = {target.removeprefix(SCHEMAS)} if isinstance(target, str) else set()
-    return here.union(*map(references_in, value.values()))
+    names = {target.removeprefix(SCHEMAS)} if isinstance(target, str) else set()
+    return names.union(*map(references_in, value.values()))
 
 
-def converted(schema: Any) -> Any:
+def to_openapi_schema(schema: Any) -> Any:
     """A JSON schema of the definitions as OpenAPI 3.0 writes it: no null, and no text beside a reference."""
     if isinstance(schema, list):
-        return [converted(each) for each in schema]
+        return [to_openapi_schema(item) for item in schema]
     if not isinstance(schema, dict):
         return schema
     if isinstance(schema.get("$ref"), str):  # and not a field with the name "$ref"
         target = {"$ref": SCHEMAS + schema["$ref"].removeprefix(PREFIX)}
-        beside = {key: value for key, value in schema.items() if key != "$ref"}
-        return {**beside, "allOf": [target]} if beside else target
-    result = {key: converted(value) for key, value in schema.items() if key != "type"}
+        siblings = {key: value for key, value in schema.items() if key != "$ref"}
+        return {**siblings, "allOf": [target]} if siblings else target
+    result = {key: to_openapi_schema(value) for key, value in schema.items() if key != "type"}
     if isinstance(schema.get("type"), str | list):
         result["type"] = types_of(schema)[0]
     elif "type" in schema:  # a field with the name "type"
-        result["type"] = converted(schema["type"])
+        result["type"] = to_openapi_schema(schema["type"])
     return result

@@ -77,11 +77,11 @@ class Reads(Part):
         check_form(request.options)
         page = pages.page_of(request, kind)
         if page is not None:
-            self.server.ask_etcd(operation, page.etcd_request(self.server.next_id()), self.page_read)
+            self.server.ask_etcd(operation, page.etcd_request(self.server.next_id()), self.on_page_read)
         else:
             self.when_fresh(operation, self.send_list)
 
-    def page_read(self, operation: Operation, answer: RangeReply) -> None:
+    def on_page_read(self, operation: Operation, answer: RangeReply) -> None:
         """etcd returned a page."""
         request, kind = operation.request, operation.kind
         selection = selection_of(request, kind)
@@ -104,12 +104,12 @@ class Reads(Part):
             operation.current = None
             operation.when_fresh = step
             self.server.ask_etcd(
-                operation, Range(self.server.next_id(), storage.HEALTH_KEY), self.freshness_known
+                operation, Range(self.server.next_id(), storage.HEALTH_KEY), self.on_revision_read
             )
         else:
             self.when_reached(operation, version, step)
 
-    def freshness_known(self, operation: Operation, answer: RangeReply) -> None:
+    def on_revision_read(self, operation: Operation, answer: RangeReply) -> None:
         """etcd returned its current revision."""
         self.when_reached(operation, answer.revision, operation.when_fresh)
 
@@ -120,9 +120,9 @@ class Reads(Part):
             return
         operation.waits_for, operation.step = revision, step
         self.waiting.append(operation)
-        self.server.after(FRESHNESS_TIMEOUT, self.wait_timed_out, operation, ())
+        self.server.after(FRESHNESS_TIMEOUT, self.on_wait_timeout, operation, ())
 
-    def wait_timed_out(self, operation: Operation) -> None:
+    def on_wait_timeout(self, operation: Operation) -> None:
         """The cache did not reach the revision in time."""
         if operation in self.waiting:
             self.waiting.remove(operation)
@@ -136,11 +136,11 @@ class Reads(Part):
     def send_list(self, operation: Operation) -> None:
         """Answer a list from the cache."""
         request, kind = operation.request, operation.kind
-        found = self.server.cache.selected(kind.plural, selection_of(request, kind))
-        body = list_document(kind, [cached.document for _, cached in found], self.server.cache.revision)
+        selected = self.server.cache.selected(kind.plural, selection_of(request, kind))
+        body = list_document(kind, [cached.document for _, cached in selected], self.server.cache.revision)
         body = in_form(request.options, kind, body, self.server.clock)
         causes = self.server.cache.removals(kind.plural)
-        causes.update((key, cached.because) for key, cached in found)
+        causes.update((key, cached.because) for key, cached in selected)
         self.server.answer(
             operation.client, Response(request.id, 200, body, causes, kind.deprecations), operation.because
         )

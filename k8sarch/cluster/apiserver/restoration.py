@@ -36,9 +36,9 @@ if TYPE_CHECKING:
 
 PERIOD = seconds(10)  # DefaultEndpointReconcilerInterval
 LEASE_LIFE = seconds(15)  # DefaultEndpointReconcilerTTL
-AT_START = (*PROTECTED, "priorityclasses")
+RESTORED_AT_START = (*PROTECTED, "priorityclasses")
 # (resource, key) → the fields that are restored if they differ
-ALWAYS = {
+RESTORED_FIELDS = {
     ("services", "default/kubernetes"): (),
     ("endpoints", "default/kubernetes"): ("subsets",),
     ("endpointslices", "default/kubernetes"): ("endpoints", "ports"),
@@ -56,7 +56,7 @@ class Restoration(Part):
     def __init__(self, server: APIServer, originals: tuple[KeyValue, ...]) -> None:
         self.server = server
         self.originals = originals
-        self.checked = tuple(entry for entry in originals if parse_key(entry.key) in ALWAYS)
+        self.checked = tuple(entry for entry in originals if parse_key(entry.key) in RESTORED_FIELDS)
         self.revision = 0  # of the cache at the last check
 
     def start(self) -> None:
@@ -65,7 +65,7 @@ class Restoration(Part):
         if self.originals and not self.revision:
             self.revision = server.cache.revision
             server.world.because = server.reflector.filled_by
-            self.restore(AT_START)
+            self.restore(RESTORED_AT_START)
             restore_defaults(server)
             self.renew_lease()
             server.arm("restoration", PERIOD, self.check, then=THEN)
@@ -75,10 +75,10 @@ class Restoration(Part):
         world = self.server.world
         because = world.because
         for entry in self.originals:
-            place = parse_key(entry.key)
-            if place is not None and place[0] in resources:
+            location = parse_key(entry.key)
+            if location is not None and location[0] in resources:
                 world.because = because
-                self.restore_bounded(decode(entry), place)
+                self.restore_bounded(decode(entry), location)
 
     def renew_lease(self) -> None:
         world = self.server.world
@@ -103,14 +103,17 @@ class Restoration(Part):
             api_server_address(number) for number, name in enumerate(machines, 1) if not self.has_lease(name)
         ]
         for entry in self.checked:
-            place = parse_key(entry.key)
-            assert place is not None, "it is in ALWAYS"
-            wanted, current = without_addresses(decode(entry), absent), cache.of_kind(place[0]).get(place[1])
+            location = parse_key(entry.key)
+            assert location is not None, "it is in ALWAYS"
+            desired, current = (
+                without_addresses(decode(entry), absent),
+                cache.of_kind(location[0]).get(location[1]),
+            )
             if current is None or any(
-                current.document.get(field) != wanted[field] for field in ALWAYS[place]
+                current.document.get(field) != desired[field] for field in RESTORED_FIELDS[location]
             ):
-                world.because = self.causes(place, machines)
-                self.restore_bounded(wanted, place)
+                world.because = self.causes(location, machines)
+                self.restore_bounded(desired, location)
 
     def causes(self, place: tuple[str, str], machines: list[str]) -> Causes:
         """Why an object is not as it should be: somebody wrote it, or a server has stopped or returned."""
@@ -125,7 +128,7 @@ class Restoration(Part):
 
     def restore_bounded(self, original: Document, place: tuple[str, str]) -> None:
         with suppress(TooExpensive), budget(EVENT_COST_MAX // 10):  # a role can be very large
-            self.restore_one(original, self.server.cache.find(*place), ALWAYS.get(place, ()))
+            self.restore_one(original, self.server.cache.find(*place), RESTORED_FIELDS.get(place, ()))
 
     def restore_one(self, original: Document, current: Document | None, fields: tuple[str, ...]) -> None:
         if current is original:
@@ -138,11 +141,11 @@ class Restoration(Part):
             self.write("delete", current)  # the role of a binding cannot change
             self.server.after(seconds(1), self.create, original)
         else:
-            wanted = {**current, **{field: original[field] for field in fields}}
+            desired = {**current, **{field: original[field] for field in fields}}
             if BY_KIND[current["kind"]].plural in PROTECTED:
-                wanted = with_defaults(current, original)
-            if wanted != current:
-                self.write("update", wanted)
+                desired = with_defaults(current, original)
+            if desired != current:
+                self.write("update", desired)
 
     def create(self, original: Document) -> None:
         """Create an object again. This is tried only once: a finalizer can keep the old one for ever."""
@@ -159,12 +162,14 @@ def without_addresses(document: Document, absent: list[str]) -> Document:
     """Endpoints or an EndpointSlice without some addresses. Other objects are returned as they are."""
     if absent and "subsets" in document:
         subset = document["subsets"][0]
-        left = [each for each in subset["addresses"] if each["ip"] not in absent]
-        return {**document, "subsets": [{**subset, "addresses": left}]}
+        remaining = [address for address in subset["addresses"] if address["ip"] not in absent]
+        return {**document, "subsets": [{**subset, "addresses": remaining}]}
     if absent and "endpoints" in document:
         return {
             **document,
-            "endpoints": [each for each in document["endpoints"] if each["addresses"][0] not in absent],
+            "endpoints": [
+                endpoint for endpoint in document["endpoints"] if endpoint["addresses"][0] not in absent
+            ],
         }
     return document
 
@@ -173,18 +178,23 @@ def with_defaults(current: Document, original: Document) -> Document:
     """A role or a binding with everything that it lacks of its original. What was added stays."""
     metadata = current["metadata"]
     maps = {key: {**original["metadata"][key], **metadata.get(key, {})} for key in ("labels", "annotations")}
-    wanted = {**current, "metadata": {**metadata, **maps}}
+    desired = {**current, "metadata": {**metadata, **maps}}
     if "aggregationRule" in original:
         selectors = get(current, "aggregationRule.clusterRoleSelectors", [])
-        lacking = [
-            each for each in original["aggregationRule"]["clusterRoleSelectors"] if each not in selectors
+        missing = [
+            selector
+            for selector in original["aggregationRule"]["clusterRoleSelectors"]
+            if selector not in selectors
         ]
-        wanted["aggregationRule"] = {"clusterRoleSelectors": [*selectors, *lacking]}
+        desired["aggregationRule"] = {"clusterRoleSelectors": [*selectors, *missing]}
     elif "rules" in original:
         rules = current.get("rules") or []
-        wanted.pop("aggregationRule", None)
-        wanted["rules"] = [*rules, *(rule for rule in original["rules"] if uncovered([rule], rules))]
+        desired.pop("aggregationRule", None)
+        desired["rules"] = [*rules, *(rule for rule in original["rules"] if uncovered([rule], rules))]
     elif "subjects" in original:
         subjects = current.get("subjects") or []
-        wanted["subjects"] = [*subjects, *(each for each in original["subjects"] if each not in subjects)]
-    return wanted
+        desired["subjects"] = [
+            *subjects,
+            *(subject for subject in original["subjects"] if subject not in subjects),
+        ]
+    return desired

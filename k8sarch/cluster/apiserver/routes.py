@@ -11,7 +11,7 @@ from ..api.errors import BadRequest, MethodNotAllowed, NoSuchPath, NotFound, Uns
 from ..api.resource import Resource
 from ..api.resources import BY_PLURAL, RESOURCES
 from ..api.times import SECONDS_MAX
-from .definitions import defined_kind
+from .definitions import find_custom_kind
 from .flow_control.reports import REPORTS
 from .health import is_health_path
 from .log_options import is_true
@@ -52,7 +52,7 @@ PARTS: dict[str, tuple[str, ...]] = {  # subresource → its verbs
 def kind_of(request: Request, cache: WatchCache | None = None) -> type[Resource]:
     """The kind of a request. Custom kinds are looked up in `cache`. Raises NoSuchPath, MethodNotAllowed or
     BadRequest for an impossible request."""
-    kind = BY_PLURAL.get(request.resource) or (defined_kind(request, cache) if cache else None)
+    kind = BY_PLURAL.get(request.resource) or (find_custom_kind(request, cache) if cache else None)
     if kind is None or (request.namespace and not kind.namespaced):
         raise NoSuchPath()
     part = request.subresource

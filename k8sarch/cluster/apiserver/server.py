@@ -48,7 +48,7 @@ from .authorization import authorize, impersonated
 from .bootstrap_tokens import TOKEN, bootstrap_user
 from .certificates import authenticate
 from .connections import CONNECTIONS
-from .definitions import Definitions, defined_kind
+from .definitions import Definitions, find_custom_kind
 from .etcd_client import EtcdClient, EtcdEndpoint
 from .etcd_reflector import EtcdReflector
 from .facts import RequestRefused, RoutineRefused, StoreLost
@@ -223,7 +223,7 @@ class APIServer(Component):
                     self.kubelets.stop(sender, message.watch_id)
                     self.drop_unsent(sender, message.watch_id)
             case StillRuns():
-                self.kubelets.still_runs(message)
+                self.kubelets.on_still_runs(message)
             case KubeletAnswer():
                 self.kubelets.answered(message, sender)
             case Ping():
@@ -380,7 +380,7 @@ class APIServer(Component):
             )
             number = self.record(refused, because)
             because = (number,)
-        kind = BY_PLURAL.get(request.resource) or defined_kind(request, self.cache)
+        kind = BY_PLURAL.get(request.resource) or find_custom_kind(request, self.cache)
         warnings = limited_warnings((*(kind.deprecations if kind else ()), *error.warnings))
         self.answer(client, Response(request.id, error.code, error.status(), warnings=warnings), because)
 

@@ -22,7 +22,7 @@ END = prefix_end(ROOT)
 HEALTH_KEY = "/registry/health"
 WRITTEN_BY = "writtenBy"
 FOLDERS = {resource.plural: f"{ROOT}{resource.stored_as or resource.plural}/" for resource in RESOURCES}
-PLURALS = {
+PLURAL_BY_FOLDER = {
     folder.removeprefix(ROOT).partition("/")[0]: (plural, len(folder)) for plural, folder in FOLDERS.items()
 }
 
@@ -35,10 +35,10 @@ def etcd_key(kind: type[Resource], namespace: str | None, name: str) -> str:
 
 def folder_of(kind: type[Resource], namespace: str | None = None) -> str:
     """The key prefix of all objects of a kind, or of those in one namespace."""
-    return folder_named(kind.plural, namespace)
+    return folder_of_plural(kind.plural, namespace)
 
 
-def folder_named(resource: str, namespace: str | None = None) -> str:
+def folder_of_plural(resource: str, namespace: str | None = None) -> str:
     """Like `folder_of`, for "pods" or "websites.example.com"."""
     folder = FOLDERS.get(resource)
     if folder is None:  # a custom kind: GROUP/PLURAL
@@ -54,7 +54,7 @@ def parse_key(key: str) -> tuple[str, str] | None:
     if not key.startswith(ROOT):
         return None
     group_or_kind, _, rest = key[len(ROOT) :].partition("/")
-    built_in = PLURALS.get(group_or_kind)
+    built_in = PLURAL_BY_FOLDER.get(group_or_kind)
     if built_in is not None:
         plural, prefix_length = built_in
         return plural, key[prefix_length:]
@@ -84,11 +84,11 @@ class Decoded:
     document: Document
 
 
-DECODED_MAX = 256
+DECODE_CACHE_MAX = 256
 # Shares decoded documents between the API servers and the response to the writer, so there is one document
 # instead of four, and identical objects need not be compared or checked again. The cache belongs to the
 # process and not to a world, and does not change any result.
-DECODED: dict[tuple[int, int], Decoded] = {}
+DECODE_CACHE: dict[tuple[int, int], Decoded] = {}
 
 
 def decode(key_value: KeyValue, revision: int = 0) -> Document:
@@ -97,15 +97,15 @@ def decode(key_value: KeyValue, revision: int = 0) -> Document:
     value, version = key_value.value, revision or key_value.mod_revision
     if type(value) is SharedDocument and version == FIRST_REVISION:
         return value.decoded
-    known = DECODED.get((id(value), version))
-    if known is not None and known.value is value:
-        return known.document
+    cached = DECODE_CACHE.get((id(value), version))
+    if cached is not None and cached.value is value:
+        return cached.document
     document = value.copy()
     document.pop(WRITTEN_BY, None)
     document["metadata"] = {**document["metadata"], "resourceVersion": str(version)}
-    if len(DECODED) >= DECODED_MAX:
-        DECODED.clear()
-    DECODED[id(value), version] = Decoded(value, document)
+    if len(DECODE_CACHE) >= DECODE_CACHE_MAX:
+        DECODE_CACHE.clear()
+    DECODE_CACHE[id(value), version] = Decoded(value, document)
     return document
 
 

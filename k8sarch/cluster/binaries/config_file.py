@@ -15,7 +15,7 @@ from .startup import Startup
 
 JSON_TYPES = {str: "string", bool: "bool", int: "number", float: "number", list: "array", dict: "object"}
 GO_TYPES = {"string": str, "bool": bool, "int32": int}
-CACHED_MAX = 4_000  # characters
+CACHED_LENGTH_MAX = 4_000  # characters
 
 
 def parse_config(text: str) -> Any:
@@ -24,7 +24,7 @@ def parse_config(text: str) -> Any:
         return next(iter(parse_yaml_documents(text, is_strict=False)), None)
 
 
-cached_config = lru_cache(maxsize=16)(parse_config)
+parse_config_cached = lru_cache(maxsize=16)(parse_config)
 
 
 class ConfigFile:
@@ -39,7 +39,7 @@ class ConfigFile:
     def load(self, text: str, api_version: str) -> None:
         charge(len(text))
         try:
-            body = (cached_config if len(text) <= CACHED_MAX else parse_config)(text)
+            body = (parse_config_cached if len(text) <= CACHED_LENGTH_MAX else parse_config)(text)
         except NotYaml as error:
             raise StartError(f"{self.prefix}yaml: {error}") from None
         self.fields = body if isinstance(body, dict) else {}
@@ -63,27 +63,27 @@ class ConfigFile:
                 return to_duration(self.decoded(path, value, "string"))
             except ValueError as error:
                 raise StartError(f"{self.prefix}{error}") from None
-        wanted: Any = list if type_.startswith("[]") else GO_TYPES.get(type_, dict)
+        python_type: Any = list if type_.startswith("[]") else GO_TYPES.get(type_, dict)
         if value is None:
-            return wanted()
-        has_type = type(value) is wanted
+            return python_type()
+        has_type = type(value) is python_type
         if not has_type or (type_ == "int32" and abs(value) >= 1 << 31):
             raise StartError(
                 f"{self.prefix}json: cannot unmarshal {JSON_TYPES[type(value)]} into Go struct field "
                 f"{self.kind}.{path} of type {type_}"
             )
         if type_.startswith("[]"):
-            return tuple(self.decoded(path, each, type_[2:]) for each in value)
+            return tuple(self.decoded(path, item, type_[2:]) for item in value)
         if type_ in ("map[string]string", "v1.Taint"):
-            return {key: self.decoded(path, each, "string") for key, each in value.items()}
+            return {key: self.decoded(path, item, "string") for key, item in value.items()}
         return value
 
     def warn_unused(self, start: Startup, usual: Mapping[str, Any]) -> None:
         """Warn about the fields that nobody has read. `usual`: kubeadm's values, by dotted path."""
         parents = [path.rpartition(".")[0] for path in (*self.used, *usual)]
-        waiting = list(self.fields.items())
-        for path, value in waiting:
+        queue = list(self.fields.items())
+        for path, value in queue:
             if path in parents and isinstance(value, dict):
-                waiting += [(f"{path}.{name}", each) for name, each in value.items()]
+                queue += [(f"{path}.{name}", child) for name, child in value.items()]
             elif path not in self.used and value not in (usual.get(path), None, "", "0s"):
                 start.warn(f"The setting {path!s:.80} is unknown, or has no effect in this simulation.")

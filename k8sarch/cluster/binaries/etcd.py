@@ -46,7 +46,7 @@ FLAGS = flag_types(
     grpc-keepalive-interval grpc-keepalive-min-time grpc-keepalive-timeout warning-apply-duration
     warning-unary-request-duration watch-progress-notify-interval""",
 )
-USUAL = (
+KUBEADM_FLAGS = (
     "--client-cert-auth=true",
     "--feature-gates=InitialCorruptCheck=true",
     "--peer-client-cert-auth=true",
@@ -65,7 +65,7 @@ URLS = {  # with their defaults
 def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
     try:
         flags = Flags(invocation.command[1:], FLAGS, is_go=True)
-        clients, peers, metrics, *_ = (urls_in(flags, name) for name in URLS)
+        clients, peers, metrics, *_ = (parse_url_flag(flags, name) for name in URLS)
         if (state := flags.get("initial-cluster-state", "new")) not in ("new", "existing"):
             raise FlagError(f'invalid value "{state}" for flag -initial-cluster-state: invalid value')
     except FlagError as error:
@@ -78,11 +78,11 @@ def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
     cluster = flags.get("initial-cluster", f"{name}={peer_url}")
     initial = InitialCluster(name, peer_url, cluster, flags.get("initial-cluster-token", TOKEN))
     state = "forced" if flags.get("force-new-cluster") else state
-    content = first_objects((), sum("etcd" in each.programs for each in machine.world.machines.values()))
+    content = first_objects((), sum("etcd" in other.programs for other in machine.world.machines.values()))
     try:
         listen(machine, invocation, (*clients, *peers, *metrics))
-        secure(invocation, flags, "peer", peers)
-        secure(invocation, flags, "server", clients)
+        load_certificates(invocation, flags, "peer", peers)
+        load_certificates(invocation, flags, "server", clients)
         if "etcd" in machine.components:  # the machine refuses a second one, which must not touch the data
             return {}
         source = open_directory(machine, invocation.files, directory, initial, state, content)
@@ -92,7 +92,7 @@ def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
             why = f"cannot access data directory: mkdir {directory}: {why.lower()}"
         raise StartError(log_line(machine, "fatal", "discovery failed", error=why)) from None
     quota = flags.get("quota-backend-bytes", 0)
-    for flag in flags.without_effect(USUAL):
+    for flag in flags.without_effect(KUBEADM_FLAGS):
         warning = f"[simulated] --{flag} has no effect in this cluster"
         invocation.supervisor.write(log_line(machine, "warn", warning) + "\n")
     return {
@@ -109,7 +109,7 @@ def log_line(machine: Machine, level: str, message: str, **fields: str) -> str:
     return orjson.dumps({"level": level, "ts": now, "msg": message, **fields}).decode()
 
 
-def urls_in(flags: Flags, name: str) -> tuple[Url, ...]:
+def parse_url_flag(flags: Flags, name: str) -> tuple[Url, ...]:
     text = flags.get(name) or URLS[name]
     try:
         return tuple(map(parse_url, text.split(","))) if text else ()
@@ -140,11 +140,11 @@ def listen(machine: Machine, invocation: Invocation, urls: tuple[Url, ...]) -> N
     invocation.ports = tuple(dict.fromkeys(url.port for url in urls))
 
 
-def secure(invocation: Invocation, flags: Flags, role: str, urls: tuple[Url, ...]) -> None:
+def load_certificates(invocation: Invocation, flags: Flags, role: str, urls: tuple[Url, ...]) -> None:
     """Load the certificates for the URLs that need them."""
     prefix = "peer-" if role == "peer" else ""
     certificate, key, ca = (flags.get(f"{prefix}{name}-file", "") for name in ("cert", "key", "trusted-ca"))
-    url = next((each for each in urls if each.scheme == "https"), None)
+    url = next((candidate for candidate in urls if candidate.scheme == "https"), None)
     if url is None:
         return
     if not (certificate and key):

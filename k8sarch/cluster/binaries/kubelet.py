@@ -32,7 +32,7 @@ from .known_flags import KUBELET
 from .startup import PORT_MAX, FormattedError, Startup, check, quoted
 
 PODS_MAX = 200  # fewer than the addresses of a node
-FAILED = "failed to run Kubelet: "
+ERROR_PREFIX = "failed to run Kubelet: "
 SWAP_ERROR = "running with swap on is not supported, please disable swap or set --fail-swap-on flag to false"
 RESERVABLE = ("cpu", "memory", "ephemeral-storage")
 FIELDS = {  # the settings that have an effect → their type and their flag
@@ -58,17 +58,17 @@ FIELDS = {  # the settings that have an effect → their type and their flag
     "staticPodPath": ("string", "pod-manifest-path"),
     "systemReserved": ("map[string]string", "system-reserved"),
 }
-CHECKED = {  # the settings that have no effect, but must be valid
+VALIDATED_FIELDS = {  # the settings that have no effect, but must be valid
     "evictionSoft": ("map[string]string", "eviction-soft"),
     "evictionSoftGracePeriod": ("map[string]string", "eviction-soft-grace-period"),
     "imageGCHighThresholdPercent": ("int32", "image-gc-high-threshold"),
     "imageGCLowThresholdPercent": ("int32", "image-gc-low-threshold"),
 }
-PAIRS = {  # the flags that have keys and values → what separates the two
+PAIR_SEPARATORS = {  # the flags that have keys and values → what separates the two
     **dict.fromkeys(("eviction-hard", "eviction-soft"), "<"),
     **dict.fromkeys(("eviction-soft-grace-period", "kube-reserved", "node-labels", "system-reserved"), "="),
 }
-USUAL = {
+KUBEADM_VALUES = {
     "authentication.anonymous.enabled": False,
     "authentication.webhook.enabled": True,
     "authorization.mode": "Webhook",
@@ -100,7 +100,7 @@ def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
             start.log("I", "server.go:648", '"Standalone mode, no API client"')
         settings = kubelet_settings(start, fields)
         if error := cri_error(machine, settings.runtime_endpoint):
-            raise StartError(FAILED + error)
+            raise StartError(ERROR_PREFIX + error)
         driver = machine.component("runtime", Runtime).cgroup_driver
         if driver != fields.get("cgroupDriver", "cgroupfs"):
             message = f'"Using cgroup driver setting received from the CRI runtime" cgroupDriver="{driver}"'
@@ -115,7 +115,7 @@ def check_swap(start: Startup, fields: dict[str, Any]) -> None:
         table = "".join(f"\t{line}\n" for line in start.read(proc.SWAPS).splitlines())
         start.log("I", "swap_util.go:115", f'"Swap is on" /proc/swaps contents=<\n{table} >')
         if fields.get("failSwapOn", True):
-            raise StartError(FAILED + SWAP_ERROR)
+            raise StartError(ERROR_PREFIX + SWAP_ERROR)
 
 
 def set_tunables(start: Startup, fields: dict[str, Any]) -> None:
@@ -144,15 +144,15 @@ def compute_allocatable(start: Startup, fields: dict[str, Any], evicted: dict[st
     reserved: dict[str, int] = {}
     for name, text in (*fields.get("kubeReserved", {}).items(), *fields.get("systemReserved", {}).items()):
         if name not in (*RESERVABLE, "pid"):
-            raise StartError(f'{FAILED}cannot reserve "{name}" resource')
+            raise StartError(f'{ERROR_PREFIX}cannot reserve "{name}" resource')
         try:
             amount = thousandths(text)
         except ValueError as error:
             raise StartError(
-                f'{FAILED}failed to parse quantity "{text}" for "{name}" resource: {error}'
+                f'{ERROR_PREFIX}failed to parse quantity "{text}" for "{name}" resource: {error}'
             ) from None
         if amount < 0:
-            raise StartError(f'{FAILED}resource quantity for "{name}" cannot be negative: {text}')
+            raise StartError(f'{ERROR_PREFIX}resource quantity for "{name}" cannot be negative: {text}')
         reserved[name] = reserved.get(name, 0) + amount
     allocatable = {}
     for name in RESERVABLE:
@@ -180,9 +180,9 @@ def parse_flags(invocation: Invocation) -> Flags:
         raise StartError(f"failed to parse kubelet flag: {error}") from None
     if flags.operands:
         raise StartError(f"unknown command {flags.operands[0]}")
-    for name, separator in PAIRS.items():
+    for name, separator in PAIR_SEPARATORS.items():
         if name in values:
-            values[name] = dict(each.partition(separator)[::2] for each in values[name] if each)
+            values[name] = dict(pair.partition(separator)[::2] for pair in values[name] if pair)
     if labels := sorted(filter(is_restricted, values.get("node-labels", ()))):
         raise StartError(
             "failed to validate kubelet flags: unknown 'kubernetes.io' or 'k8s.io' labels specified with "
@@ -203,30 +203,34 @@ def parse_taint(text: str) -> Document:
 def read_fields(start: Startup) -> dict[str, Any]:
     """Return those of FIELDS and CHECKED that a flag or the file sets."""
     path = start.flags.get("config")
-    failed = "failed to load kubelet config file, path: {path}, error: "
-    failed += "failed to load Kubelet config file {path}, error failed to "
-    file = ConfigFile("KubeletConfiguration", f"{failed}decode: ".format(path=path))
+    error_prefix = "failed to load kubelet config file, path: {path}, error: "
+    error_prefix += "failed to load Kubelet config file {path}, error failed to "
+    file = ConfigFile("KubeletConfiguration", f"{error_prefix}decode: ".format(path=path))
     if path:
-        text = start.read(path, failed + 'read kubelet config file "{path}", error: {error}')
+        text = start.read(path, error_prefix + 'read kubelet config file "{path}", error: {error}')
         file.load(text, "kubelet.config.k8s.io/v1beta1")
-    found = {name: start.flags.get(flag, file.get(name, type_)) for name, (type_, flag) in FIELDS.items()}
-    file.warn_unused(start, USUAL)
-    for name, (type_, flag) in CHECKED.items():  # after the warnings, which they also get
-        found[name] = start.flags.values.get(flag, file.get(name, type_))
-    if folder := found["staticPodPath"]:  # relative to the file
-        found["staticPodPath"] = posixpath.normpath(
+    values = {name: start.flags.get(flag, file.get(name, type_)) for name, (type_, flag) in FIELDS.items()}
+    file.warn_unused(start, KUBEADM_VALUES)
+    for name, (type_, flag) in VALIDATED_FIELDS.items():  # after the warnings, which they also get
+        values[name] = start.flags.values.get(flag, file.get(name, type_))
+    if folder := values["staticPodPath"]:  # relative to the file
+        values["staticPodPath"] = posixpath.normpath(
             posixpath.join("/", posixpath.dirname(path or ""), folder)
         )
-    return {name: value for name, value in found.items() if value is not None}
+    return {name: value for name, value in values.items() if value is not None}
 
 
 def validate(fields: dict[str, Any]) -> None:
-    is_port = PORT_MAX, "must be between 1 and 65535, inclusive"
-    rules = {"healthzPort": is_port, "maxPods": (1 << 31, "must not be a negative number"), "port": is_port}
+    port_rule = PORT_MAX, "must be between 1 and 65535, inclusive"
+    rules = {
+        "healthzPort": port_rule,
+        "maxPods": (1 << 31, "must not be a negative number"),
+        "port": port_rule,
+    }
     problems = [
         f"invalid configuration: {name} (--{FIELDS[name][1]}) {fields[name]} {rule}"
-        for name, (most, rule) in rules.items()
-        if not 0 <= fields.get(name, 0) <= most
+        for name, (maximum, rule) in rules.items()
+        if not 0 <= fields.get(name, 0) <= maximum
     ]
     high, low = fields.get("imageGCHighThresholdPercent", 85), fields.get("imageGCLowThresholdPercent", 80)
     high_text = f"imageGCHighThresholdPercent (--image-gc-high-threshold) {high}"
@@ -240,7 +244,7 @@ def validate(fields: dict[str, Any]) -> None:
     for signal in fields.get("evictionSoft", ()):
         if signal not in fields.get("evictionSoftGracePeriod", ()):
             raise StartError(
-                f"{FAILED}grace period must be specified for the soft eviction threshold {signal}"
+                f"{ERROR_PREFIX}grace period must be specified for the soft eviction threshold {signal}"
             )
 
 
@@ -250,13 +254,13 @@ def load_kubeconfig(start: Startup) -> str:
     bootstrap = start.flags.get("bootstrap-kubeconfig")
     absolute = posixpath.normpath(posixpath.join("/", path))
     if not bootstrap or invocation.files.is_file(absolute):
-        use_kubeconfig(invocation, path, f"{FAILED}invalid kubeconfig: ")
+        use_kubeconfig(invocation, path, f"{ERROR_PREFIX}invalid kubeconfig: ")
         end = min(invocation.certificate_expiries(), default=FOREVER)
         if not bootstrap or end > start.machine.world.now + start.machine.clock_skew:
             return ""
         error = f"part of the existing bootstrap client certificate in {path} is expired: "
         start.log("E", "bootstrap.go:266", f"{error}{to_datetime(end):%Y-%m-%d %H:%M:%S} +0000 UTC")
-    use_kubeconfig(invocation, bootstrap, f"{FAILED}unable to load bootstrap kubeconfig: ")
+    use_kubeconfig(invocation, bootstrap, f"{ERROR_PREFIX}unable to load bootstrap kubeconfig: ")
     return absolute
 
 
@@ -268,7 +272,7 @@ def kubelet_settings(start: Startup, fields: dict[str, Any]) -> KubeletSettings:
 
     if fields.get("maxPods", 0) > PODS_MAX:
         start.warn(f"maxPods is outside the range of this simulation. Using {PODS_MAX}.")
-    memory, *disk = thresholds(start, fields)
+    memory, *disk = eviction_thresholds(start, fields)
     status_period = period("nodeStatusUpdateFrequency", DEFAULTS.status_period)
     report_period = status_period if fields.get("nodeStatusUpdateFrequency") else DEFAULTS.report_period
     allocatable = compute_allocatable(start, fields, {"memory": memory, "ephemeral-storage": disk[0]})
@@ -296,19 +300,19 @@ def kubelet_settings(start: Startup, fields: dict[str, Any]) -> KubeletSettings:
     )
 
 
-def thresholds(start: Startup, fields: dict[str, Any]) -> list[int]:
+def eviction_thresholds(start: Startup, fields: dict[str, Any]) -> list[int]:
     """Return the bytes for each signal of EVICTION_HARD. If any signal is set, the others have no default."""
-    given = fields.get("evictionHard", EVICTION_HARD)
+    configured = fields.get("evictionHard", EVICTION_HARD)
     if fields.get("mergeDefaultEvictionSettings"):
-        given = EVICTION_HARD | given
+        configured = EVICTION_HARD | configured
     try:
-        found = {signal: threshold(signal, text) for signal, text in given.items()}
+        bytes_by_signal = {signal: threshold(signal, text) for signal, text in configured.items()}
     except ValueError as error:
-        raise StartError(f"{FAILED}{error}") from None
+        raise StartError(f"{ERROR_PREFIX}{error}") from None
     for signal in OTHER_SIGNALS:
-        if signal in found:
+        if signal in bytes_by_signal:
             start.warn(f"The eviction signal {signal} is valid, but has no effect in this simulation.")
-    return [found.get(signal, 0) for signal in EVICTION_HARD]
+    return [bytes_by_signal.get(signal, 0) for signal in EVICTION_HARD]
 
 
 def threshold(signal: str, text: str) -> int:

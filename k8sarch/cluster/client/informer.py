@@ -39,7 +39,7 @@ GONE = 410
 HANDLERS_COST_MAX = 50_000  # after this much work in one event, the remaining changes have to wait
 # Resources whose status changes often, so that only the last change of the spec explains what a controller
 # does: a heartbeat does not explain a taint of the node, nor the last Job of a CronJob the next one.
-SPEC_EXPLAINS = ("nodes", "cronjobs", "horizontalpodautoscalers")
+EXPLAINED_BY_SPEC = ("nodes", "cronjobs", "horizontalpodautoscalers")
 WATCH_SECONDS = 300  # minWatchTimeout; a watch lasts between one and two times as long
 
 
@@ -240,9 +240,9 @@ class Informer(Part):
         delay = self.back_off + component.rng.below(self.back_off)
         self.back_off = min(self.back_off * 2, BACK_OFF_MAX)
         self.attempt += 1
-        what = "lists" if self.must_list else "watches"
+        action = "lists" if self.must_list else "watches"
         component.arm(
-            self.timer, delay, self.resume, self.attempt, then=f"Then it {what} {self.resource} again."
+            self.timer, delay, self.resume, self.attempt, then=f"Then it {action} {self.resource} again."
         )
 
     def on_list_reply(self, reply: Reply, attempt: int) -> None:
@@ -283,15 +283,15 @@ class Informer(Part):
         """Update the cache to match the list, and call the handlers for every difference. Returns False if it
         stopped early, because this event has done enough."""
         cost_limit = meter.spent + HANDLERS_COST_MAX
-        listed = {key_of(document): document for document in reply.body["items"]}
+        documents = {key_of(document): document for document in reply.body["items"]}
         if not self.synced:
-            self.removals = {key: because for key, because in reply.causes.items() if key not in listed}
-        for key in [key for key in self.cache if key not in listed]:
+            self.removals = {key: because for key, because in reply.causes.items() if key not in documents}
+        for key in [key for key in self.cache if key not in documents]:
             if meter.spent > cost_limit:
                 return False
             # the deletion was missed: use its causes, or else the last known ones
             self.put(DELETED, key, self.cache[key], reply.causes.get(key) or self.because.get(key, ()))
-        for key, document in listed.items():
+        for key, document in documents.items():
             old = self.cache.get(key)
             if old is None or old["metadata"]["resourceVersion"] != document["metadata"]["resourceVersion"]:
                 if meter.spent > cost_limit:
@@ -351,7 +351,7 @@ class Informer(Part):
         else:
             self.cache[key] = document
             self.because[key] = because
-            if self.resource in SPEC_EXPLAINS and (old is None or old["spec"] != document["spec"]):
+            if self.resource in EXPLAINED_BY_SPEC and (old is None or old["spec"] != document["spec"]):
                 self.because_of_spec[key] = because
             event = Event(ADDED if old is None else MODIFIED, key, old, document, because)
             for index in self.indices.values():

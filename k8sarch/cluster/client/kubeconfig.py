@@ -24,7 +24,7 @@ SECTIONS = ("cluster", "context", "user")
 FILE_FIELDS = ("certificate-authority", "client-certificate", "client-key")
 INSECURE = "insecure-skip-tls-verify"
 URL = re.compile(r"(?:(https?)://)?([A-Za-z0-9._-]{1,253})(?::([0-9]{1,9}))?/?")
-EMPTY = (
+EMPTY_CONFIG_ERROR = (
     "invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment "
     "variable"
 )
@@ -51,11 +51,13 @@ class Kubeconfig(NamedTuple):
         return self._replace(**changes)
 
     def document(self) -> Document:
-        found: Document = {"apiVersion": "v1", "kind": "Config", "current-context": self.current}
+        document: Document = {"apiVersion": "v1", "kind": "Config", "current-context": self.current}
         for section in SECTIONS:
             entries = sorted(self.entries(section).items())
-            found[f"{section}s"] = [{"name": name, section: dict(fields)} for name, fields in entries] or None
-        return found
+            document[f"{section}s"] = [
+                {"name": name, section: dict(fields)} for name, fields in entries
+            ] or None
+        return document
 
 
 def encode(text: str) -> str:
@@ -89,12 +91,12 @@ def parse_text(text: str) -> Kubeconfig:
         raise TLSError(f"yaml: {error}") from None
     config = Kubeconfig(current=checked(document.get("current-context"), str, ".current-context"))
     for section in SECTIONS:
-        entries, place = {}, f".{section}s"
-        for entry in checked(document.get(f"{section}s"), list, place):
-            entry = checked(entry, dict, place)
-            entries[checked(entry.get("name"), str, f"{place}.name")] = {
-                str(name): checked(value, bool if name == INSECURE else str, f"{place}.{section}.{name}")
-                for name, value in checked(entry.get(section), dict, f"{place}.{section}").items()
+        entries, field_path = {}, f".{section}s"
+        for entry in checked(document.get(f"{section}s"), list, field_path):
+            entry = checked(entry, dict, field_path)
+            entries[checked(entry.get("name"), str, f"{field_path}.name")] = {
+                str(name): checked(value, bool if name == INSECURE else str, f"{field_path}.{section}.{name}")
+                for name, value in checked(entry.get(section), dict, f"{field_path}.{section}").items()
                 if name not in ("extensions", "exec", "auth-provider", "as-groups", "disable-compression")
             }
         config = config.with_entries(section, entries)
@@ -105,34 +107,34 @@ def checked(value: Any, expected: type, place: str) -> Any:
     """Return a value, or the empty one for null. Raises TLSError if it has another type."""
     if value is None or isinstance(value, expected):
         return value or expected()
-    names = {str: "string", dict: "object", list: "array", bool: "bool"}
-    found = names.get(type(value), "number")
+    type_names = {str: "string", dict: "object", list: "array", bool: "bool"}
+    actual_type = type_names.get(type(value), "number")
     raise TLSError(
-        f"json: cannot unmarshal {found} into Go struct field Config{place[:99]} of type {names[expected]}"
+        f"json: cannot unmarshal {actual_type} into Go struct field Config{place[:99]} of type {type_names[expected]}"
     )
 
 
-def embedded(fields: Document, field: str) -> str:
+def decode_embedded(fields: Document, field: str) -> str:
     """Return the text in FIELD-data. Raises TLSError."""
     data = fields.get(f"{field}-data", "").replace("\n", "")
     try:
         return b64decode(data, validate=True).decode(errors="replace")
     except ValueError:
-        wrong = re.search(r"[^A-Za-z0-9+/]", data)
-        position = wrong.start() if wrong else len(data) // 4 * 4
+        illegal_char = re.search(r"[^A-Za-z0-9+/]", data)
+        position = illegal_char.start() if illegal_char else len(data) // 4 * 4
         raise TLSError(f"illegal base64 data at input byte {position}") from None
 
 
-def field_text(files: Files, path: str, fields: Document, field: str, owner: str) -> str:
+def read_field_text(files: Files, path: str, fields: Document, field: str, owner: str) -> str:
     """Return the PEM text that is embedded in the kubeconfig `path`, or in the file that a field names."""
     if not fields.get(field):
-        return embedded(fields, field)
-    named = posixpath.normpath(posixpath.join(posixpath.dirname(path), fields[field]))
+        return decode_embedded(fields, field)
+    file_path = posixpath.normpath(posixpath.join(posixpath.dirname(path), fields[field]))
     try:
-        return read_file(files, named)
+        return read_file(files, file_path)
     except TLSError as error:
-        what = field.replace("client-certificate", "client-cert")
-        message = f"unable to read {what} {named} for {owner} due to {error}"
+        label = field.replace("client-certificate", "client-cert")
+        message = f"unable to read {label} {file_path} for {owner} due to {error}"
         raise TLSError(f"invalid configuration: {message}") from None
 
 
@@ -152,12 +154,12 @@ def endpoint_of(files: Files, path: str, config: Kubeconfig, context: Document, 
     cluster, user = context.get("cluster", ""), context.get("user", "")
     fields = config.users.get(user, {}) | config.clusters.get(cluster, {}) | flags
     if not fields.get("server"):
-        raise TLSError(EMPTY)
+        raise TLSError(EMPTY_CONFIG_ERROR)
     url = URL.fullmatch(fields["server"])
     if url is None:
         raise TLSError(f'host must be a URL or a host:port pair: "{fields["server"][:300]}"')
     authority, certificate, key = (
-        field_text(files, path, fields, field, owner)
+        read_field_text(files, path, fields, field, owner)
         for field, owner in zip(FILE_FIELDS, (cluster, user, user), strict=True)
     )
     if certificate and not key:

@@ -143,7 +143,7 @@ class LeaderElection(Part):
         return world.now < world.prepared_until
 
     @property
-    def held_for(self) -> Duration:
+    def lease_validity(self) -> Duration:
         """How long the lease is valid after a renewal. Its holder decides that."""
         if self.record is None:
             return self.settings.lease_duration
@@ -189,10 +189,10 @@ class LeaderElection(Part):
         if reply.ok:
             self.observe(reply)
             holder = reply.body["spec"].get("holderIdentity") or ""
-            is_held = self.record_changed + self.held_for > component.now
+            is_held = self.record_changed + self.lease_validity > component.now
             if holder in ("", self.identity) or not is_held:
                 if holder != self.identity:
-                    self.silence = self.why_silent(reply.body) if holder else ()
+                    self.silence = self.find_silence_causes(reply.body) if holder else ()
                 self.write(reply.body)
                 return
         elif reply.reason == "NotFound":
@@ -204,14 +204,14 @@ class LeaderElection(Part):
         """Write our identity and the current time to the lease."""
         component = self.client.component
         now = micro_timestamp(component.clock)
-        before = {} if lease is None else lease["spec"]
-        is_ours = before.get("holderIdentity") == self.identity
+        old_spec = {} if lease is None else lease["spec"]
+        is_ours = old_spec.get("holderIdentity") == self.identity
         spec = {
             "holderIdentity": self.identity,
             "leaseDurationSeconds": self.settings.lease_duration // seconds(1),
-            "acquireTime": before.get("acquireTime", now) if is_ours else now,
+            "acquireTime": old_spec.get("acquireTime", now) if is_ours else now,
             "renewTime": now,
-            "leaseTransitions": before.get("leaseTransitions", 0) + (0 if is_ours or lease is None else 1),
+            "leaseTransitions": old_spec.get("leaseTransitions", 0) + (0 if is_ours or lease is None else 1),
         }
         if lease is None:
             document = {
@@ -247,7 +247,7 @@ class LeaderElection(Part):
             self.must_read = True
             self.try_again()
             return
-        waited = 0 if self.leads else self.held_for
+        waited = 0 if self.leads else self.lease_validity
         self.observe(reply)
         self.must_read = self.is_renewing = False
         self.arm_deadline(self.settings.retry_period + self.settings.renew_deadline)
@@ -276,12 +276,12 @@ class LeaderElection(Part):
         """Schedule the next attempt after the retry period, with jitter for a standby."""
         component = self.client.component
         jitter = 0 if self.leads else component.rng.below(self.settings.jitter_max)
-        what = "tries again to renew" if self.leads else "checks whether it may take"
+        action = "tries again to renew" if self.leads else "checks whether it may take"
         component.arm(
             "lease: attempt",
             self.settings.retry_period + jitter,
             self.attempt,
-            then=f"Then it {what} the lease {self.lease}.",
+            then=f"Then it {action} the lease {self.lease}.",
         )
 
     def observe(self, reply: Reply) -> None:
@@ -310,12 +310,12 @@ class LeaderElection(Part):
         component = self.client.component
         why = f"it could not renew the lease for {self.settings.renew_deadline // seconds(1)} s"
         lost = LeadershipLost(self.lease, component.address, why)
-        number = component.record(lost, self.why_unrenewed())
+        number = component.record(lost, self.find_renewal_failure_causes())
         component.world.details[f"lost {self.lease} {component.address}"] = (number,)
         # The client may still be handling other replies.
         component.after(0, partial(component.machine.exit, component.name), LOST_EXIT_CODE, (number,))
 
-    def why_silent(self, lease: Document) -> tuple[int, ...]:
+    def find_silence_causes(self, lease: Document) -> tuple[int, ...]:
         """Why the holder stopped renewing: its last renewal, and the change that ended it. That can be its
         own resignation, a change on its machine, or a failure between it and the store. Only the simulation
         knows the second one."""
@@ -332,7 +332,7 @@ class LeaderElection(Part):
         ended = ended or component.changed_since(0, *names)
         return merge((seen,) if seen else (), ended)
 
-    def why_unrenewed(self) -> tuple[int, ...]:
+    def find_renewal_failure_causes(self) -> tuple[int, ...]:
         """The last successful renewal, and what prevented the next one: a refusal by the server, or changes
         on our machine or the server's."""
         component, seen = self.client.component, self.record_change
@@ -342,5 +342,7 @@ class LeaderElection(Part):
         causes = [component.silence_causes(seen, of=component.machine.name)]
         if server:
             causes.append(component.silence_causes(seen, of=server.partition("/")[0]))
-        found = tuple(number for number in merge(*causes) if number >= seen)
-        return found if len(found) > 1 else merge(found, self.client.path_change(seen))
+        recent_causes = tuple(number for number in merge(*causes) if number >= seen)
+        return (
+            recent_causes if len(recent_causes) > 1 else merge(recent_causes, self.client.path_change(seen))
+        )

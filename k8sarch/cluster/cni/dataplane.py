@@ -108,9 +108,9 @@ class Dataplane(Component):
     ) -> None:
         """Set the rule of `service`. Without endpoints, its packets are refused."""
         self.rules[service] = Rule(endpoints, change, policy)
-        before = self.counts.get(service, {})
+        old_counts = self.counts.get(service, {})
         self.counts[service] = {
-            ip: before.get(ip, 0) for ip in ("", *(endpoint.ip for endpoint in endpoints))
+            ip: old_counts.get(ip, 0) for ip in ("", *(endpoint.ip for endpoint in endpoints))
         }
 
     def remove(self, service: str) -> None:
@@ -123,7 +123,7 @@ class Dataplane(Component):
         self.host_ports = {port: target for port, target in self.host_ports.items() if target[0] != ip}
         self.host_ports |= {(protocol, outer): (ip, inner) for protocol, outer, inner in ports}
 
-    def endpoint_for(self, question: Question) -> Question | None:
+    def assign_endpoint(self, question: Question) -> Question | None:
         """Return the request with an endpoint chosen by the rules, or None if there is none."""
         rule = self.rules.get(question.service)
         if rule is None or not rule.endpoints:
@@ -152,17 +152,17 @@ class Dataplane(Component):
         if policy is None:
             return self.rng.pick(endpoints)
         if policy.is_local_outside if is_outside else policy.is_local_inside:
-            here = self.machine.name
-            endpoints = tuple(endpoint for endpoint in endpoints if machine_of(endpoint.ip) == here)
+            node = self.machine.name
+            endpoints = tuple(endpoint for endpoint in endpoints if machine_of(endpoint.ip) == node)
             if not endpoints:
                 return None
         elif policy.preferred:
             preferred = frozenset(policy.preferred)
-            endpoints = tuple(each for each in endpoints if each.ip in preferred) or endpoints
+            endpoints = tuple(endpoint for endpoint in endpoints if endpoint.ip in preferred) or endpoints
         if not policy.keeps:
             return self.rng.pick(endpoints)
-        endpoint, used = self.clients.pop((service, client), (None, 0))
-        if endpoint not in endpoints or used + policy.keeps < self.now:
+        endpoint, last_used = self.clients.pop((service, client), (None, 0))
+        if endpoint not in endpoints or last_used + policy.keeps < self.now:
             endpoint = self.rng.pick(endpoints)
         if len(self.clients) >= CLIENTS_MAX:
             del self.clients[next(iter(self.clients))]
@@ -171,7 +171,7 @@ class Dataplane(Component):
 
     def pass_on(self, component: Component, question: Question) -> None:
         """Send a request from `component` on this machine to an endpoint, or refuse it immediately."""
-        chosen = self.endpoint_for(question)
+        chosen = self.assign_endpoint(question)
         if chosen is not None:
             refusal = None if self.policies is None else self.cause_of_refusal(self.policies, chosen)
             if refusal is None:
@@ -193,7 +193,7 @@ class Dataplane(Component):
                 "no_endpoint",
             )
         else:
-            component.after(CONNECT_TIMEOUT, give_up, (component, question), (rule.change,))
+            component.after(CONNECT_TIMEOUT, report_no_local_endpoint, (component, question), (rule.change,))
 
     def cause_of_refusal(self, policies: Policies, question: Question) -> Causes | None:
         """Return the causes of the NetworkPolicies that drop a request, or None if it is allowed."""
@@ -224,7 +224,7 @@ class Dataplane(Component):
                 raise AssertionError(f"{self.address} cannot be sent {message!r}")
 
 
-def give_up(entry: tuple[Component, Question]) -> None:
+def report_no_local_endpoint(entry: tuple[Component, Question]) -> None:
     """Report a connection whose packets were dropped because of the Service's traffic policy."""
     component, question = entry
     why = f"timed out: {question.service} has no endpoint on {component.machine.name}"

@@ -34,9 +34,9 @@ def is_silent(component: Component, machine: str) -> bool:
 def cause_of_silence(component: Component, machine: str) -> tuple[int, ...]:
     """Return the causes of the lost connection between `component` and `machine`, at whichever end they
     are."""
-    own = component.machine.name
-    is_own = own in component.world.links.cuts and machine not in component.world.links.cuts
-    return component.silence_causes(0, of=own if is_own else machine)
+    own_machine = component.machine.name
+    is_own = own_machine in component.world.links.cuts and machine not in component.world.links.cuts
+    return component.silence_causes(0, of=own_machine if is_own else machine)
 
 
 def cause_of_no_forwarding(component: Component, *nodes: str) -> Causes:
@@ -52,12 +52,12 @@ def cause_of_missing_route(component: Component, ip: str, *, is_from_pod: bool) 
     missing = links.missing_routes
     if not (missing or links.not_forwarding) or not ip.startswith(POD_PREFIX):
         return ()
-    own, other = component.machine.name, machine_of(ip)
-    if is_from_pod and (because := cause_of_no_forwarding(component, own)):
+    source, target = component.machine.name, machine_of(ip)
+    if is_from_pod and (because := cause_of_no_forwarding(component, source)):
         return because
-    if other != own and (because := cause_of_no_forwarding(component, other)):
+    if target != source and (because := cause_of_no_forwarding(component, target)):
         return because
-    needed = ((own, other), (other, own)) if is_from_pod else ((own, other),)
+    needed = ((source, target), (target, source)) if is_from_pod else ((source, target),)
     return tuple(missing[pair] for pair in needed if pair in missing)
 
 
@@ -73,23 +73,23 @@ def ask(component: Component, question: Question) -> None:
         because := cause_of_no_forwarding(component, component.machine.name, machine)
     ):
         why = "timed out: IP forwarding is off on a node"
-        component.after(CONNECT_TIMEOUT, route_was_missing, (component, question, why), because)
+        component.after(CONNECT_TIMEOUT, on_missing_route, (component, question, why), because)
         return
     if because := cause_of_missing_route(component, question.endpoint.ip, is_from_pod=len(question.way) > 1):
         why = "timed out: a route between the nodes is missing"
-        component.after(CONNECT_TIMEOUT, route_was_missing, (component, question, why), because)
+        component.after(CONNECT_TIMEOUT, on_missing_route, (component, question, why), because)
         return
     component.send(f"{machine}/{CONTAINERS}", question)
     if is_silent(component, machine):
-        component.after(CONNECT_TIMEOUT, connection_timed_out, (component, question))
+        component.after(CONNECT_TIMEOUT, on_connect_timeout, (component, question))
 
 
-def route_was_missing(entry: tuple[Component, Question, str]) -> None:
+def on_missing_route(entry: tuple[Component, Question, str]) -> None:
     component, question, why = entry
     refuse(component, question, why, component.world.because, "no_route")
 
 
-def connection_timed_out(entry: tuple[Component, Question]) -> None:
+def on_connect_timeout(entry: tuple[Component, Question]) -> None:
     """Handle the time-out of a connection."""
     component, question = entry
     because = cause_of_silence(component, machine_of(question.endpoint.ip))
@@ -111,7 +111,7 @@ def refuse(
         client, chosen = question.way[-1], (question.endpoint,) if question.by else ()
         trace = Trace(component.now, fault, client.pod, client.ip, node=failure.by, service=question.service)
         component.world.traces.failed.append(trace._replace(endpoints=chosen, ip=question.endpoint.ip))
-    send_back(component, Answer(question.request, question.way, (), failure, question.entry), because)
+    send_answer(component, Answer(question.request, question.way, (), failure, question.entry), because)
 
 
 def cause_of_old_rules(component: Component, node: str) -> tuple[int, ...]:
@@ -134,7 +134,7 @@ def cause_of_old_rules(component: Component, node: str) -> tuple[int, ...]:
     return component.changed_since(0, *names)
 
 
-def send_back(component: Component, answer: Answer, because: Causes) -> None:
+def send_answer(component: Component, answer: Answer, because: Causes) -> None:
     """Send an answer to its next stop. Answers to clients outside the cluster return through the node that
     received the request."""
     way = answer.way

@@ -10,7 +10,7 @@ from .certificate_signer import CertificateSigner
 from .clusterrole_aggregation import ClusterRoleAggregationController
 from .controller import (
     DEFINITIONS,
-    OWNED,
+    OWNED_RESOURCES,
     Controller,
     claims_of,
     namespace_of,
@@ -120,7 +120,7 @@ WATCHED: dict[str, str | None] = {
 RARE = (
     "ingresses",
     "ingressclasses",
-    *(resource for resource in OWNED if resource not in WATCHED),
+    *(resource for resource in OWNED_RESOURCES if resource not in WATCHED),
     "poddisruptionbudgets",
     "secrets",
     "clusterroles",

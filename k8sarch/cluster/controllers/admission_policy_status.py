@@ -23,7 +23,7 @@ from .plan import Patch, Step, Why
 
 POLICIES = "validatingadmissionpolicies"
 KINDS_MAX = 10  # maxTypesToCheck
-PLAIN = {"string": STRING, "bool": BOOL, "int": INT, "time": Type("timestamp")}
+SCALAR_TYPES = {"string": STRING, "bool": BOOL, "int": INT, "time": Type("timestamp")}
 
 
 @cache
@@ -33,12 +33,12 @@ def type_of_shape(shape: Shape) -> Type:
         return Type("object", None, {name: type_of_shape(inner) for name, inner in shape.fields.items()})
     if shape.item is not None:
         return Type(shape.kind, type_of_shape(shape.item))
-    return PLAIN.get(shape.kind, DYN)
+    return SCALAR_TYPES.get(shape.kind, DYN)
 
 
 def covered_kinds(spec: Document) -> list[type[Resource]]:
     """Return the built-in kinds that the rules of a policy name without wildcards."""
-    found = {}
+    kinds = {}
     for rule in get(spec, "matchConstraints.resourceRules", ()):
         for name in rule["resources"]:
             charge(1 + len(rule["apiGroups"]) // 20 + len(rule["apiVersions"]) // 20)
@@ -46,8 +46,8 @@ def covered_kinds(spec: Document) -> list[type[Resource]]:
             if kind is not None and name != DEFINITIONS:
                 group, _, version = kind.api_version.rpartition("/")
                 if group in rule["apiGroups"] and version in rule["apiVersions"]:
-                    found[group, version, kind.kind] = kind
-    return [found[key] for key in sorted(found)][:KINDS_MAX]
+                    kinds[group, version, kind.kind] = kind
+    return [kinds[key] for key in sorted(kinds)][:KINDS_MAX]
 
 
 def type_errors(expression: str, kinds: list[type[Resource]]) -> Iterator[str]:
@@ -68,11 +68,11 @@ def expression_warnings(spec: Document) -> list[Document]:
     warnings = []
     with suppress(TooExpensive), budget(COST_MAX // 2):
         kinds = covered_kinds(spec)
-        for place, rule in enumerate(spec.get("validations") or ()):
+        for index, rule in enumerate(spec.get("validations") or ()):
             for field in filter(rule.get, ("expression", "messageExpression")):
                 if warning := "\n".join(type_errors(rule[field], kinds)):
                     charge(len(warning) // 10)
-                    warnings.append({"fieldRef": f"spec.validations[{place}].{field}", "warning": warning})
+                    warnings.append({"fieldRef": f"spec.validations[{index}].{field}", "warning": warning})
     return warnings
 
 
@@ -86,7 +86,7 @@ class AdmissionPolicyStatusController(Controller):
         policy = cache.find(POLICIES, key)
         if policy is None or get(policy, "status.observedGeneration") == policy["metadata"]["generation"]:
             return
-        checking = {"expressionWarnings": expression_warnings(policy["spec"]) or None}
-        status = {"observedGeneration": policy["metadata"]["generation"], "typeChecking": checking}
+        type_checking = {"expressionWarnings": expression_warnings(policy["spec"]) or None}
+        status = {"observedGeneration": policy["metadata"]["generation"], "typeChecking": type_checking}
         yield Why(f"The expressions of ValidatingAdmissionPolicy {key} were checked")
         yield Patch(POLICIES, key, {"status": status}, "status")

@@ -14,7 +14,7 @@ from ..api.resources.certificatesigningrequest import (
     KUBELET_SERVING,
     CertificateSigningRequest,
 )
-from ..api.x509 import CertificateRequest, parse_request, signed
+from ..api.x509 import CertificateRequest, parse_request, sign_request
 from ..apiserver.authentication import NODE_PREFIX, NODES
 from ..kernel.clock import days, seconds
 from .controller import Cache, Controller, Watch, itself
@@ -45,7 +45,7 @@ class CertificateSigner(Controller):
             )
             return
         life = min(LIFE_MAX, seconds(view.life) if view.life else LIFE_MAX)
-        certificate = signed(request, view.usages, view.uid, cache.now, life)
+        certificate = sign_request(request, view.usages, view.uid, cache.now, life)
         yield Why(f"Certificate request {key} is approved, so it is signed")
         yield Update(REQUESTS, replaced(view.document, "status.certificate", certificate), "status")
 

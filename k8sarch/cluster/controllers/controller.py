@@ -26,7 +26,7 @@ Labels = tuple[tuple[str, str], ...]  # of a pod, as a key
 
 DEFINITIONS = "customresourcedefinitions"
 # namespaced resources that can have owners, besides pods and Leases
-OWNED = (
+OWNED_RESOURCES = (
     "services",
     "endpointslices",
     "deployments",
@@ -80,11 +80,11 @@ class Cache:
         """Return the causes of a decision based on a node's silence; see Component.silence_causes. If nothing
         has happened to the node, its heartbeats were lost in the control plane."""
         world, client = self.component.world, self.component.client
-        is_well = world.last_state_change(of) < seen and not (
+        is_healthy = world.last_state_change(of) < seen and not (
             world.is_down(of) or world.is_down(f"{of}/kubelet") or world.machine(of).impaired_by(*SILENCING)
         )
-        if is_well and (trouble := client.path_failure() or client.path_change(seen)):
-            return merge((seen,), trouble)
+        if is_healthy and (path_causes := client.path_failure() or client.path_change(seen)):
+            return merge((seen,), path_causes)
         return self.component.silence_causes(seen, of)
 
     def find(self, resource: str, key: str) -> Document | None:
@@ -111,13 +111,13 @@ class Cache:
     def group(self, resource: str, index: str, value: str) -> dict[str, Document]:
         """Return the objects that have `value` in an index (see INDICES), by key. Do not modify the
         result."""
-        found: Index = self.informers[resource].indices[index]
-        return found.get(value)
+        resource_index: Index = self.informers[resource].indices[index]
+        return resource_index.get(value)
 
     def tally(self, owner: str) -> dict[Labels, list[int]]:
         """Return labels → [active pods, ready pods] for the controller with the uid `owner`; see PodTally."""
-        found: Any = self.informers["pods"].indices["tally"]
-        return found.get(owner)
+        pod_tally: Any = self.informers["pods"].indices["tally"]
+        return pod_tally.get(owner)
 
 
 def owner_uids(document: Document) -> Iterable[str]:
@@ -169,8 +169,8 @@ def service_of(document: Document) -> Iterable[str]:
 
 def transition_time(old: Document, status: str, now: Instant) -> str:
     """Return the lastTransitionTime of a condition that was `old` (or empty) and has `status` now."""
-    known: str | None = old.get("lastTransitionTime") if old.get("status") == status else None
-    return known or timestamp(now)
+    previous_time: str | None = old.get("lastTransitionTime") if old.get("status") == status else None
+    return previous_time or timestamp(now)
 
 
 class Watch(NamedTuple):

@@ -134,8 +134,8 @@ class DeploymentController(Controller):
         if deployment is None:
             return
         view = Deployment(deployment)
-        if claimed := claims("replicasets", view, cache):
-            yield from (*claimed, AGAIN)
+        if claim_steps := claims("replicasets", view, cache):
+            yield from (*claim_steps, AGAIN)
             return
         owned = [
             replica_set
@@ -146,8 +146,8 @@ class DeploymentController(Controller):
         if view.is_being_deleted:
             yield from self.write_status(rollout, cache.now, is_rolling=False)
             return
-        if revised := list(self.update_revision(rollout)):
-            yield from (*revised, AGAIN)
+        if revision_steps := list(self.update_revision(rollout)):
+            yield from (*revision_steps, AGAIN)
             return
         is_rolling = not view.paused and not any(
             is_resized(replica_set, view.replicas) for replica_set in rollout.replica_sets
@@ -294,13 +294,13 @@ class DeploymentController(Controller):
         active = [replica_set for replica_set in rollout.replica_sets if ReplicaSet(replica_set).replicas > 0]
         newest = rollout.newest
         if len(active) <= 1:
-            only = (
+            target = (
                 active[0]
                 if active
                 else newest or (rollout.replica_sets[-1] if rollout.replica_sets else None)
             )
-            if only is not None:
-                yield from self.resize(rollout, {only["metadata"]["name"]: view.replicas}, is_scaling=True)
+            if target is not None:
+                yield from self.resize(rollout, {target["metadata"]["name"]: view.replicas}, is_scaling=True)
             return
         if newest is not None and is_saturated(newest, view.replicas):
             sizes = {old["metadata"]["name"]: 0 for old in active if old is not newest}
@@ -354,8 +354,8 @@ class DeploymentController(Controller):
             candidate = ReplicaSet(replica_set)
             is_empty = not candidate.replicas and not candidate.status_replicas
             if is_empty and candidate.generation <= candidate.observed_generation:
-                kept = counted_in_words(view.revision_history_limit, "old revision")
-                yield Why(f"{view.key} keeps {kept}, so {candidate.name} is deleted")
+                limit_text = counted_in_words(view.revision_history_limit, "old revision")
+                yield Why(f"{view.key} keeps {limit_text}, so {candidate.name} is deleted")
                 yield Delete("replicasets", replica_set)
 
     # Status
@@ -516,8 +516,8 @@ def compute_progress(
         ):
             return progressing_condition("True", "ReplicaSetUpdated", f"{subject} is progressing."), True
         if current is not None and can_time_out(current):
-            updated = instant_of(current.get("lastUpdateTime")) or 0
-            if updated + seconds(view.progress_deadline_seconds) < now:
+            updated_at = instant_of(current.get("lastUpdateTime")) or 0
+            if updated_at + seconds(view.progress_deadline_seconds) < now:
                 message = f"{subject} has timed out progressing."
                 return progressing_condition("False", "ProgressDeadlineExceeded", message), False
     if current is None and name:

@@ -56,8 +56,8 @@ class ControllerManager(Component):
         self.election.start()
 
     def receive(self, message: object, sender: str) -> None:
-        taken = self.client.handle(message, sender)
-        assert taken, f"{self.address} cannot be sent {message!r}"
+        is_handled = self.client.handle(message, sender)
+        assert is_handled, f"{self.address} cannot be sent {message!r}"
 
     def begin(self) -> None:
         """Start to lead: create the informers and a runner for each controller."""
@@ -72,11 +72,11 @@ class ControllerManager(Component):
             for name, values_of in INDICES.get(resource, {}).items():
                 informer.index(name, values_of)
         for resource in RARE:
-            self.add_rare(resource, woken_by=self.informers["namespaces"])
+            self.add_rare_informer(resource, woken_by=self.informers["namespaces"])
         for resource, other in COMPANIONS.items():
-            self.add_rare(resource, begins_with=self.informers[other])
+            self.add_rare_informer(resource, begins_with=self.informers[other])
         self.informers["pods"].indices["tally"] = PodTally()
-        self.informers[DEFINITIONS].add_handler(self.kind_defined)
+        self.informers[DEFINITIONS].add_handler(self.on_definition_event)
         self.informers["namespaces"].report_linked(ON_DEMAND, self.watch_kind)
         cache = Cache(self, self.informers)
         for controller in CONTROLLERS:
@@ -90,14 +90,14 @@ class ControllerManager(Component):
             for resource in self.informers:
                 runner.follow(runner.controller.watch_of(resource))
 
-    def add_rare(self, resource: str, **options: Any) -> None:
+    def add_rare_informer(self, resource: str, **options: Any) -> None:
         """Add the informer of a rarely used kind. `options` say when it starts; see Informer."""
         informer = Informer(self.client, resource, then_synced=self.synced, **options)
         self.informers[resource] = informer
         for name, values_of in RARE_INDICES.items():
             informer.index(name, values_of)
 
-    def kind_defined(self, event: Event) -> None:
+    def on_definition_event(self, event: Event) -> None:
         """Start or stop watching custom resources when their definition is created or deleted."""
         if event.new is None:
             self.informers.pop(event.key).stop()
@@ -109,13 +109,13 @@ class ControllerManager(Component):
         if resource in COMPANIONS:
             self.informers[resource].wake()
         elif resource not in self.informers:
-            self.add_rare(resource)
+            self.add_rare_informer(resource)
             for runner in self.runners.values():
                 runner.follow(runner.controller.watch_of(resource))
 
     def synced(self, informer: Informer) -> None:
         """Called when an informer has its first complete list. The controllers run while all informers have
         one. Those of custom resources do not count, because their kind may never be served."""
-        if all(each.synced for resource, each in self.informers.items() if resource in BY_PLURAL):
+        if all(other.synced for resource, other in self.informers.items() if resource in BY_PLURAL):
             for runner in self.runners.values():
                 runner.open(self.began)

@@ -11,7 +11,7 @@ from ..api.document import Document, get, replaced, without
 from ..api.resources import BY_PLURAL, RESOURCES, APIService
 from ..client.informer import Event
 from ..kernel.clock import seconds
-from .controller import DEFINITIONS, OWNED, Cache, Controller, Watch, transition_time
+from .controller import DEFINITIONS, OWNED_RESOURCES, Cache, Controller, Watch, transition_time
 from .facts import counted_in_words
 from .plan import Empty, Requeue, Step, Update, Why
 
@@ -149,7 +149,7 @@ class NamespaceController(Controller):
         custom = [name for name, each in definitions.items() if each["spec"]["scope"] == "Namespaced"]
         for resource in (*NAMESPACED, *custom):
             yield Empty(resource, key)
-        if any(cache.group(resource, "namespace", key) for resource in OWNED):
+        if any(cache.group(resource, "namespace", key) for resource in OWNED_RESOURCES):
             yield Requeue(seconds(1))
             return
         left = [finalizer for finalizer in finalizers if finalizer != "kubernetes"]

@@ -45,13 +45,15 @@ MONITOR_PERIOD = seconds(5)  # --node-monitor-period
 MONITOR_GRACE_PERIOD = seconds(50)  # --node-monitor-grace-period
 # a zone counts as disrupted only if at least this many nodes fail
 UNHEALTHY_NODES_MIN = 3
-EXCLUDED = "node.kubernetes.io/exclude-disruption"  # a label: the node does not count for its zone
+EXCLUDE_DISRUPTION_LABEL = (
+    "node.kubernetes.io/exclude-disruption"  # a label: the node does not count for its zone
+)
 ZONES_KEY = ":zones"  # not a valid node name
 
 NOT_READY = "node.kubernetes.io/not-ready"
 UNREACHABLE = "node.kubernetes.io/unreachable"
 # status of the Ready condition → key of the NoSchedule and NoExecute taints
-TAINT_OF = {"False": NOT_READY, "Unknown": UNREACHABLE}
+TAINT_BY_READY_STATUS = {"False": NOT_READY, "Unknown": UNREACHABLE}
 CONDITIONS = ("Ready", "MemoryPressure", "DiskPressure", "PIDPressure")
 PRESSURE_TAINTS = {
     "MemoryPressure": "node.kubernetes.io/memory-pressure",
@@ -60,7 +62,7 @@ PRESSURE_TAINTS = {
     "NetworkUnavailable": "node.kubernetes.io/network-unavailable",
 }
 UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
-MANAGED = (NOT_READY, UNREACHABLE, UNSCHEDULABLE, *PRESSURE_TAINTS.values())
+MANAGED_TAINTS = (NOT_READY, UNREACHABLE, UNSCHEDULABLE, *PRESSURE_TAINTS.values())
 
 ZoneKey = tuple[str, str]  # region and zone
 NORMAL, PARTIAL, FULL = "Normal", "PartialDisruption", "FullDisruption"
@@ -128,7 +130,7 @@ class Memory:
     must_record_halt: bool = False
 
 
-def node_changed(event: Event, cache: Cache) -> Iterable[str]:
+def keys_for_node_event(event: Event, cache: Cache) -> Iterable[str]:
     """Return the node if it is new, gone, or if its spec or the status of a condition changed."""
     old, new = event.old, event.new
     if old is None or new is None or old.get("spec") != new.get("spec") or statuses(old) != statuses(new):
@@ -179,7 +181,7 @@ class NodeLifecycleController(Controller):
     name = "node-lifecycle"
     source = "node-controller"
     workers = 8  # UpdateWorkerSize
-    watches = (Watch("nodes", node_changed),)
+    watches = (Watch("nodes", keys_for_node_event),)
 
     def __init__(self, settings: LifecycleSettings = DEFAULTS) -> None:
         self.settings, self.tick = settings, settings.monitor_period
@@ -241,7 +243,7 @@ class NodeLifecycleController(Controller):
     def update_zones(self, nodes: dict[str, Document], now: Instant) -> None:
         """Count the failing nodes of each zone, and halt evictions if all nodes fail."""
         memory = self.memory
-        stopped = [
+        halted_zones = [
             zone
             for zone in memory.zones.values()
             if memory.is_halted or eviction_pause(zone, self.settings) is None
@@ -249,18 +251,18 @@ class NodeLifecycleController(Controller):
         for zone in memory.zones.values():
             zone.size = zone.not_ready = 0
         for name, node in nodes.items():
-            if EXCLUDED not in (node["metadata"].get("labels") or {}):
+            if EXCLUDE_DISRUPTION_LABEL not in (node["metadata"].get("labels") or {}):
                 zone = memory.zones.setdefault(zone_of(node), Zone())
                 zone.size += 1
                 zone.not_ready += memory.nodes[name].is_failing
-        inhabited = {zone_of(node) for node in nodes.values()}
-        memory.zones = {key: zone for key, zone in memory.zones.items() if key in inhabited}
+        zones_in_use = {zone_of(node) for node in nodes.values()}
+        memory.zones = {key: zone for key, zone in memory.zones.items() if key in zones_in_use}
         for key, zone in memory.zones.items():
             state = zone_state(zone.not_ready, zone.size, self.settings.unhealthy_threshold)
             if state != zone.state:
                 zone.state = state
                 memory.changed_zones.append(key)
-        for zone in stopped:  # wait one interval before the first taint after a halt
+        for zone in halted_zones:  # wait one interval before the first taint after a halt
             pause = eviction_pause(zone, self.settings) or self.settings.eviction_pause or 0
             zone.next_taint_at = max(zone.next_taint_at, now + pause)
         was_halted = memory.is_halted
@@ -293,18 +295,18 @@ class NodeLifecycleController(Controller):
             if not health.is_registered:
                 health.is_registered = True
                 yield node_event(health.reference, "RegisteredNode", f"Registered Node {key} in Controller")
-            if get_ready(node) != health.status:
-                if health.status == "Unknown" and health.ready and get_ready(node) == "True":
+            if ready_status(node) != health.status:
+                if health.status == "Unknown" and health.ready and ready_status(node) == "True":
                     yield Record(NodeHeardAgain(key), cache.because("nodes", key))
-                health.status, health.ready_causes = get_ready(node), cache.because("nodes", key)
+                health.status, health.ready_causes = ready_status(node), cache.because("nodes", key)
             silent_for = cache.monotonic - health.last_heard
             if silent_for >= self.grace(health) and self.update_health(key, node, cache):
                 silent_for = 0
             if silent_for >= self.grace(health):
-                if get_ready(node) != "Unknown" or not health.has_posted:
+                if ready_status(node) != "Unknown" or not health.has_posted:
                     yield from self.mark_unknown(key, node, health, cache)
                     return
-            elif get_ready(node) != "Unknown":
+            elif ready_status(node) != "Unknown":
                 yield StartTimer(
                     timer_of(key),
                     self.grace(health) - silent_for,
@@ -324,11 +326,11 @@ class NodeLifecycleController(Controller):
                 NodeSilent(name, health.last_heard, health.heard, self.grace(health)),
                 cache.silence_causes(health.change, name),
             )
-        known = {condition["type"]: condition for condition in get(node, "status.conditions", ())}
+        conditions = {condition["type"]: condition for condition in get(node, "status.conditions", ())}
         for type_ in CONDITIONS:
-            condition = known.get(type_)
+            condition = conditions.get(type_)
             if condition is None:
-                known[type_] = {
+                conditions[type_] = {
                     "type": type_,
                     "status": "Unknown",
                     "reason": "NodeStatusNeverUpdated",
@@ -337,7 +339,7 @@ class NodeLifecycleController(Controller):
                     "lastTransitionTime": now,
                 }
             elif condition["status"] != "Unknown":
-                known[type_] = {
+                conditions[type_] = {
                     **condition,
                     "status": "Unknown",
                     "reason": "NodeStatusUnknown",
@@ -347,8 +349,8 @@ class NodeLifecycleController(Controller):
         health.has_posted = True
         if (lease := cache.find("leases", f"kube-node-lease/{name}")) is not None:
             yield VerifyCurrent("leases", lease)
-        yield Update("nodes", replaced(node, "status.conditions", list(known.values())), "status")
-        if get_ready(node) == "True":
+        yield Update("nodes", replaced(node, "status.conditions", list(conditions.values())), "status")
+        if ready_status(node) == "True":
             health.must_mark_pods = True
             yield WriteEvent(node, "Normal", "NodeNotReady", f"Node {name} status is now: NodeNotReady")
 
@@ -358,7 +360,7 @@ class NodeLifecycleController(Controller):
         If the kubelet itself reports that its node is not ready, the pods keep their status and receive
         traffic.
         """
-        if health.must_mark_pods and get_ready(node) != "True":
+        if health.must_mark_pods and ready_status(node) != "True":
             because = health.ready_causes or cache.because("nodes", name)
             steps = tuple(self.not_ready_steps(name, cache, because))
             health.must_mark_pods = bool(steps)
@@ -373,10 +375,10 @@ class NodeLifecycleController(Controller):
         for key, pod in cache.group("pods", "node", name).items():
             if is_ready(pod):
                 changed = [
-                    {**each, "status": "False", "lastTransitionTime": now}
-                    if each["type"] == "Ready"
-                    else each
-                    for each in pod["status"]["conditions"]
+                    {**condition, "status": "False", "lastTransitionTime": now}
+                    if condition["type"] == "Ready"
+                    else condition
+                    for condition in pod["status"]["conditions"]
                 ]
                 patches.append(
                     Patch(
@@ -388,12 +390,12 @@ class NodeLifecycleController(Controller):
                 )
                 marked.append(pod)
         if patches:
-            what = (
+            pods_text = (
                 f"its {len(patches)} pods are marked not ready and get"
                 if len(patches) > 1
                 else ("its pod is marked not ready and gets")
             )
-            yield Why(f"{name} is not ready, so {what} no traffic", because)
+            yield Why(f"{name} is not ready, so {pods_text} no traffic", because)
             yield InParallel(tuple(patches))
             for pod in marked:
                 yield WriteEvent(pod, "Warning", "NodeNotReady", "Node is not ready")
@@ -404,46 +406,47 @@ class NodeLifecycleController(Controller):
         """Update the taints: NoSchedule taints from the conditions, NoExecute taints from the last check
         and at a limited rate."""
         taints = list(get(node, "spec.taints", ()))
-        kept = [taint for taint in taints if not is_managed(taint)]
-        schedule = dict.fromkeys(self.no_schedule_taints(node), True)
+        new_taints = [taint for taint in taints if not is_managed(taint)]
+        missing_keys = dict.fromkeys(self.no_schedule_taints(node), True)
         for taint in taints:
-            if taint["effect"] == "NoSchedule" and taint["key"] in schedule:
-                kept.append(taint)
-                del schedule[taint["key"]]
-        kept.extend(
-            {"key": key, "effect": "NoSchedule", "timeAdded": timestamp(cache.now)} for key in schedule
+            if taint["effect"] == "NoSchedule" and taint["key"] in missing_keys:
+                new_taints.append(taint)
+                del missing_keys[taint["key"]]
+        new_taints.extend(
+            {"key": key, "effect": "NoSchedule", "timeAdded": timestamp(cache.now)} for key in missing_keys
         )
-        present = [taint for taint in taints if is_no_execute(taint)]
-        wanted = None if health is None or self.memory.is_halted else TAINT_OF.get(health.ready)
-        if get_ready(node) == "True" and not present:
+        no_execute = [taint for taint in taints if is_no_execute(taint)]
+        wanted = None if health is None or self.memory.is_halted else TAINT_BY_READY_STATUS.get(health.ready)
+        if ready_status(node) == "True" and not no_execute:
             wanted = None  # the node recovered before it was tainted
         if health is None:
-            kept.extend(present)
+            new_taints.extend(no_execute)
         elif wanted is None:
             self.zone(node).waiting.pop(name, None)
-        elif [taint["key"] for taint in present] == [wanted]:
-            kept.extend(present)
+        elif [taint["key"] for taint in no_execute] == [wanted]:
+            new_taints.extend(no_execute)
         else:
-            wait = 0 if present else self.wait_for_taint(name, self.zone(node), cache.monotonic)
+            wait = 0 if no_execute else self.claim_taint_slot(name, self.zone(node), cache.monotonic)
             if wait == 0:
-                kept.append({"key": wanted, "effect": "NoExecute", "timeAdded": timestamp(cache.now)})
+                new_taints.append({"key": wanted, "effect": "NoExecute", "timeAdded": timestamp(cache.now)})
             elif wait is not None:
-                kept.extend(present)
+                new_taints.extend(no_execute)
                 yield Requeue(wait)
-        if sorted(map(identity, kept)) != sorted(map(identity, taints)):
-            changed = {key for key, _ in set(map(identity, taints)) ^ set(map(identity, kept))}
+        if sorted(map(identity, new_taints)) != sorted(map(identity, taints)):
+            changed = {key for key, _ in set(map(identity, taints)) ^ set(map(identity, new_taints))}
             because: Causes = ()
             if health is not None and changed & {NOT_READY, UNREACHABLE}:
                 because = health.ready_causes
             elif changed & set(PRESSURE_TAINTS.values()):
                 because = cache.because("nodes", name)
             yield Why(
-                describe_taint_change(name, taints, kept), because or cache.because_of_spec("nodes", name)
+                describe_taint_change(name, taints, new_taints),
+                because or cache.because_of_spec("nodes", name),
             )
             yield Update(
                 "nodes",
-                replaced(node, "spec.taints", kept)
-                if kept
+                replaced(node, "spec.taints", new_taints)
+                if new_taints
                 else replaced(
                     node, "spec", {key: value for key, value in node["spec"].items() if key != "taints"}
                 ),
@@ -456,8 +459,8 @@ class NodeLifecycleController(Controller):
         if ready is None:
             # admission added this taint; keep it until the kubelet posts a status
             yield NOT_READY
-        elif ready["status"] in TAINT_OF:
-            yield TAINT_OF[ready["status"]]
+        elif ready["status"] in TAINT_BY_READY_STATUS:
+            yield TAINT_BY_READY_STATUS[ready["status"]]
         for type_, key in PRESSURE_TAINTS.items():
             if view.is_true(type_):
                 yield key
@@ -468,16 +471,16 @@ class NodeLifecycleController(Controller):
         """Return the zone of a node."""
         return self.memory.zones.setdefault(zone_of(node), Zone())
 
-    def wait_for_taint(self, name: str, zone: Zone, now: Instant) -> Duration | None:
+    def claim_taint_slot(self, name: str, zone: Zone, now: Instant) -> Duration | None:
         """Return how long the node must wait for its NoExecute taint, or None if its zone is halted. 0
         means now, and starts the next interval."""
         pause = eviction_pause(zone, self.settings)
         zone.waiting.setdefault(name, True)
         if pause is None:
             return None
-        place = list(zone.waiting).index(name)
-        due = zone.next_taint_at + place * pause
-        if due > now or place:
+        position = list(zone.waiting).index(name)
+        due = zone.next_taint_at + position * pause
+        if due > now or position:
             return max(due - now, self.tick)
         del zone.waiting[name]
         zone.next_taint_at = now + pause
@@ -518,14 +521,14 @@ def timer_of(node: str) -> str:
     return f"silence of {node}"
 
 
-def get_ready(node: Document) -> str:
+def ready_status(node: Document) -> str:
     """Return the status of the Ready condition, or Unknown if there is none."""
     return condition_status(node, "Ready") or "Unknown"
 
 
 def is_managed(taint: Document) -> bool:
     """Return whether this controller adds and removes the taint."""
-    return (taint["effect"] == "NoSchedule" and taint["key"] in MANAGED) or is_no_execute(taint)
+    return (taint["effect"] == "NoSchedule" and taint["key"] in MANAGED_TAINTS) or is_no_execute(taint)
 
 
 def is_no_execute(taint: Document) -> bool:
@@ -548,7 +551,7 @@ def describe_taint_change(name: str, before: list[Document], after: list[Documen
     old, new = [identity(taint) for taint in before], [identity(taint) for taint in after]
     added = [f"{key.rpartition('/')[2]}:{effect}" for key, effect in new if (key, effect) not in old]
     removed = [f"{key.rpartition('/')[2]}:{effect}" for key, effect in old if (key, effect) not in new]
-    words = ([f"taints {name} {' and '.join(added)}"] if added else []) + (
+    phrases = ([f"taints {name} {' and '.join(added)}"] if added else []) + (
         [f"takes {' and '.join(removed)} off {name}"] if removed else []
     )
-    return f"The node controller {' and '.join(words)}"
+    return f"The node controller {' and '.join(phrases)}"

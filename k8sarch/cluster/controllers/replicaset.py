@@ -165,11 +165,11 @@ class ReplicaSetController(Controller):
         if self.is_manual:
             yield from self.write_status(replica_set, counts, cache)
             return
-        claimed = list(adoptions("pods", view, cache, is_active))
+        claim_steps = list(adoptions("pods", view, cache, is_active))
         if counts.has_mismatched:
-            claimed += releases("pods", view, filter(is_active, controlled("pods", view.uid, cache)))
-        if claimed:
-            yield from (*claimed, AGAIN)
+            claim_steps += releases("pods", view, filter(is_active, controlled("pods", view.uid, cache)))
+        if claim_steps:
+            yield from (*claim_steps, AGAIN)
             return
         if not view.is_being_deleted:
             yield from self.scale(replica_set, counts, cache)

@@ -118,16 +118,16 @@ class TaintEvictionController(Controller):
         cache: Cache,
     ) -> Iterator[Step]:
         """Plan or cancel the eviction of one pod on a tainted node."""
-        now, known = cache.monotonic, planned.get(pod_key)
+        now, existing = cache.monotonic, planned.get(pod_key)
         wait = toleration_seconds(pod["spec"].get("tolerations") or (), taints)
         if wait is None:
-            if known is not None:
+            if existing is not None:
                 del planned[pod_key]
                 yield StopTimer(timer_of(pod_key), EvictionCancelled(pod_key, node))
             return
-        since = now if known is None else known.since
+        since = now if existing is None else existing.since
         due = since + seconds(wait)
-        if known is None or due < known.due:
+        if existing is None or due < existing.due:
             planned[pod_key] = Eviction(pod["metadata"]["uid"], since, due)
             fact = EvictionScheduled(pod_key, node, due, seconds(wait)) if wait else None
             then = f"Then taint eviction deletes {pod_key}."
@@ -166,8 +166,12 @@ class TaintEvictionController(Controller):
             return
         names = " and ".join(taint["key"] for taint in taints)
         wait = eviction.due - eviction.since
-        how = f"tolerated it for {whole_seconds(wait)}, which have passed" if wait else "does not tolerate it"
-        yield Why(f"{node} is tainted {names}; {pod_key} {how}: the taint eviction controller deletes it")
+        toleration_text = (
+            f"tolerated it for {whole_seconds(wait)}, which have passed" if wait else "does not tolerate it"
+        )
+        yield Why(
+            f"{node} is tainted {names}; {pod_key} {toleration_text}: the taint eviction controller deletes it"
+        )
         yield WriteEvent(pod, "Normal", "TaintManagerEviction", f"Marking for deletion Pod {pod_key}")
         changes = {
             "metadata": {"uid": eviction.uid},

@@ -121,8 +121,8 @@ REQUESTS_MAX = 5_000
 BOOT_TICKS_SKIPPED = 8
 PURGE_PERIOD = seconds(30)  # etcd purgeFileInterval
 QUOTA = 2 * 1024**3  # --quota-backend-bytes
-DEFRAGMENTED_PER_SECOND = 100 * 1024**2  # bytes; typical for an SSD
-ROUNDS_REMEMBERED = 64  # revisions whose details are kept until an API server records them
+DEFRAGMENT_BYTES_PER_SECOND = 100 * 1024**2  # bytes; typical for an SSD
+COMMIT_DETAILS_MAX = 64  # revisions whose details are kept until an API server records them
 
 
 @struct
@@ -250,7 +250,7 @@ class EtcdMember(Component):
         ticks = raft.ELECTION_TICKS - BOOT_TICKS_SKIPPED + self.rng.below(raft.ELECTION_TICKS)
         if self.state.quorum == 1:
             ticks = 1
-        self.timeout = self.within_a_tick(ticks)
+        self.timeout = self.draw_timeout(ticks)
         self.listen_step(LISTEN)
         self.syncing = True
         self.sync()
@@ -322,12 +322,12 @@ class EtcdMember(Component):
     def set_members(self, members: Members) -> None:
         if self.quiescence is not None:
             self.quiescence.end()
-        if all(each.id != self.identity.member_id for each in members):
+        if all(member.id != self.identity.member_id for member in members):
             self.after(0, self.fail, REMOVED)
             return
         self.members = members
-        self.peer_ids = {each.address: self.identity.cluster_id ^ each.id for each in members}
-        learners = tuple(each.address for each in members if each.is_learner)
+        self.peer_ids = {member.address: self.identity.cluster_id ^ member.id for member in members}
+        learners = tuple(member.address for member in members if member.is_learner)
         if plan := raft.set_members(self.state, tuple(self.peer_ids), learners):
             self.carry_out(plan)
 
@@ -361,9 +361,9 @@ class EtcdMember(Component):
         address = process_at(world, request.peer_url)
         request = MemberChange(request.id, request.action, request.peer_url, request.member_id, "", address)
         connected = [
-            each
-            for each in self.peer_ids
-            if self.knows(each) and not world.is_down(each) and world.reaches(self.address, each, None)
+            peer
+            for peer in self.peer_ids
+            if self.knows(peer) and not world.is_down(peer) and world.reaches(self.address, peer, None)
         ]
         try:
             check_change(self.members, request, connected)
@@ -377,7 +377,7 @@ class EtcdMember(Component):
         log = self.state.log
         entries = log.slice(max(self.applied, log.offset) + 1, log.last_index)
         commands = [entry.command for entry in entries] + [command for command, _ in self.proposed]
-        return any(each is None or changes_members(each) for each in commands)
+        return any(command is None or changes_members(command) for command in commands)
 
     def apply_member_change(self, entry: Entry, request: MemberChange, mine: Waiting | None) -> None:
         if entry.index <= self.identity.index:  # we joined later
@@ -389,7 +389,7 @@ class EtcdMember(Component):
             answer: object = Refused(request.id, BAD_MEMBER, str(error))
         else:
             if not request.name and self.world.is_new_milestone(f"members of {cluster_id}", entry.index):
-                voters = sum(not each.is_learner for each in members)
+                voters = sum(not peer.is_learner for peer in members)
                 self.world.because = (self.record(MembershipChanged(member.address, request.action, voters)),)
             self.set_members(members)
             answer = MembersReply(request.id, members, cluster_id)
@@ -421,10 +421,10 @@ class EtcdMember(Component):
 
     def announce(self, _: None) -> None:
         """Propose our name until it is applied."""
-        own = self.identity.member_id
-        is_unknown = any(member.id == own and member.name != self.member_name for member in self.members)
+        own_id = self.identity.member_id
+        is_unknown = any(member.id == own_id and member.name != self.member_name for member in self.members)
         if is_unknown and self.state.leader:
-            request = MemberChange(0, "publish", "", own, self.member_name)
+            request = MemberChange(0, "publish", "", own_id, self.member_name)
             self.propose(Command(self.address, 0, request), self.world.because)
             self.arm(
                 "announce", REQUEST_TIMEOUT, self.announce, then="Then it checks that the others know it."
@@ -452,7 +452,7 @@ class EtcdMember(Component):
         elif type(message) is ReadIndexRequest:
             self.read_index(sender, message.number)
         elif type(message) is ReadIndexReply:
-            self.read_index_known(message.number, message.index)
+            self.on_read_index_known(message.number, message.index)
         elif type(message) is Forward:
             self.propose(message.command, self.world.because)
 
@@ -537,7 +537,7 @@ class EtcdMember(Component):
             if kind in WRITES:
                 self.queue.appendleft((self.world.because, (step, *steps)))
                 break
-            CARRY_OUT[kind](self, step)
+            STEP_HANDLERS[kind](self, step)
         if self.queue:
             self.flush()
         self.busy = False
@@ -546,24 +546,24 @@ class EtcdMember(Component):
         """Execute the queued plans. After the first disk write, do only the writes, and leave the other steps
         until the sync has finished."""
         waiting = []
-        context = self.world.because
+        outer_causes = self.world.because
         while self.queue:
             self.world.because, steps = self.queue.popleft()
-            behind = []
+            deferred = []
             for step in steps:
                 kind = type(step)
                 if kind in WRITES:
                     self.syncing = True
                 elif self.syncing:
-                    behind.append(step)
+                    deferred.append(step)
                     continue
-                CARRY_OUT[kind](self, step)
-            if behind:
-                waiting.append((self.world.because, behind))
+                STEP_HANDLERS[kind](self, step)
+            if deferred:
+                waiting.append((self.world.because, deferred))
         if self.syncing:
             self.queue.extend(waiting)
             self.sync()
-        self.world.because = context
+        self.world.because = outer_causes
 
     def sync(self) -> None:
         """Flush the log to the disk. If that is full, the process exits."""
@@ -641,7 +641,7 @@ class EtcdMember(Component):
         self.world.because = (number,)
         if isinstance(fact, LeaderFollowed | LeaderElected):
             self.followed = number
-            self.after(0, self.leader_known)  # not now: the current plan must finish first
+            self.after(0, self.on_leader_known)  # not now: the current plan must finish first
 
     def with_returned_member(self, because: Causes) -> tuple[int, ...]:
         """Add the reason why a majority is possible now: a member that came back after we began to ask."""
@@ -665,28 +665,28 @@ class EtcdMember(Component):
         return max(changes.get(address, 0), changes.get(address.partition("/")[0], 0))
 
     def answer_step(self, step: Answer) -> None:
-        self.read_index_known(step.number, step.index)
+        self.on_read_index_known(step.number, step.index)
 
     # Timers
 
     def listen_step(self, step: Listen) -> None:
         if step.fresh:
-            self.timeout = self.within_a_tick(raft.ELECTION_TICKS + self.rng.below(raft.ELECTION_TICKS))
+            self.timeout = self.draw_timeout(raft.ELECTION_TICKS + self.rng.below(raft.ELECTION_TICKS))
             self.disarm(HEARTBEAT)
         self.arm(
             ELECTION,
             self.timeout,
-            self.election_due,
+            self.on_election_timer,
             None,
             None,
             "Then it asks the others whether it may lead.",
         )
 
-    def within_a_tick(self, ticks: int) -> int:
+    def draw_timeout(self, ticks: int) -> int:
         """A time-out of `ticks` ticks, counted from the next tick."""
         return ticks * raft.HEARTBEAT_PERIOD + self.rng.below(raft.HEARTBEAT_PERIOD)
 
-    def election_due(self, _: None) -> None:
+    def on_election_timer(self, _: None) -> None:
         if self.intercept is not None and self.intercept(self, raft.ELECTION_DUE, self.address):
             self.listen_step(LISTEN)
             return
@@ -767,7 +767,7 @@ class EtcdMember(Component):
             self.quiescence.begin_write()
         self.carry_out(raft.on_propose(self.state, raft.Propose(commands), self.address, self.world.now))
 
-    def leader_known(self, _: None) -> None:
+    def on_leader_known(self, _: None) -> None:
         """The leader is known again: send the proposals and reads that waited for one."""
         if not self.state.leader:
             return
@@ -798,7 +798,7 @@ class EtcdMember(Component):
         """Apply the entries up to `index` to the store, and answer their clients and watchers, each with the
         causes of its entry."""
         world = self.world
-        context = world.because
+        outer_causes = world.because
         log = self.state.log
         if self.postponed is not None or self.applied < log.offset:
             # We are defragmenting, or a snapshot has replaced these entries and its Restore is the next step.
@@ -809,7 +809,7 @@ class EtcdMember(Component):
             if entry.command is not None:
                 world.because = entry.because
                 self.apply_entry(entry, entry.command)
-        world.because = context
+        world.because = outer_causes
         if self.readable:
             self.serve_reads()
         newest = self.state.snapshot
@@ -819,10 +819,10 @@ class EtcdMember(Component):
     def apply_entry(self, entry: Entry, command: Command) -> None:
         """Apply one entry, answer its client and notify the watchers."""
         request = command.request
-        mine = self.writing.pop(command.number, None) if command.origin == self.address else None
+        waiting = self.writing.pop(command.number, None) if command.origin == self.address else None
         if type(request) is Txn:
             if command.cost and self.store.alarms:
-                self.refuse_for_space(mine)
+                self.refuse_for_space(waiting)
                 return
             if self.lacks_space(command.cost):
                 # It is written nevertheless. Our file can be larger than that of the member that accepted it.
@@ -830,30 +830,30 @@ class EtcdMember(Component):
                 alarm = Alarm(request.id, "raise", self.address)
                 self.propose(Command(self.address, self.next_number, alarm), entry.because)
             succeeded, results, revision = self.store.txn(request, entry.because)
-            if mine is not None:
+            if waiting is not None:
                 number = revision.number if revision else self.store.revision
-                self.send(mine.client, TxnReply(request.id, succeeded, number, results))
+                self.send(waiting.client, TxnReply(request.id, succeeded, number, results))
             if revision is not None:
                 self.keep_commit_details(entry, request, revision.number)
                 self.deliver(self.watchers.notify(revision))
             return
         if type(request) is Alarm:
-            self.apply_alarm(entry, request, mine)
+            self.apply_alarm(entry, request, waiting)
             return
         if type(request) is MemberChange:
-            self.apply_member_change(entry, request, mine)
+            self.apply_member_change(entry, request, waiting)
             return
         assert isinstance(request, Compact), f"{request!r} is in the log"
         try:
             self.store.compact(request.revision)
         except mvcc.StoreError as error:
-            if mine is not None:
+            if waiting is not None:
                 refused = Refused(request.id, error.reason, WHY[error.reason], error.compact_revision)
-                self.send(mine.client, refused)
+                self.send(waiting.client, refused)
             return
-        if mine is not None:
+        if waiting is not None:
             self.record(HistoryCompacted(self.address, request.revision))
-            self.send(mine.client, CompactReply(request.id, self.store.revision))
+            self.send(waiting.client, CompactReply(request.id, self.store.revision))
 
     def apply_alarm(self, entry: Entry, request: Alarm, mine: Waiting | None) -> None:
         """List, raise or disarm alarms. The client whose write led to an alarm is refused."""
@@ -885,10 +885,12 @@ class EtcdMember(Component):
         entries and serve no clients."""
         self.postponed = []
         self.after(
-            seconds(1) * self.store.in_use // DEFRAGMENTED_PER_SECOND, self.defragmented, (request.id, client)
+            seconds(1) * self.store.in_use // DEFRAGMENT_BYTES_PER_SECOND,
+            self.finish_defragment,
+            (request.id, client),
         )
 
-    def defragmented(self, asked: tuple[int, str]) -> None:
+    def finish_defragment(self, asked: tuple[int, str]) -> None:
         """The new file is complete: continue."""
         number, client = asked
         before = self.store.size
@@ -907,13 +909,13 @@ class EtcdMember(Component):
         """Keep the details of how a revision was written, for the API server that records it: who requested
         it, and which members had it on disk when the leader, which applies it first, counted a majority.
         Members that apply it later add nothing."""
-        rounds, state = self.world.commit_details, self.state
+        details, state = self.world.commit_details, self.state
         if self.era != self.world.recorded_era:
             return
-        if revision not in rounds and revision > self.world.milestones.get("revision", 0):
+        if revision not in details and revision > self.world.milestones.get("revision", 0):
             holders = [peer for peer, progress in state.progress.items() if progress.match >= entry.index]
             leads = state.role == raft.LEADER
-            rounds[revision] = (
+            details[revision] = (
                 request.note,
                 (
                     state.term,
@@ -922,7 +924,7 @@ class EtcdMember(Component):
                     tuple(sorted([*holders, self.address])) if leads else (),
                 ),
             )
-            rounds.pop(revision - ROUNDS_REMEMBERED, None)
+            details.pop(revision - COMMIT_DETAILS_MAX, None)
 
     def take_snapshot(self) -> None:
         """Replace the older part of the log by a snapshot, in memory and on disk."""
@@ -991,11 +993,11 @@ class EtcdMember(Component):
         if self.quiescence is None or not self.quiescence.confirm_read(asked_by, number):
             self.carry_out(raft.step(self.state, ReadIndexRequest(number), asked_by, self.world.now))
 
-    def round_answered(self, asked: tuple[int, int]) -> None:
+    def on_round_answered(self, asked: tuple[int, int]) -> None:
         """The followers of a quiescent group have answered the heartbeats of a term and round."""
         self.carry_out(raft.on_round_answered(self.state, *asked))
 
-    def read_index_known(self, number: int, index: int) -> None:
+    def on_read_index_known(self, number: int, index: int) -> None:
         """The reads that the question covered can be served once `index` is applied."""
         if self.asked_reads is None or self.asked_reads[0] != number:
             return
@@ -1025,11 +1027,11 @@ class EtcdMember(Component):
         """Answer a read from the current content of the store."""
         request = waiting.request
         try:
-            found = self.store.range(request)
+            result = self.store.range(request)
         except mvcc.StoreError as error:
             answer: object = Refused(request.id, error.reason, WHY[error.reason], error.compact_revision)
         else:
-            answer = RangeReply(request.id, self.store.revision, found.key_values, found.count, self.era)
+            answer = RangeReply(request.id, self.store.revision, result.key_values, result.count, self.era)
         self.send(waiting.client, answer, waiting.because)
 
     def answer_reading_txn(self, waiting: Waiting) -> None:
@@ -1058,13 +1060,13 @@ class EtcdMember(Component):
         """Answer the requests that timed out. Each dict is in order of arrival."""
         now = self.world.now
         oldest: Instant | None = None
-        for waiting_room in (self.held, self.writing, self.reading):
-            for number, waiting in list(waiting_room.items()):
+        for requests in (self.held, self.writing, self.reading):
+            for number, waiting in list(requests.items()):
                 if waiting.asked + REQUEST_TIMEOUT > now:
                     oldest = waiting.asked if oldest is None else min(oldest, waiting.asked)
                     break
-                del waiting_room[number]
-                self.time_out(waiting, waiting_room is not self.reading, waiting_room is self.held)
+                del requests[number]
+                self.time_out(waiting, requests is not self.reading, requests is self.held)
         if oldest is not None:
             self.arm(
                 "requests",
@@ -1111,7 +1113,7 @@ RULES = raft.RULES
 FROM_PEERS = frozenset(raft.FROM_PEERS)
 BETWEEN_MEMBERS = FROM_PEERS | {ReadIndexRequest, ReadIndexReply, Forward}
 WRITES = frozenset((Save, Store, StoreSnapshot))
-CARRY_OUT: dict[type, Callable[..., None]] = {
+STEP_HANDLERS: dict[type, Callable[..., None]] = {
     Save: EtcdMember.save,
     Store: EtcdMember.store_entries,
     StoreSnapshot: EtcdMember.store_snapshot,

@@ -194,8 +194,8 @@ class KeyValue:
 
 @struct
 class Event:
-    """A change of one key. For a deletion, `key_value` has the value None, version 0 and the revision of the
-    deletion. `previous` is the state before the change, None for a creation."""
+    """A change of one key. For a deletion, `resolve_key_ref` has the value None, version 0 and the revision
+    of the deletion. `previous` is the state before the change, None for a creation."""
 
     kind: str  # "PUT" or "DELETE"
     key_value: KeyValue

@@ -172,7 +172,7 @@ class Quiescence:
         if self.is_recorded:
             self.record_heartbeats(world.now, world.because)
         world.schedule(
-            self.round_trip, leader, leader.round_answered, (state.term, state.round), world.because
+            self.round_trip, leader, leader.on_round_answered, (state.term, state.round), world.because
         )
         return True
 

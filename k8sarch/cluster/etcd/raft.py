@@ -73,7 +73,7 @@ ENTRIES_PER_MESSAGE_MAX = 256  # our own limit; etcd limits a message to 1 MiB
 INFLIGHT_MAX = 512
 # Entries. etcd --snapshot-count is 10,000; ours is smaller so that a sandbox stays small.
 SNAPSHOT_PERIOD = 200
-DROPPED_KEPT = 16
+DROPPED_ENTRIES_MAX = 16
 SNAPSHOT_KEPT_BEHIND = 500  # entries kept before a snapshot for slow followers; etcd keeps 5,000
 
 FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER = "follower", "pre-candidate", "candidate", "leader"
@@ -515,7 +515,7 @@ def on_append(state: RaftState, message: AppendEntries, leader: str, now: Instan
     if new_entries:
         dropped = log.put(new_entries)
         if dropped:
-            state.dropped = (*state.dropped, *dropped)[-DROPPED_KEPT:]
+            state.dropped = (*state.dropped, *dropped)[-DROPPED_ENTRIES_MAX:]
             fact = EntryDropped(state.me, leader, dropped[0].index, dropped[-1].index, dropped[-1].term)
             plan.append(Record(fact, also=dropped[-1].because))
     commit = min(message.commit, last)

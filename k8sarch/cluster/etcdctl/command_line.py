@@ -48,7 +48,7 @@ class CommandLine:
         charge(50 + 5 * len(call.arguments))
         if any(len(argument) > VALUE_MAX for argument in call.arguments):
             raise ToolError(f"[simulated] An argument can have at most {VALUE_MAX} characters.")
-        options, self.words = syntax.parse(call, list(map(valid_text, call.arguments)))
+        options, self.words = syntax.parse(call, list(map(replace_unencodable, call.arguments)))
         self.flags = {name: "" if value == "false" else value for name, value in options.items()}
         if self.get("write-out") == "protobuf":
             raise not_simulated("The output format protobuf")
@@ -74,7 +74,7 @@ class CommandLine:
         return "\n".join(map(", ".join, texts))
 
 
-def valid_text(text: str) -> str:
+def replace_unencodable(text: str) -> str:
     """Replace the characters that UTF-8 cannot encode."""
     return text.encode(errors="replace").decode()
 
@@ -93,7 +93,7 @@ def without_empty(document: dict[str, object]) -> dict[str, object]:
     return {name: value for name, value in document.items() if value}
 
 
-def field_lines(fields: dict[str, object]) -> str:
+def format_fields(fields: dict[str, object]) -> str:
     texts = (
         f"[{' '.join(value)}]" if isinstance(value, list) else to_json(value) for value in fields.values()
     )

@@ -164,7 +164,7 @@ def header_of(member: EtcdMember) -> Header:
     return member.identity.cluster_id, member.identity.member_id, member.state.term
 
 
-def machine_running(call: Call) -> Machine:
+def machine_of_call(call: Call) -> Machine:
     return call.host.machine
 
 
@@ -174,20 +174,20 @@ class Connection:
     def __init__(self, call: Call, line: CommandLine, output: list[tuple[int, str]]) -> None:
         self.call, self.line, self.output = call, line, output
         self.session: Session = call.memory or Session(call)
-        self.machine = machine_running(call)
+        self.machine = machine_of_call(call)
         self.world = self.machine.world
         self.is_workstation = self.machine.role == "outside"
         self.round = 0
-        self.machines = [name for name, each in self.world.machines.items() if "etcd" in each.programs]
-        usual = ",".join(
+        self.machines = [name for name, machine in self.world.machines.items() if "etcd" in machine.programs]
+        default_endpoints = ",".join(
             f"{host}:{CLIENT_PORT}" for host in (self.machines if self.is_workstation else [LOOPBACK])
         )
-        self.endpoints = line.get("endpoints", usual).split(",")[:ENDPOINTS_MAX]
+        self.endpoints = line.get("endpoints", default_endpoints).split(",")[:ENDPOINTS_MAX]
         text = line.get("command-timeout", "5s")
-        found = re.fullmatch(r"([0-9]{1,9}(?:\.[0-9]{1,9})?)(ms|s|m)", text)
-        if not found:
+        match = re.fullmatch(r"([0-9]{1,9}(?:\.[0-9]{1,9})?)(ms|s|m)", text)
+        if not match:
             raise ToolError(f'invalid argument "{text}" for "--command-timeout" flag: time: invalid duration')
-        self.timeout = min(int(float(found[1]) * UNITS[found[2]]), TIMEOUT_MAX)
+        self.timeout = min(int(float(match[1]) * UNITS[match[2]]), TIMEOUT_MAX)
 
     def print(self, text: str, descriptor: int = 1) -> None:
         if text:
@@ -205,7 +205,9 @@ class Connection:
         return exchange
 
     def first_endpoint(self) -> str:
-        return next((each for each in self.endpoints if not self.dial(each)[1]), self.endpoints[0])
+        return next(
+            (endpoint for endpoint in self.endpoints if not self.dial(endpoint)[1]), self.endpoints[0]
+        )
 
     def follow(self, key: str, end: str) -> Stream:
         """Return the watch of this command. Open it, or open it again if it was lost. Raises ToolError."""
@@ -237,7 +239,9 @@ class Connection:
         rounds, now = self.session.rounds, self.world.now
         if self.round == len(rounds):
             charge(REQUEST_COST * len(endpoints))
-            rounds.append([Exchange(each, *self.dial(each), now, self.timeout) for each in endpoints])
+            rounds.append(
+                [Exchange(endpoint, *self.dial(endpoint), now, self.timeout) for endpoint in endpoints]
+            )
             for exchange in rounds[-1]:
                 if not exchange.failure:
                     self.client().ask(self.session, exchange, request)
@@ -268,11 +272,13 @@ class Connection:
 
     def connect(self, endpoint: str) -> str:
         world, files = self.world, self.call.files
-        given = ["" if self.is_workstation else self.line.get(each) for each in ("cert", "key", "cacert")]
-        certificate, key, ca = (each and self.call.path(each) for each in given)
+        file_names = [
+            "" if self.is_workstation else self.line.get(flag) for flag in ("cert", "key", "cacert")
+        ]
+        certificate, key, ca = (file_name and self.call.path(file_name) for file_name in file_names)
         if bool(certificate) != bool(key):
             raise ToolError(f"KeyFile and CertFile must both be present[key: {key}, cert: {certificate}]")
-        own = TLSFiles(files, certificate, key, ca) if key else None
+        client_tls = TLSFiles(files, certificate, key, ca) if key else None
         authorities = parse_certificates(read_file(files, ca)) if ca else ()
         scheme = "https" if key or ca or self.is_workstation else "http"
         url = parse_url(endpoint if "://" in endpoint else f"{scheme}://{endpoint}")
@@ -283,10 +289,10 @@ class Connection:
             raise ConnectionError(f"{dialing}: connect: no route to host")
         member = world.process_as(address, EtcdMember)
         ip = LOOPBACK if url.host == LOOPBACK else node_address(name)
-        served = member.listener.url_at(ip, url.port) if member and member.listener else None
-        if member is None or served is None:
+        listen_url = member.listener.url_at(ip, url.port) if member and member.listener else None
+        if member is None or listen_url is None:
             raise ConnectionError(f"{dialing}: connect: connection refused")
-        if url.scheme != served.scheme:
+        if url.scheme != listen_url.scheme:
             raise ConnectionError("error reading server preface: EOF")
         if url.scheme == "https":
             server, clock = (
@@ -296,8 +302,8 @@ class Connection:
             trusted = server.authorities if self.is_workstation else authorities
             if error := verify(server.certificate, trusted, clock, url.host):
                 raise ConnectionError(f"transport: authentication handshake failed: {UNTRUSTED}{error}")
-            error = handshake_error(own, server, clock, member.clock)
-            if own is None and server.authorities and not self.is_workstation:
+            error = handshake_error(client_tls, server, clock, member.clock)
+            if client_tls is None and server.authorities and not self.is_workstation:
                 error = "remote error: tls: certificate required"
             if error:
                 raise ConnectionError(f"error reading server preface: {error}")

@@ -35,7 +35,7 @@ from .command_line import (
     ToolError,
     UsageError,
     build_syntax,
-    field_lines,
+    format_fields,
     not_simulated,
     to_number,
     version_of,
@@ -86,7 +86,7 @@ def etcdctl(call: Call) -> Outcome:
     """etcdctl"""
     output: list[tuple[int, str]] = []
     try:
-        connection = Connection(call, read_line(call), output)
+        connection = Connection(call, parse_command_line(call), output)
         outcome = run(connection) or 0
     except Waiting as waiting:
         return Pause(waiting.after, connection.session)
@@ -98,7 +98,7 @@ def etcdctl(call: Call) -> Outcome:
     return outcome
 
 
-def read_line(call: Call) -> CommandLine:
+def parse_command_line(call: Call) -> CommandLine:
     for word in ("restore", "status"):
         if ("snapshot", word) in pairwise(call.arguments):
             advice = f"[simulated] Since etcd 3.6, this is: etcdutl snapshot {word}"
@@ -164,8 +164,8 @@ def list_members(etcd: Connection, _: list[str]) -> None:
             "clientURLs": url.split(),
         }
         documents.append(without_empty(document | {"isLearner": member.is_learner}))
-    whole = {"header": {"cluster_id": reply.cluster_id}, "members": documents}
-    etcd.print(etcd.line.formatted("ID,STATUS,NAME,PEER ADDRS,CLIENT ADDRS,IS LEARNER", rows, whole))
+    response = {"header": {"cluster_id": reply.cluster_id}, "members": documents}
+    etcd.print(etcd.line.formatted("ID,STATUS,NAME,PEER ADDRS,CLIENT ADDRS,IS LEARNER", rows, response))
 
 
 def add_member(etcd: Connection, words: list[str]) -> None:
@@ -186,8 +186,8 @@ def change_member(action: str, etcd: Connection, words: list[str]) -> None:
     text = only(words, "member ID is not provided")
     member = parse_id(text, "bad member ID arg ({}), expecting ID in Hex")
     reply = etcd.ask(lambda number: MemberChange(number, action, "", member))
-    done = "removed from" if action == "remove" else "promoted in"
-    etcd.print(f"Member {text:>16} {done} cluster {reply.cluster_id:16x}")
+    result_text = "removed from" if action == "remove" else "promoted in"
+    etcd.print(f"Member {text:>16} {result_text} cluster {reply.cluster_id:16x}")
 
 
 def parse_id(text: str, error: str) -> int:
@@ -261,8 +261,8 @@ def status(etcd: Connection, _: list[str]) -> int:
             etcd.print(f"Failed to get the status of endpoint {exchange.endpoint} ({exchange.error})", 2)
             continue
         reply: StatusReply = exchange.reply
-        own, storage = member_id(reply, exchange.address), f"{reply.version.rpartition('.')[0]}.0"
-        is_learner = any(member.id == own and member.is_learner for member in reply.members)
+        own_id, storage_version = member_id(reply, exchange.address), f"{reply.version.rpartition('.')[0]}.0"
+        is_learner = any(member.id == own_id and member.is_learner for member in reply.members)
         errors = ([] if reply.leader else ["etcdserver: no leader"]) + alarm_texts(reply, reply.alarms)
         size, in_use, quota = map(bytes_for_people, (reply.size, reply.in_use, reply.quota))
         space = size, in_use, f"{100 - reply.in_use * 100 // max(reply.size, 1)}%", quota
@@ -270,9 +270,9 @@ def status(etcd: Connection, _: list[str]) -> int:
         rows.append(
             (
                 exchange.endpoint,
-                f"{own:x}",
+                f"{own_id:x}",
                 reply.version,
-                storage,
+                storage_version,
                 *space,
                 *raft,
                 ", ".join(errors),
@@ -282,13 +282,13 @@ def status(etcd: Connection, _: list[str]) -> int:
         )
         header = {
             "ClusterID": reply.cluster_id,
-            "MemberID": own,
+            "MemberID": own_id,
             "Revision": reply.revision,
             "RaftTerm": reply.term,
         }
         fields = {
             "Version": reply.version,
-            "StorageVersion": storage,
+            "StorageVersion": storage_version,
             "DBSize": reply.size,
             "DBSizeInUse": reply.in_use,
             "DBSizeQuota": reply.quota,
@@ -298,7 +298,7 @@ def status(etcd: Connection, _: list[str]) -> int:
             "RaftAppliedIndex": reply.applied,
             "Errors": errors,
         }
-        lines.append(field_lines({**header, **fields, "Endpoint": exchange.endpoint}))
+        lines.append(format_fields({**header, **fields, "Endpoint": exchange.endpoint}))
         head = dict(zip(("cluster_id", "member_id", "revision", "raft_term"), header.values(), strict=True))
         body = without_empty({name[:2].lower() + name[2:]: value for name, value in fields.items()})
         documents.append(

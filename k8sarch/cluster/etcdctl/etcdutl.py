@@ -15,7 +15,7 @@ from ..etcd.mvcc import Store
 from ..kernel.files import FileFault
 from ..shell.call import Call
 from .command_line import CommandLine, ToolError, build_syntax, log, not_simulated, version_of
-from .connection import machine_running
+from .connection import machine_of_call
 
 SYNTAX = build_syntax(
     "--bump-revision= --data-dir= --initial-advertise-peer-urls= --initial-cluster= --initial-cluster-token= "
@@ -68,7 +68,7 @@ def read_snapshot(call: Call, name: str) -> tuple[str, Store]:
         label = call.files.read(call.path(name))
     except FileFault as fault:
         raise ToolError(f"open {name}: {str(fault).lower()}") from None
-    if records := data_directory.records_of(machine_running(call).world, label):
+    if records := data_directory.records_of(machine_of_call(call).world, label):
         return label, data_directory.store_in(records)
     raise ToolError(data_directory.why_unreadable(label))
 
@@ -104,6 +104,6 @@ def restore(call: Call, line: CommandLine, name: str) -> None:
         call.tasks.write(
             call.task, 2, log(call, "info", message, {"path": name, "data-dir": directory}) + "\n"
         )
-    machines = machine_running(call).world.machines.values()
+    machines = machine_of_call(call).world.machines.values()
     if len(members) == 1 and sum(machine.role == "control-plane" for machine in machines) > 1:
         call.tasks.write(call.task, 2, f"{SINGLE_MEMBER_WARNING}\n")

@@ -10,7 +10,7 @@ wait for two seconds first.
 from base64 import b64encode
 from collections.abc import Iterator, Mapping, Sequence
 
-from ..apiserver.direct_reads import indented
+from ..apiserver.direct_reads import format_json
 from ..apiserver.storage import ROOT, decode
 from ..etcd.messages import (
     DELETE,
@@ -31,10 +31,10 @@ from ..shell.call import Outcome, Pause
 from .command_line import (
     ToolError,
     UsageError,
-    field_lines,
+    format_fields,
     not_simulated,
+    replace_unencodable,
     to_json,
-    valid_text,
     without_empty,
 )
 from .connection import WATCH_PERIOD, Connection, Header
@@ -43,12 +43,12 @@ OUTPUT_MAX = 100_000  # characters
 TEXT_MAX = 10_000  # characters of a value
 LAST_CHARACTER = chr(0x10FFFF)
 NO_KEY = "etcdserver: key is not provided"
-NO_OBJECTS = (
+REGISTRY_WRITE_ERROR = (
     f"[simulated] etcdctl put cannot write under {ROOT} in this cluster. Real etcd accepts any value there. "
     "If the API server cannot decode it, lists with that object fail until the key is deleted with etcdctl."
 )
-WATCH_IN_POD = seconds(20)
-ENDED_IN_POD = (
+POD_WATCH_TIMEOUT = seconds(20)
+POD_WATCH_ENDED_MESSAGE = (
     "[simulated] Here kubectl exec shows output only when its command ends, so this watch ended after 20 s. "
     "To follow it live, run it on the machine with ssh."
 )
@@ -64,11 +64,11 @@ def get(etcd: Connection, words: list[str]) -> None:
     exchange = etcd.exchange(lambda number: Range(number, key, end, *options))
     reply = exchange.reply
     charge(2 * reply.count)
-    found = list(with_values(etcd, () if line.get("count-only") else reply.key_values))
+    pairs = list(with_values(etcd, () if line.get("count-only") else reply.key_values))
     has_more = len(reply.key_values) < reply.count
-    text = "\n".join(value if line.get("print-value-only") else f"{kv.key}\n{value}" for kv, value in found)
-    document = {"kvs": [key_document(*pair) for pair in found], "more": has_more, "count": reply.count}
-    fields = "".join(key_fields(*pair) for pair in found) + field_lines(
+    text = "\n".join(value if line.get("print-value-only") else f"{kv.key}\n{value}" for kv, value in pairs)
+    document = {"kvs": [key_document(*pair) for pair in pairs], "more": has_more, "count": reply.count}
+    fields = "".join(key_fields(*pair) for pair in pairs) + format_fields(
         {"More": has_more, "Count": reply.count}
     )
     print_reply(etcd, exchange.header, reply.revision, text, without_empty(document), fields)
@@ -77,14 +77,14 @@ def get(etcd: Connection, words: list[str]) -> None:
 def put(etcd: Connection, words: list[str]) -> None:
     session = etcd.session
     if len(words) == 1 and session.input is None:
-        session.input = valid_text(etcd.call.read())
+        session.input = replace_unencodable(etcd.call.read())
     if len(words) < 2 and not session.input:
         raise UsageError("put command needs 1 argument and input from stdin or 2 arguments")
     key, value = words[0], session.input or words[1]
     if not key:
         raise ToolError(NO_KEY)
     if key.startswith(ROOT):
-        raise ToolError(NO_OBJECTS)
+        raise ToolError(REGISTRY_WRITE_ERROR)
     if len(value) > TEXT_MAX:
         raise ToolError(f"[simulated] A value can have at most {TEXT_MAX} characters.")
     exchange = etcd.exchange(lambda number: Txn(number, (), (Get(key), Put(key, value)), (), (ETCDCTL,)))
@@ -100,10 +100,10 @@ def delete(etcd: Connection, words: list[str]) -> None:
     key, end = parse_range(etcd, words if len(words) <= 2 else [], "del")
     exchange = etcd.exchange(lambda number: Txn(number, (), (Delete(key, end),), (), (ETCDCTL,)))
     (deleted,) = exchange.reply.results
-    shown = list(with_values(etcd, deleted if etcd.line.get("prev-kv") else ()))
-    text = "\n".join([str(len(deleted)), *(f"{kv.key}\n{value}" for kv, value in shown)])
-    document = {"deleted": len(deleted), "prev_kvs": [key_document(*pair) for pair in shown]}
-    fields = field_lines({"Deleted": len(deleted)}) + "".join(key_fields(*pair, "Prev") for pair in shown)
+    pairs = list(with_values(etcd, deleted if etcd.line.get("prev-kv") else ()))
+    text = "\n".join([str(len(deleted)), *(f"{kv.key}\n{value}" for kv, value in pairs)])
+    document = {"deleted": len(deleted), "prev_kvs": [key_document(*pair) for pair in pairs]}
+    fields = format_fields({"Deleted": len(deleted)}) + "".join(key_fields(*pair, "Prev") for pair in pairs)
     print_reply(etcd, exchange.header, exchange.reply.revision, text, without_empty(document), fields)
 
 
@@ -126,21 +126,21 @@ def watch(etcd: Connection, words: list[str]) -> Outcome:
         etcd.print(f"watch was canceled ({message.why if message else 'etcdserver: no leader'})", 2)
         etcd.print("Error: watch is canceled by the server", 2)
         return CANCELED_STATUS
-    if etcd.call.host.log is not None and etcd.world.now >= etcd.call.task.began + WATCH_IN_POD:
-        etcd.print(ENDED_IN_POD, 2)
+    if etcd.call.host.log is not None and etcd.world.now >= etcd.call.task.began + POD_WATCH_TIMEOUT:
+        etcd.print(POD_WATCH_ENDED_MESSAGE, 2)
         return 0
     return Pause(0 if stream.unread else WATCH_PERIOD, etcd.session)
 
 
 def parse_range(etcd: Connection, words: list[str], command: str) -> tuple[str, str]:
     """Return the first key and the `end` of a request. Raises ToolError."""
-    is_prefix, is_open = etcd.line.get("prefix"), etcd.line.get("from-key")
+    is_prefix, is_from_key = etcd.line.get("prefix"), etcd.line.get("from-key")
     if not words:
         raise UsageError(f"{command} command needs one argument as key and an optional argument as range_end")
-    if is_prefix and is_open:
+    if is_prefix and is_from_key:
         raise UsageError("`--prefix` and `--from-key` cannot be set at the same time, choose one")
     key, end, *_ = *words, ""
-    if is_prefix or is_open:
+    if is_prefix or is_from_key:
         if len(words) > 1:
             raise UsageError(
                 "too many arguments, only accept one argument when `--prefix` or `--from-key` is set"
@@ -166,7 +166,7 @@ def print_reply(
             etcd.print(to_json(document if "Header" in document else {"header": head, **document}))
         case "fields":
             names = "ClusterID", "MemberID", "Revision", "RaftTerm"
-            etcd.print((field_lines(dict(zip(names, head.values(), strict=True))) + fields).rstrip("\n"))
+            etcd.print((format_fields(dict(zip(names, head.values(), strict=True))) + fields).rstrip("\n"))
         case _:
             etcd.print(text)
 
@@ -189,20 +189,20 @@ def print_events(etcd: Connection, header: Header, response: WatchResponse) -> N
         documents.append(without_empty(document))
         lines += current.key, value
         fields += key_fields(current, value)
-    whole = {"Header": header_document(header, response.revision), "Events": documents}
+    body = {"Header": header_document(header, response.revision), "Events": documents}
     flags = {"CompactRevision": 0, "Canceled": False, "Created": False}
-    print_reply(etcd, header, response.revision, "\n".join(lines), {**whole, **flags}, fields)
+    print_reply(etcd, header, response.revision, "\n".join(lines), {**body, **flags}, fields)
 
 
 def with_values(etcd: Connection, key_values: Sequence[KeyValue]) -> Iterator[tuple[KeyValue, str]]:
     """Yield keys with the text of their values, until the output is full."""
     size = 0
-    for index, found in enumerate(key_values):
+    for index, key_value in enumerate(key_values):
         if is_output_full(etcd, size, len(key_values) - index):
             return
-        value = "" if etcd.line.get("keys-only") else value_text(found)
-        size += len(found.key) + len(value)
-        yield found, value
+        value = "" if etcd.line.get("keys-only") else value_text(key_value)
+        size += len(key_value.key) + len(value)
+        yield key_value, value
 
 
 def is_output_full(etcd: Connection, size: int, keys_left: int) -> bool:
@@ -213,7 +213,7 @@ def is_output_full(etcd: Connection, size: int, keys_left: int) -> bool:
 
 
 def value_text(found: KeyValue) -> str:
-    text = indented(decode(found)) if isinstance(found.value, dict) else found.value or ""
+    text = format_json(decode(found)) if isinstance(found.value, dict) else found.value or ""
     charge_bytes(len(text))
     return text
 
@@ -232,4 +232,4 @@ def key_document(found: KeyValue, value: str) -> dict[str, object]:
 def key_fields(found: KeyValue, value: str, prefix: str = "") -> str:
     revisions = {"CreateRevision": found.create_revision, "ModRevision": found.mod_revision}
     fields = {"Key": found.key, **revisions, "Version": found.version, "Value": value, "Lease": 0}
-    return field_lines({prefix + name: field for name, field in fields.items()})
+    return format_fields({prefix + name: field for name, field in fields.items()})

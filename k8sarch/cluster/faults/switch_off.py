@@ -25,7 +25,7 @@ class SwitchOff(Fault):
 
     def check(self, world: World) -> None:
         if not self.machines(world):
-            known = sorted(
+            programs = sorted(
                 {
                     name
                     for machine in world.machines.values()
@@ -34,7 +34,7 @@ class SwitchOff(Fault):
                     if name not in NOT_KILLABLE
                 }
             )
-            raise FaultError(f"No machine runs {self.process!r}; there are {', '.join(known)}.")
+            raise FaultError(f"No machine runs {self.process!r}; there are {', '.join(programs)}.")
 
     def machines(self, world: World) -> list[Machine]:
         """Return the machines of the cluster that have the program."""

@@ -74,8 +74,8 @@ class MachineCameUp(Fact):
     without: tuple[str, ...] = ()
 
     def describe(self) -> str:
-        but = f", but not {' and '.join(self.without)}" if self.without else ""
-        return f"{self.machine} has power and starts its processes{but}"
+        except_text = f", but not {' and '.join(self.without)}" if self.without else ""
+        return f"{self.machine} has power and starts its processes{except_text}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,8 +108,8 @@ class Switched(Fact):
     is_on: bool
 
     def describe(self) -> str:
-        what = f"the {self.part} controller" if self.part else self.process
-        return f"{what} is switched {'on' if self.is_on else 'off'} on every machine"
+        subject = f"the {self.part} controller" if self.part else self.process
+        return f"{subject} is switched {'on' if self.is_on else 'off'} on every machine"
 
 
 @dataclass(frozen=True, slots=True)
@@ -184,8 +184,8 @@ class ProcessStopped(Fact):
     def describe(self) -> str:
         if self.is_held or not self.exit_code:
             return f"{self.process} on {self.machine} stopped"
-        how = "was killed" if self.exit_code == KILLED else f"exited with code {self.exit_code}"
-        return f"{self.process} on {self.machine} {how}"
+        outcome = "was killed" if self.exit_code == KILLED else f"exited with code {self.exit_code}"
+        return f"{self.process} on {self.machine} {outcome}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -244,8 +244,12 @@ class TerminalPrinted(Fact):
 
     def describe(self) -> str:
         program = self.line.partition(" ")[0]
-        first, _, more = self.text.partition("\n")
-        return f"{program} printed: {first}{' …' if more else ''}" if first else f"{program} printed nothing"
+        first_line, _, other_lines = self.text.partition("\n")
+        return (
+            f"{program} printed: {first_line}{' …' if other_lines else ''}"
+            if first_line
+            else f"{program} printed nothing"
+        )
 
 
 @dataclass(frozen=True, slots=True)

@@ -23,7 +23,7 @@ from .clock import Instant
 Causes = tuple[int, ...]  # numbers of the changes that led to a change, the most important first
 
 BECAUSE_MAX = 4
-ROUTINE_KEPT = 2_000  # about eight minutes of a quiet cluster: longer than etcd keeps its revisions
+ROUTINE_COUNT_MAX = 2_000  # about eight minutes of a quiet cluster: longer than etcd keeps its revisions
 DECISIONS_KEPT = 20_000
 # Characters of the changes as serialized for the digest. In memory they take about half of that, because
 # documents share most of their content. The limit covers about three hours of a cluster in which something
@@ -159,7 +159,7 @@ class Journal:
         if change.fact.routine:
             self.routine.append(change.number)
             self.routine_size += change.size
-            while len(self.routine) > ROUTINE_KEPT or self.routine_size > ROUTINE_SIZE_MAX:
+            while len(self.routine) > ROUTINE_COUNT_MAX or self.routine_size > ROUTINE_SIZE_MAX:
                 number = self.routine.popleft()
                 self.routine_size -= (self.cited.get(number) or kept.pop(number)).size
         else:

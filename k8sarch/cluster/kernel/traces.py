@@ -6,7 +6,7 @@ No decision reads them, and they are not in the journal, so they do not change t
 from collections import deque
 from typing import Any
 
-TRACES_KEPT = 8
+TRACES_MAX = 8
 
 
 class Traces:
@@ -17,5 +17,5 @@ class Traces:
     def __init__(self) -> None:
         self.command = 0  # the change of the last command; 0 if a colleague gave it
         self.typed: Any = None  # the last `Trace` (cni/traces.py) that a person caused with curl or wget
-        self.failed: deque[Any] = deque(maxlen=TRACES_KEPT)  # a `Trace` of each failed request of a visitor
-        self.api: deque[Any] = deque(maxlen=TRACES_KEPT)  # see apiserver/audit.py
+        self.failed: deque[Any] = deque(maxlen=TRACES_MAX)  # a `Trace` of each failed request of a visitor
+        self.api: deque[Any] = deque(maxlen=TRACES_MAX)  # see apiserver/audit.py

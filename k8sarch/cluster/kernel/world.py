@@ -47,7 +47,7 @@ class Route:
 
 # A message in transit: sender, to, message, via, when it was sent, its route, and the sending process if the
 # message belongs to an open connection.
-Parcel = tuple[str, str, object, str | None, Instant, Route, Component | None]
+MessageInTransit = tuple[str, str, object, str | None, Instant, Route, Component | None]
 # A recorded message: sent, arrived, sender, to, message, outcome ("done", "refused" or "lost"), causes.
 WireRecord = tuple[Instant, Instant, str, str, object, str, Causes]
 
@@ -133,7 +133,7 @@ class World:
         self.records_heartbeats = True
         self.routes: dict[tuple[str, str, str | None], Route] = {}  # (sender, to, via) → route, cached
         # (sender, to) → messages that an open connection retransmits when its route works again
-        self.held: dict[tuple[str, str], list[tuple[Parcel, Causes]]] = {}
+        self.held: dict[tuple[str, str], list[tuple[MessageInTransit, Causes]]] = {}
         self.quiescence: Quiescence | None = None
         self.traces = Traces()
         # Until then, the system pods of an installed cluster come up as if they had been running for a long
@@ -344,7 +344,7 @@ class World:
             and route.hop_process in route.at_hop
         )
 
-    def arrive(self, parcel: Parcel) -> None:
+    def arrive(self, parcel: MessageInTransit) -> None:
         """Deliver a message at the end of its route."""
         sender, to, message, via, _, route, _ = parcel
         component = route.at_target.get(route.target_process)
@@ -363,7 +363,7 @@ class World:
         else:
             self.deliver(parcel)
 
-    def deliver(self, parcel: Parcel) -> None:
+    def deliver(self, parcel: MessageInTransit) -> None:
         """Give a message to its process. It has arrived, so the state of the network no longer matters."""
         sender, to, message, via, sent, route, owner = parcel
         component = route.at_target[route.target_process]
@@ -380,7 +380,7 @@ class World:
                 self.wire.append((sent, self.now, sender, to, message, "done", self.because))
             component.receive(message, sender)
 
-    def handle_cut(self, parcel: Parcel, because: Causes) -> None:
+    def handle_cut(self, parcel: MessageInTransit, because: Causes) -> None:
         """Handle a message whose route is cut: drop it, or keep it for a retransmission if it belongs to an
         open connection."""
         self.record_loss(parcel, "lost", because)
@@ -403,7 +403,7 @@ class World:
                 if owner is not None and owner.alive != DEAD and to in owner.connections:
                     self.post(sender, to, message, because, via)
 
-    def record_loss(self, parcel: Parcel, outcome: str, because: Causes) -> None:
+    def record_loss(self, parcel: MessageInTransit, outcome: str, because: Causes) -> None:
         """Add a message that did not arrive to `wire`, if messages are being recorded."""
         if self.wire is not None:
             sender, to, message, _, sent, route, _ = parcel

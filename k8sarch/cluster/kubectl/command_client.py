@@ -51,8 +51,8 @@ class CommandClient(Client):
         timeout: Duration,
     ) -> None:
         """Send a request. The methods for each verb call this one."""
-        writing = {"tracksFields": True, "fieldManager": self.verb.manager} if verb in WRITES else {}
-        options = {**writing, **(options or {}), **self.identity}
+        write_options = {"tracksFields": True, "fieldManager": self.verb.manager} if verb in WRITES else {}
+        options = {**write_options, **(options or {}), **self.identity}
         request = Request(0, verb, resource, namespace, name, subresource, body, options)
         logged = LoggedRequest(request, self.verb.terminal.now, self.config.url)
         if self.error:
@@ -111,7 +111,7 @@ class CommandClient(Client):
         return None if self.error else self.client.server
 
 
-class HungUp(Client):
+class DisconnectedClient(Client):
     """The client of an interrupted command. It sends nothing."""
 
     def __init__(self) -> None:

@@ -41,13 +41,13 @@ class CreatingVerb(Verb):
 
     def prepare(self) -> None:
         super().prepare()
-        asked = self.arguments.flags.get("validate", "strict")
-        if BOOLEANS.get(asked, asked) not in VALIDATIONS:
+        mode = self.arguments.flags.get("validate", "strict")
+        if BOOLEANS.get(mode, mode) not in VALIDATIONS:
             raise UsageError(
-                f'error: invalid - validate option "{asked}"; must be one of: strict (or true), warn, '
+                f'error: invalid - validate option "{mode}"; must be one of: strict (or true), warn, '
                 "ignore (or false)"
             )
-        self.validation = VALIDATIONS[BOOLEANS.get(asked, asked)]
+        self.validation = VALIDATIONS[BOOLEANS.get(mode, mode)]
 
     @property
     def write_options(self) -> Options:
@@ -55,7 +55,7 @@ class CreatingVerb(Verb):
 
     def send_each(self, send: Callable[[Reference], None], targets: Sequence[Reference]) -> None:
         """Call `send(target)` for each object, as soon as the requests for the previous one are done."""
-        self.waiting = tuple((send, each) for each in targets)
+        self.waiting = tuple((send, target) for target in targets)
         self.pending += 1
         self.request_done()
 
@@ -66,7 +66,7 @@ class CreatingVerb(Verb):
                 send(target)
         super().request_done()
 
-    def overridden(self, document: Document) -> Document:
+    def apply_overrides(self, document: Document) -> Document:
         """Return an object with the changes of --overrides. Raises UsageError."""
         flags, kind = self.arguments.flags, document["kind"]
         patch_type = flags.get("override-type", "merge")
@@ -91,7 +91,7 @@ class CreatingVerb(Verb):
         namespace = get(document, "metadata.namespace") or self.namespace_for(kind)
         with self.printing():
             if self.dry_run == "client" or self.arguments.has("save-config"):
-                document = as_go_writes(document)
+                document = add_go_empty_fields(document)
             self.create(
                 Reference(kind, get(document, "metadata.name", ""), namespace, "", document), operation, then
             )
@@ -111,7 +111,7 @@ class CreatingVerb(Verb):
         return self.recorded(with_last_applied(document) if self.arguments.has("save-config") else document)
 
 
-def as_go_writes(document: Document) -> Document:
+def add_go_empty_fields(document: Document) -> Document:
     """Add the empty fields that Go writes to a manifest."""
     result = {"metadata": {}, **document}
     kind = document.get("kind", "")
@@ -121,21 +121,22 @@ def as_go_writes(document: Document) -> Document:
     if kind == "Deployment" and isinstance(result["spec"], dict):
         result["spec"] = {"strategy": {}, **result["spec"]}
     charge_values(result, 1)
-    return filled(result)
+    return add_nested_empty_fields(result)
 
 
-def filled(value: Any) -> Any:
+def add_nested_empty_fields(value: Any) -> Any:
     """Add the empty fields that Go writes to each container and each template in a value."""
     if isinstance(value, list):
-        return [filled(each) for each in value]
+        return [add_nested_empty_fields(item) for item in value]
     if not isinstance(value, dict):
         return value
-    found = {key: filled(each) for key, each in value.items()}
-    if isinstance(found.get("containers"), list):
-        found["containers"] = [
-            {"resources": {}, **each} if isinstance(each, dict) else each for each in found["containers"]
+    result = {key: add_nested_empty_fields(item) for key, item in value.items()}
+    if isinstance(result.get("containers"), list):
+        result["containers"] = [
+            {"resources": {}, **container} if isinstance(container, dict) else container
+            for container in result["containers"]
         ]
     for part in ("template", "jobTemplate"):
-        if isinstance(found.get(part), dict):
-            found[part] = {"metadata": {}, **found[part]}
-    return found
+        if isinstance(result.get(part), dict):
+            result[part] = {"metadata": {}, **result[part]}
+    return result

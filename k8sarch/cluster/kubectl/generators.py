@@ -14,7 +14,7 @@ from ..api.document import Document, replaced
 from ..api.role_validation import RBAC
 from ..api.validation import config_key_name_problems
 from .key_values import encoded, name_hash
-from .parser import Arguments, UsageError, int_or_string, kind_named
+from .parser import Arguments, UsageError, int_or_string, resolve_kind
 
 DOCKER_SERVER = "https://index.docker.io/v1/"
 RESOURCE_VERBS = (
@@ -59,7 +59,7 @@ def container_of(image: str, arguments: Arguments, name: str = "") -> Document:
 
 
 def deployment(name: str, arguments: Arguments) -> Document:
-    images = arguments.separated("image")
+    images = arguments.comma_values("image")
     if len(images) > 1 and arguments.command:
         raise UsageError("error: cannot specify multiple --image options and command")
     replicas = arguments.number("replicas")
@@ -183,7 +183,7 @@ def service_of(type_: str) -> Generator:
         spec: Document = {"selector": labels, "type": type_}
         if type_ == "ExternalName":
             spec["externalName"] = required(arguments, "external-name")
-        for pair in arguments.separated("tcp"):
+        for pair in arguments.comma_values("tcp"):
             port, _, target = pair.partition(":")
             if not port.isdecimal() or len(port) > 5:
                 raise UsageError(f"error: invalid port format: {pair}")
@@ -213,9 +213,9 @@ def role_of(kind: str) -> Generator:
     """The generator for Roles or ClusterRoles."""
 
     def role(name: str, arguments: Arguments) -> Document:
-        verbs, resources = arguments.separated("verb"), arguments.separated("resource")
-        urls = arguments.separated("non-resource-url")
-        if labels := pairs(arguments.separated("aggregation-rule"), "aggregation rule"):
+        verbs, resources = arguments.comma_values("verb"), arguments.comma_values("resource")
+        urls = arguments.comma_values("non-resource-url")
+        if labels := pairs(arguments.comma_values("aggregation-rule"), "aggregation rule"):
             rule = {"clusterRoleSelectors": [{"matchLabels": labels}]}
             return document(f"{RBAC}/v1", kind, name, aggregationRule=rule, rules=None)
         if not verbs:
@@ -253,7 +253,7 @@ def rule_resource(text: str) -> tuple[str, str]:
     word, slash, part = text.partition("/")
     plural, _, group = word.partition(".")
     if plural not in ("*", "users", "groups"):  # these are in no discovery document
-        kind = kind_named(word)
+        kind = resolve_kind(word)
         plural, group = kind.plural.partition(".")[0], kind.group()
     return group, f"{plural}{slash}{part}"
 
@@ -296,8 +296,8 @@ def binding_of(kind: str) -> Generator:
 
 
 def quota(name: str, arguments: Arguments) -> Document:
-    hard = pairs(arguments.separated("hard"), "--hard")
-    spec = {"hard": hard, "scopes": arguments.separated("scopes")}
+    hard = pairs(arguments.comma_values("hard"), "--hard")
+    spec = {"hard": hard, "scopes": arguments.comma_values("scopes")}
     return document("v1", "ResourceQuota", name, spec={key: value for key, value in spec.items() if value})
 
 
@@ -308,7 +308,7 @@ def disruption_budget(name: str, arguments: Arguments) -> Document:
             bounds[field] = int_or_string(arguments.flags[flag])
     if len(bounds) != 1:
         raise UsageError("error: one of min-available or max-unavailable must be specified")
-    selector = {"matchLabels": pairs(arguments.separated("selector"), "selector")}
+    selector = {"matchLabels": pairs(arguments.comma_values("selector"), "selector")}
     required(arguments, "selector")
     return document("policy/v1", "PodDisruptionBudget", name, spec={**bounds, "selector": selector})
 

@@ -71,10 +71,10 @@ def parse_template(template: str) -> list[Node]:
             block, outer, depth = blocks[-1]
             nodes = block.otherwise
             if len(tokens) > 1:  # `else if` shares the end of its block
-                nodes.append(node_of(tokens[1:]))
+                nodes.append(parse_node(tokens[1:]))
                 blocks[-1], nodes = (nodes[-1], outer, depth + 1), nodes[-1].body
         elif tokens:
-            nodes.append(node_of(tokens))
+            nodes.append(parse_node(tokens))
             if word in BLOCKS:
                 blocks.append((nodes[-1], nodes, blocks[-1][2] + 1 if blocks else 1))
                 nodes = nodes[-1].body
@@ -87,33 +87,33 @@ def parse_template(template: str) -> list[Node]:
 
 def pieces(template: str) -> list[tuple[str, list[str]]]:
     """Return each text, with the tokens of the action that follows it."""
-    found: list[tuple[str, list[str]]] = []
-    place, trims = 0, False
+    parts: list[tuple[str, list[str]]] = []
+    position, trims = 0, False
     while True:
-        start = template.find("{{", place)
-        text = template[place:] if start < 0 else template[place:start]
+        start = template.find("{{", position)
+        text = template[position:] if start < 0 else template[position:start]
         text = text.lstrip() if trims else text
         if start < 0:
-            return [*found, (text, [])]
+            return [*parts, (text, [])]
         action = ACTION.match(template, start)
         if action is None:
             raise Invalid("unclosed action")
         tokens = [] if action[2].strip().startswith("/*") else TOKEN.findall(action[2])
-        found.append((text.rstrip() if action[1] else text, tokens))
-        place, trims = action.end(), bool(action[3])
+        parts.append((text.rstrip() if action[1] else text, tokens))
+        position, trims = action.end(), bool(action[3])
 
 
-def node_of(tokens: list[str]) -> Node:
+def parse_node(tokens: list[str]) -> Node:
     kind, rest = (tokens[0], tokens[1:]) if tokens[0] in BLOCKS else ("print", tokens)
-    sign = next((place for place, token in enumerate(rest[:4]) if token in (":=", "=")), -1)
-    names, waiting = rest[: max(sign, 0) : 2], rest[sign + 1 :][::-1]
-    pipeline = pipeline_of(waiting, 0)
-    if waiting:
+    assignment_index = next((index for index, token in enumerate(rest[:4]) if token in (":=", "=")), -1)
+    names, remaining = rest[: max(assignment_index, 0) : 2], rest[assignment_index + 1 :][::-1]
+    pipeline = parse_pipeline(remaining, 0)
+    if remaining:
         raise Invalid("unexpected right paren")
     return Node(kind, pipeline, names, [], [])
 
 
-def pipeline_of(waiting: list[str], depth: int) -> Pipeline:
+def parse_pipeline(waiting: list[str], depth: int) -> Pipeline:
     """Take tokens from the end of `waiting`, up to a closing parenthesis."""
     if depth > DEPTH_MAX:
         raise Invalid("max expression depth exceeded")
@@ -123,18 +123,18 @@ def pipeline_of(waiting: list[str], depth: int) -> Pipeline:
         if token == "|":
             commands.append([])
         elif token == "(":
-            inner = pipeline_of(waiting, depth + 1)
+            inner = parse_pipeline(waiting, depth + 1)
             if not waiting:
                 raise Invalid("unclosed left paren")
             commands[-1].append(Term("pipeline", inner, tuple(waiting.pop().split(".")[1:])))
         else:
-            commands[-1].append(term_of(token))
+            commands[-1].append(parse_term(token))
     if not all(commands):
         raise Invalid("missing value for command")
     return commands
 
 
-def term_of(token: str) -> Term:
+def parse_term(token: str) -> Term:
     if token in FUNCTIONS:
         return Term("function", token)
     if token in CONSTANTS:
@@ -154,7 +154,7 @@ def term_of(token: str) -> Term:
         raise Invalid(f'function "{token}" not defined') from None
 
 
-def rendered(nodes: list[Node], document: Any) -> str:
+def render(nodes: list[Node], document: Any) -> str:
     """Fill in a template. Raises Invalid, TooExpensive."""
     return run(nodes, {".": document, "$": document})
 
@@ -191,19 +191,19 @@ def entries_of(value: Any) -> list[tuple[Any, Any]]:
 
 
 def evaluated(pipeline: Pipeline, variables: dict[str, Any]) -> Any:
-    passed: list[Any] = []
+    piped: list[Any] = []
     for first, *rest in pipeline:
         charge(3 + 2 * len(rest))
         if first.kind == "function":
-            passed = [called(first.value, [*(value_of(each, variables) for each in rest), *passed])]
-        elif rest or passed:
+            piped = [called(first.value, [*(evaluate_term(term, variables) for term in rest), *piped])]
+        elif rest or piped:
             raise Invalid("can't give argument to non-function")
         else:
-            passed = [value_of(first, variables)]
-    return passed[0]
+            piped = [evaluate_term(first, variables)]
+    return piped[0]
 
 
-def value_of(term: Term, variables: dict[str, Any]) -> Any:
+def evaluate_term(term: Term, variables: dict[str, Any]) -> Any:
     if term.kind == "constant":
         return term.value
     if term.kind == "function":
@@ -220,7 +220,7 @@ def value_of(term: Term, variables: dict[str, Any]) -> Any:
 
 
 def called(name: str, arguments: list[Any]) -> Any:
-    charge_bytes(sum(len(each) for each in arguments if isinstance(each, str)))
+    charge_bytes(sum(len(argument) for argument in arguments if isinstance(argument, str)))
     try:
         return FUNCTIONS[name](*arguments)
     except IndexError:
@@ -256,26 +256,26 @@ def compared(operator: Callable[[Any, Any], bool], first: Any, second: Any) -> b
 
 def printf(form: str, *values: Any) -> str:
     charge(form.count("%"))
-    waiting = list(values[::-1])
+    remaining = list(values[::-1])
 
-    def filled(found: re.Match[str]) -> str:
-        if found[3] == "%":
+    def format_verb(match: re.Match[str]) -> str:
+        if match[3] == "%":
             return "%"
-        text = go_text(waiting.pop()) if waiting else f"%!{found[3]}(MISSING)"
-        text, width = orjson.dumps(text).decode() if found[3] == "q" else text, int(found[2] or 0)
+        text = go_text(remaining.pop()) if remaining else f"%!{match[3]}(MISSING)"
+        text, width = orjson.dumps(text).decode() if match[3] == "q" else text, int(match[2] or 0)
         charge(2 + width // 100)
-        return text.ljust(width) if found[1] else text.rjust(width)
+        return text.ljust(width) if match[1] else text.rjust(width)
 
-    return PRINT_VERB.sub(filled, form)
+    return PRINT_VERB.sub(format_verb, form)
 
 
 FUNCTIONS: dict[str, Callable[..., Any]] = {
-    "and": lambda *values: next((each for each in values if not each), values[-1]),
-    "or": lambda *values: next((each for each in values if each), values[-1]),
+    "and": lambda *values: next((value for value in values if not value), values[-1]),
+    "or": lambda *values: next((value for value in values if value), values[-1]),
     "not": lambda value: not value,
     "eq": equals,
     "ne": lambda first, second: not equals(first, second),
-    **{each.__name__: partial(compared, each) for each in (lt, le, gt, ge)},
+    **{operator.__name__: partial(compared, operator) for operator in (lt, le, gt, ge)},
     "len": len,
     "index": index,
     "slice": lambda value, start=None, end=None: value[start:end],

@@ -27,7 +27,7 @@ from ..kernel.tls import Endpoint, TLSError
 from ..shell.task import Task
 from .parser import Arguments, UsageError
 
-DEFAULT = Endpoint("localhost", 8080, scheme="http")
+DEFAULT_ENDPOINT = Endpoint("localhost", 8080, scheme="http")
 FILES_MAX = 8
 
 
@@ -47,17 +47,19 @@ class ConfigFiles:
 
     def __init__(self, files: Files, task: Task, explicit: str = "", may_create: bool = False) -> None:
         self.files, self.folder = files, task.folder
-        listed = task.variables.get("KUBECONFIG", "") if "KUBECONFIG" in task.exported else ""
-        names = [explicit] if explicit else list(filter(None, listed.split(":", FILES_MAX)))
+        path_list = task.variables.get("KUBECONFIG", "") if "KUBECONFIG" in task.exported else ""
+        names = [explicit] if explicit else list(filter(None, path_list.split(":", FILES_MAX)))
         paths = [self.absolute(name) for name in names or [f"{task.variables.get('HOME', '')}/.kube/config"]]
         with reporting_errors():
-            found = {path: read_kubeconfig(files, path) for path in paths if files.exists(path)}
-        if explicit and not found and not may_create:
+            configs = {path: read_kubeconfig(files, path) for path in paths if files.exists(path)}
+        if explicit and not configs and not may_create:
             raise UsageError(f"error: stat {explicit}: no such file or directory")
-        self.contents = found or {paths[-1]: Kubeconfig()}
+        self.contents = configs or {paths[-1]: Kubeconfig()}
         self.path = next(iter(self.contents))  # gets new entries
-        self.merged = Kubeconfig(current=next((each.current for each in found.values() if each.current), ""))
-        for config in found.values():
+        self.merged = Kubeconfig(
+            current=next((config.current for config in configs.values() if config.current), "")
+        )
+        for config in configs.values():
             for section in SECTIONS:
                 entries = config.entries(section) | self.merged.entries(section)
                 self.merged = self.merged.with_entries(section, entries)
@@ -69,7 +71,7 @@ class ConfigFiles:
     def path_of(self, section: str, name: str) -> str:
         """Return the file that has an entry, or would get it."""
         return next(
-            (path for path, each in self.contents.items() if name in each.entries(section)), self.path
+            (path for path, config in self.contents.items() if name in config.entries(section)), self.path
         )
 
     def context_for(self, arguments: Arguments) -> Document:
@@ -81,29 +83,29 @@ class ConfigFiles:
                 raise UsageError(f'error: context "{name}" does not exist')
             raise UsageError(f"Error in configuration: context was not found for specified context: {name}")
         context = dict(config.contexts.get(name, {}))
-        for section, what in (("cluster", "cluster"), ("user", "auth info")):
+        for section, label in (("cluster", "cluster"), ("user", "auth info")):
             # In `create rolebinding` and `set subject`, --user names a subject.
             if flags.get(section) and not (
                 section == "user" and arguments.path.endswith(("binding", "subject"))
             ):
                 if flags[section] not in config.entries(section):
-                    raise UsageError(f'error: {what} "{flags[section]}" does not exist')
+                    raise UsageError(f'error: {label} "{flags[section]}" does not exist')
                 context[section] = flags[section]
         return context
 
     def endpoint(self, context: Document, arguments: Arguments) -> Endpoint:
         """Return the server and the credentials of a command. Raises UsageError."""
         flags = arguments.flags
-        given: Document = {name: flags[name] for name in ("server", "token") if flags.get(name)}
-        given |= {name: self.absolute(flags[name]) for name in FILE_FIELDS if flags.get(name)}
+        overrides: Document = {name: flags[name] for name in ("server", "token") if flags.get(name)}
+        overrides |= {name: self.absolute(flags[name]) for name in FILE_FIELDS if flags.get(name)}
         if arguments.has(INSECURE):
-            given[INSECURE] = True
+            overrides[INSECURE] = True
         config = self.in_cluster or self.merged
-        if not (config.clusters.get(context.get("cluster", ""), {}) | given).get("server"):
-            return DEFAULT
+        if not (config.clusters.get(context.get("cluster", ""), {}) | overrides).get("server"):
+            return DEFAULT_ENDPOINT
         path = self.path_of("user", context.get("user", ""))
         with reporting_errors():
-            endpoint = endpoint_of(self.files, path, config, context, given)
+            endpoint = endpoint_of(self.files, path, config, context, overrides)
         if endpoint.scheme == "https" and not endpoint.certificate and not endpoint.token:
             raise UsageError("Please enter Username: error: EOF")
         return endpoint
@@ -112,14 +114,16 @@ class ConfigFiles:
         """Write an entry, or delete it. Raises UsageError."""
         path = self.path_of(section, name)
         entries = {**self.contents[path].entries(section), name: fields}
-        kept = {key: value for key, value in entries.items() if value is not None}
-        self.write(path, self.contents[path].with_entries(section, kept))
+        remaining = {key: value for key, value in entries.items() if value is not None}
+        self.write(path, self.contents[path].with_entries(section, remaining))
 
     def set_current(self, name: str) -> None:
         self.write(self.path, self.contents[self.path]._replace(current=name))
 
     def write(self, path: str, config: Kubeconfig) -> None:
-        charge(sum(20 * (3 + len(each)) for section in SECTIONS for each in config.entries(section).values()))
+        charge(
+            sum(20 * (3 + len(fields)) for section in SECTIONS for fields in config.entries(section).values())
+        )
         try:
             text = dump_yaml(config.document())
             with reporting_errors():

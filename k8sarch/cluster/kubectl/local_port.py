@@ -31,12 +31,12 @@ class LocalRequest:
         self.terminal.after(0, self.resume)
 
 
-def is_free(port: int, terminal: Terminal) -> bool:
+def is_port_free(port: int, terminal: Terminal) -> bool:
     """Return whether no command listens on a port."""
     return not any(port in verb.ports for verb in terminal.running)
 
 
-def reply_from(response: str) -> HttpResponse:
+def parse_http_response(response: str) -> HttpResponse:
     """Parse an HTTP response."""
     head, _, text = response.partition("\r\n\r\n")
     return HttpResponse(int(head.split()[1]), text)

@@ -50,11 +50,11 @@ class OutputFormat:
 
     def __init__(self, arguments: Arguments, more: tuple[str, ...] = ()) -> None:
         flags = arguments.flags
-        given = flags.get("output") or ("go-template" if flags.get("template") else "")
-        self.name, _, text = given.partition("=")
+        value = flags.get("output") or ("go-template" if flags.get("template") else "")
+        self.name, _, text = value.partition("=")
         if self.name and self.name not in (*FORMATS, *more):
             raise UsageError(
-                f'error: unable to match a printer suitable for the output format "{given}", '
+                f'error: unable to match a printer suitable for the output format "{value}", '
                 f"allowed formats are: {','.join(sorted((*FORMATS, *more)))}"
             )
         self.shows_managed_fields = arguments.has("show-managed-fields")
@@ -85,38 +85,43 @@ class OutputFormat:
         """Format one object, or a List of them. Raises UsageError if a template cannot be filled in."""
         if self.name in DOCUMENTS:
             if not self.shows_managed_fields:
-                documents = [without(each, MANAGED_FIELDS) for each in documents]
+                documents = [without(document, MANAGED_FIELDS) for document in documents]
             return document_text(documents, is_single, self.name)
-        whole = {"apiVersion": "v1", "kind": "List", "items": documents, "metadata": {"resourceVersion": ""}}
-        value = documents[0] if is_single else whole
+        list_document = {
+            "apiVersion": "v1",
+            "kind": "List",
+            "items": documents,
+            "metadata": {"resourceVersion": ""},
+        }
+        value = documents[0] if is_single else list_document
         if self.name == "jsonpath-as-json":
             paths = [node.value for node in self.jsonpath if node.kind != "text"]
             return "\n".join(json_text(jsonpath.values_at(path, value)) for path in paths)
         if self.name not in GO_TEMPLATES:
-            if problem := index_problem(self.jsonpath, value):
+            if problem := find_index_error(self.jsonpath, value):
                 raise UsageError(
                     f"error: error executing jsonpath {go_json(self.text)}: Error executing template: "
                     f"{problem}. Printing more information for debugging the template:\n"
                     f"\ttemplate was:\n\t\t{self.text}\n"
                     f"\tobject given to jsonpath engine was:\n\t\t{go_json(value)[:SHOWN_MAX]}"
                 )
-            return Fragment(jsonpath.rendered(self.jsonpath, value))
+            return Fragment(jsonpath.render_template(self.jsonpath, value))
         try:
-            return Fragment(go_template.rendered(self.go_template, value))
+            return Fragment(go_template.render(self.go_template, value))
         except go_template.Invalid as error:
             raise UsageError(f'error: error executing template "{self.text}": {error}') from error
 
 
-def index_problem(nodes: Sequence[jsonpath.Node], value: Any) -> str:
+def find_index_error(nodes: Sequence[jsonpath.Node], value: Any) -> str:
     """Return why a template cannot be filled in, or "". A key may be missing, but not the item of a list."""
     for node in nodes:
-        for place, (kind, index) in enumerate(node.value if node.kind != "text" else ()):
-            for found in jsonpath.values_at(node.value[:place], value) if kind == "index" else ():
-                if isinstance(found, dict):
+        for position, (kind, index) in enumerate(node.value if node.kind != "text" else ()):
+            for container in jsonpath.values_at(node.value[:position], value) if kind == "index" else ():
+                if isinstance(container, dict):
                     return "map[string]interface {} is not array or slice"
-                if isinstance(found, list) and not -len(found) <= index < len(found):
-                    return f"array index out of bounds: index {index}, length {len(found)}"
-        for each in jsonpath.values_at(node.value, value) if node.body else ():
-            if problem := index_problem(node.body, each):
+                if isinstance(container, list) and not -len(container) <= index < len(container):
+                    return f"array index out of bounds: index {index}, length {len(container)}"
+        for item in jsonpath.values_at(node.value, value) if node.body else ():
+            if problem := find_index_error(node.body, item):
                 return problem
     return ""

@@ -99,7 +99,7 @@ class Arguments:
         """Return all values of a flag that can be repeated: `--env A=1 --env B=2`."""
         return self.repeated.get(flag, [])
 
-    def separated(self, flag: str) -> list[str]:
+    def comma_values(self, flag: str) -> list[str]:
         """Return the items of a repeatable flag that takes lists: `--verb=get,list --verb=watch`."""
         charge(sum(5 * (1 + value.count(",")) for value in self.values(flag)))
         return [part for value in self.values(flag) for part in value.split(",") if part]
@@ -365,10 +365,12 @@ def parse_flag(word: str, remaining: list[str], path: str) -> tuple[str, str]:
     is_long = word.startswith("--")
     spelling = word.partition("=")[0] if is_long else word[:2]
     attached = word[len(spelling) :]  # "=wide" in --output=wide, "wide" in -owide
-    shown = spelling if is_long else f"'{word[1]}' in {word}"
+    flag_text = spelling if is_long else f"'{word[1]}' in {word}"
     flag = flags_of(path).get(spelling)
     if flag is None:
-        raise UsageError(f"error: unknown {'' if is_long else 'shorthand '}flag: {shown}\n{usage_hint(path)}")
+        raise UsageError(
+            f"error: unknown {'' if is_long else 'shorthand '}flag: {flag_text}\n{usage_hint(path)}"
+        )
     if attached.startswith("="):
         return flag.name, parse_switch(flag, attached[1:], path) if flag.is_switch else attached[1:]
     if flag.implied is not None:
@@ -378,7 +380,7 @@ def parse_flag(word: str, remaining: list[str], path: str) -> tuple[str, str]:
             remaining.append(f"-{attached}")
         return flag.name, flag.implied
     if not attached and not remaining:
-        raise UsageError(f"error: flag needs an argument: {shown}\n{usage_hint(path)}")
+        raise UsageError(f"error: flag needs an argument: {flag_text}\n{usage_hint(path)}")
     return flag.name, attached or remaining.pop()
 
 
@@ -424,9 +426,9 @@ def options_help() -> str:
 
 def format_flags(path: str, names: tuple[str, ...]) -> list[str]:
     """Return those of the flags that a command has, as its help shows them: "-o, --output=…"."""
-    known = flags_of(path)
-    shorthands = {flag.name: f"{spelling}, " for spelling, flag in known.items() if len(spelling) == 2}
-    flags = [known[f"--{name}"] for name in sorted(set(names)) if f"--{name}" in known]
+    by_spelling = flags_of(path)
+    shorthands = {flag.name: f"{spelling}, " for spelling, flag in by_spelling.items() if len(spelling) == 2}
+    flags = [by_spelling[f"--{name}"] for name in sorted(set(names)) if f"--{name}" in by_spelling]
     return [f"{shorthands.get(flag.name, '')}--{flag.name}{'' if flag.is_switch else '=…'}" for flag in flags]
 
 
@@ -464,7 +466,7 @@ def edit_distance(first: str, second: str) -> int:
 DISCOVERED: ContextVar[tuple[type[CustomResource], ...]] = ContextVar("DISCOVERED", default=())
 
 
-def kind_named(word: str) -> type[Resource]:
+def resolve_kind(word: str) -> type[Resource]:
     """Return the kind for a word such as pods, pod, po, Pod, deployments.apps or deployments.v1.apps."""
     wanted = word.lower()
     for kind in (*RESOURCES, *DISCOVERED.get()):
@@ -494,9 +496,9 @@ def kind_of(document: Document, source: str = "STDIN") -> type[Resource]:
     name, version = str(document.get("kind") or ""), str(document.get("apiVersion") or "")
     missing = [f"{field} not set" for field in ("apiVersion", "kind") if not document.get(field)]
     if missing:
-        what = missing[0] if len(missing) == 1 else f"[{', '.join(missing)}]"
+        details = missing[0] if len(missing) == 1 else f"[{', '.join(missing)}]"
         raise UsageError(
-            f'error: error validating "{source}": error validating data: {what}; if you choose to ignore '
+            f'error: error validating "{source}": error validating data: {details}; if you choose to ignore '
             "these errors, turn validation off with --validate=false"
         )
     wanted = name.lower(), version
@@ -523,10 +525,10 @@ def kinds_in_category(name: str) -> list[type[Resource]]:
     return sorted(kinds, key=lambda kind: (issubclass(kind, CustomResource), kind.group(), kind.plural))
 
 
-def kinds_named(word: str) -> list[type[Resource]]:
+def resolve_kinds(word: str) -> list[type[Resource]]:
     """Return the kinds for a word such as `pods`, `pods,svc` or `all`."""
     kinds = [
-        kind for part in word.split(",") for kind in kinds_in_category(part.lower()) or (kind_named(part),)
+        kind for part in word.split(",") for kind in kinds_in_category(part.lower()) or (resolve_kind(part),)
     ]
     return list(dict.fromkeys(kinds))
 
@@ -540,7 +542,7 @@ def parse_targets(words: list[str]) -> list[Target]:
             "   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'"
         )
     has_types = any("/" in word for word in words)
-    kinds = [] if has_types else kinds_named(words[0])
+    kinds = [] if has_types else resolve_kinds(words[0])
     if max(len(kinds), 1) * len(words) > TARGETS_MAX:
         raise UsageError(f"error: a command names at most {TARGETS_MAX} objects")
     if has_types:
@@ -570,4 +572,4 @@ def parse_target(word: str) -> Target:
             if "/" in name
             else "error: arguments in resource/name form must have a single resource and name"
         )
-    return kind_named(kind), name
+    return resolve_kind(kind), name

@@ -36,7 +36,7 @@ class PodVerb(Verb):
         elif kind is Pod:
             self.use(reply.body)
         else:
-            labels = selected_labels(kind, reply.body)
+            labels = pod_selector_text(kind, reply.body)
             if labels:
                 self.list_pods(labels)
             else:
@@ -114,7 +114,7 @@ class PodVerb(Verb):
         else:
             self.print_refusal(reply)
 
-    def container_in(self, pod: Document) -> str:
+    def choose_container(self, pod: Document) -> str:
         """The container that the user named, or the default one of the pod. Returns "" after an error."""
         names = [name for name, _ in containers_of(pod)]
         wanted = self.arguments.flags.get("container")
@@ -127,19 +127,21 @@ class PodVerb(Verb):
         if default in names:
             return default
         if len(names) > 1:
-            listed = [f"{name}{kind}" for name, kind in containers_of(pod)]
-            self.notice(f'Defaulted container "{names[0]}" out of: {", ".join(listed)}')
+            labels = [f"{name}{kind}" for name, kind in containers_of(pod)]
+            self.notice(f'Defaulted container "{names[0]}" out of: {", ".join(labels)}')
         return names[0]
 
 
 def containers_of(pod: Document) -> list[tuple[str, str]]:
     """The names of all containers of a pod, each with kubectl's mark for its type: ("setup", " (init)")."""
     return [
-        (each["name"], suffix) for part, suffix in CONTAINERS.items() for each in pod["spec"].get(part) or ()
+        (container["name"], suffix)
+        for field, suffix in CONTAINERS.items()
+        for container in pod["spec"].get(field) or ()
     ]
 
 
-def selected_labels(kind: type[Resource], document: Document) -> str:
+def pod_selector_text(kind: type[Resource], document: Document) -> str:
     """The selector of the pods that belong to an object, or "" if it has none."""
     selector = get(document, "spec.selector")
     if not selector or issubclass(kind, CustomResource):

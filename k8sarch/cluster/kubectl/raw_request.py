@@ -15,12 +15,12 @@ from ..apiserver.health import HEALTH_PATHS, is_health_path
 from ..apiserver.messages import Request
 from ..apiserver.proxied import PROXY_PATH
 from ..client.client import Reply
-from .local_port import reply_from
+from .local_port import parse_http_response
 from .parser import UsageError, parse_json
 from .verb import REQUEST_TIMEOUT, Verb
 
 METHODS = {"get": "GET", "create": "POST", "replace": "PUT", "delete": "DELETE"}  # by verb
-ROOT = ("/api", "/api/v1", "/apis", *HEALTH_PATHS, "/openapi/v2", "/openapi/v3", "/version")
+ROOT_PATHS = ("/api", "/api/v1", "/apis", *HEALTH_PATHS, "/openapi/v2", "/openapi/v3", "/version")
 
 
 @dataclass(eq=False, slots=True)
@@ -37,9 +37,9 @@ class RawRequest:
         """Send it. `text`: its body. Raises StatusError."""
         content, user = None, self.verb.client.user
         path = target.partition("?")[0]
-        through = PROXY_PATH.fullmatch(target)
+        proxy_match = PROXY_PATH.fullmatch(target)
         if method == "GET":
-            self.known = self.found_by_discovery(path)
+            self.known = self.discover_path(path)
         is_served = path.startswith(("/api/", "/apis/")) or is_health_path(path) or path in REPORTS
         is_plain = self.known is not None or (method == "GET" and not is_served)
         if is_plain:  # find out whether a server answers, and allows the path
@@ -47,9 +47,9 @@ class RawRequest:
             request = Request(0, "get", "", options={"forPath": (path,)})
             self.verb.client.send(request, self.answered, None, self.verb.because, REQUEST_TIMEOUT)
             return
-        if through is not None:
-            content = {"request": f"{method} {through[2] or '/'} HTTP/1.1\r\n\r\n{text}"}
-            method, target = "GET", through[1]
+        if proxy_match is not None:
+            content = {"request": f"{method} {proxy_match[2] or '/'} HTTP/1.1\r\n\r\n{text}"}
+            method, target = "GET", proxy_match[1]
         elif text:
             try:
                 content = parse_json(text)
@@ -61,10 +61,10 @@ class RawRequest:
             raise BadRequest("only kubectl get -w and kubectl logs -f follow something in this terminal")
         self.verb.client.send(request, self.answered, None, self.verb.because, REQUEST_TIMEOUT)
 
-    def found_by_discovery(self, path: str) -> Any:
+    def discover_path(self, path: str) -> Any:
         """Return what a server says about itself at a path, or None."""
         if path == "/":
-            return {"paths": list(ROOT)}
+            return {"paths": list(ROOT_PATHS)}
         try:
             return discovery_document(path, custom=kinds_defined_in(self.verb.terminal.world))
         except NoSuchPath:
@@ -118,7 +118,9 @@ class Raw(Verb):
             self.print_refusal(reply)
         elif isinstance(body, dict):
             is_proxied = "response" in body and "kind" not in body
-            self.output(reply_from(body["response"]).text if is_proxied else orjson.dumps(body).decode())
+            self.output(
+                parse_http_response(body["response"]).text if is_proxied else orjson.dumps(body).decode()
+            )
         else:
             self.output(body.removesuffix("\n"))
         self.end()

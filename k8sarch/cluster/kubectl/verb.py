@@ -26,7 +26,7 @@ from ..client.client import Client, OnReply, Reply
 from ..kernel.clock import Duration, minutes, seconds
 from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget
 from ..kernel.journal import Causes, merge
-from .command_client import CommandClient, HungUp
+from .command_client import CommandClient, DisconnectedClient
 from .kubeconfig import ConfigFiles, identity
 from .local_port import LocalRequest
 from .output import OUTPUT_FLAGS, Notice, OutputFormat, joined
@@ -98,7 +98,7 @@ class Verb:
         context = config.context_for(self.arguments)
         self.namespace = flags.get("namespace") or context.get("namespace") or "default"
         self.verbosity = self.arguments.number("v") or 0
-        self.request_timeout = request_timeout(flags.get("request-timeout", "0"))
+        self.request_timeout = parse_request_timeout(flags.get("request-timeout", "0"))
         self.endpoint = config.endpoint(context, self.arguments)
         options = identity(self.endpoint, self.arguments)
         self.client: Client = CommandClient(self, self.endpoint, options, self.request_timeout)
@@ -170,35 +170,35 @@ class Verb:
                     "arguments as well"
                 )
             self.wanted = self.manifests()
-            if not all(each.name for each in self.wanted):
+            if not all(target.name for target in self.wanted):
                 raise UsageError("error: resource name may not be empty")
             return
         if self.arguments.has("local"):
             raise UsageError("error: you must specify resources by --filename when --local is set.")
-        everywhere = self.arguments.has("all-namespaces")
+        all_namespaces = self.arguments.has("all-namespaces")
         self.wanted = [
-            Reference(kind, name or "", None if everywhere else self.namespace_for(kind))
+            Reference(kind, name or "", None if all_namespaces else self.namespace_for(kind))
             for kind, name in parse_targets(words)
         ]
-        named = [each for each in self.wanted if each.name]
+        named_targets = [target for target in self.wanted if target.name]
         if self.selectors and self.arguments.has("all"):
             raise UsageError("error: cannot set --all and --selector at the same time")
         is_selected = bool(self.selectors) or self.arguments.has("all")
-        if is_selected and named:
+        if is_selected and named_targets:
             raise UsageError("error: name cannot be provided when a selector is specified")
-        if everywhere and any(each.kind.namespaced for each in named):
+        if all_namespaces and any(target.kind.namespaced for target in named_targets):
             raise UsageError("error: a resource cannot be retrieved by name across all namespaces")
-        if needs_name and not is_selected and not named:
+        if needs_name and not is_selected and not named_targets:
             raise UsageError("error: resource(s) were provided, but no name was specified")
 
     def manifests(self) -> list[Reference]:
         """Return the objects in the files that match --selector. Those of an unknown kind or of another
         namespace are reported, and left out. Raises UsageError if nothing is left."""
-        found = []
-        for place, document in enumerate(self.arguments.documents):
+        targets = []
+        for index, document in enumerate(self.arguments.documents):
             try:
-                source = self.arguments.sources[place] if self.arguments.sources else "STDIN"
-                found.append(self.reference_to(document, source))
+                source = self.arguments.sources[index] if self.arguments.sources else "STDIN"
+                targets.append(self.reference_to(document, source))
             except UsageError as error:
                 self.print_error(error.text)
         if "labelSelector" in self.selectors:
@@ -206,24 +206,28 @@ class Verb:
                 selector = parse_labels(self.selectors["labelSelector"])
             except StatusError as error:
                 raise UsageError(f"error: {error.message}") from error
-            found = [each for each in found if selects(selector, get(each.manifest or {}, "metadata.labels"))]
-        if not found:
+            targets = [
+                target
+                for target in targets
+                if selects(selector, get(target.manifest or {}, "metadata.labels"))
+            ]
+        if not targets:
             raise UsageError(
                 "\n".join(self.error_lines()) or f"error: no objects passed to {self.arguments.verb}"
             )
-        return found
+        return targets
 
     def reference_to(self, document: Document, source: str) -> Reference:
         """Return the object of a manifest, which gets the namespace of the line. Raises UsageError."""
         is_v1 = document.get("apiVersion") == HorizontalPodAutoscalerV1.api_version
         if is_v1 and isinstance(document.get("spec", {}), dict):
             document = autoscaler_from_v1(document)
-        kind, asked = kind_of(document, source), self.arguments.flags.get("namespace")
+        kind, flag_namespace = kind_of(document, source), self.arguments.flags.get("namespace")
         namespace = get(document, "metadata.namespace") or self.namespace if kind.namespaced else None
-        if namespace and asked and namespace != asked:
+        if namespace and flag_namespace and namespace != flag_namespace:
             raise UsageError(
                 f'error: the namespace from the provided object "{namespace}" does not match the namespace '
-                f"\"{asked}\". You must pass '--namespace={namespace}' to perform this operation."
+                f"\"{flag_namespace}\". You must pass '--namespace={namespace}' to perform this operation."
             )
         if not self.arguments.has("local"):
             document = merged(document, {"metadata": {"namespace": namespace}})
@@ -241,7 +245,7 @@ class Verb:
             self.client.list(
                 target.kind.plural,
                 target.namespace,
-                in_version(target.kind, self.selectors),
+                with_api_version(target.kind, self.selectors),
                 then=self.selected,
                 argument=target.kind,
                 because=self.because,
@@ -310,7 +314,7 @@ class Verb:
             target.name or None,
             subresource,
             body,
-            in_version(target.kind, options),
+            with_api_version(target.kind, options),
             then,
             argument,
             self.because,
@@ -489,7 +493,7 @@ class Verb:
         """Close the watches, and send no more requests."""
         for stream in list(self.streams):
             stream.close()
-        self.client = HungUp()
+        self.client = DisconnectedClient()
 
     def fail(self, text: str) -> None:
         """End the command with an error."""
@@ -502,13 +506,13 @@ def reference(kind: type[Resource], document: Document) -> Reference:
     return Reference(kind, document["metadata"]["name"], document["metadata"].get("namespace"))
 
 
-def in_version(kind: type[Resource], options: Options | None) -> Options:
+def with_api_version(kind: type[Resource], options: Options | None) -> Options:
     """Return the options of a request, with the version if the kind is a custom one."""
     version = {"apiVersion": kind.api_version.rpartition("/")[2]} if issubclass(kind, CustomResource) else {}
     return {**version, **(options or {})}
 
 
-def request_timeout(text: str) -> Duration:
+def parse_request_timeout(text: str) -> Duration:
     """Parse --request-timeout, where a number means seconds. Raises UsageError."""
     try:
         return parse_go_duration(f"{text}s" if text.isdecimal() else text)
@@ -524,6 +528,6 @@ def is_shell(command: list[str]) -> bool:
     return len(command) == 1 and command[0].rpartition("/")[2] in SHELLS
 
 
-def how_to_enter(pod: str, namespace: str, container: str, shell: str) -> str:
+def exec_hint(pod: str, namespace: str, container: str, shell: str) -> str:
     """Return the command that opens a shell in a container. The terminal of the page runs it."""
     return f"To enter it: kubectl exec -it {pod} -n {namespace} -c {container} -- {shell}"

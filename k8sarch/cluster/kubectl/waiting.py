@@ -11,9 +11,9 @@ from ..client.client import Reply
 from ..kernel.clock import Duration, seconds
 from .refusals import is_from_server
 from .stream import Stream
-from .verb import Reference, Verb, in_version
+from .verb import Reference, Verb, with_api_version
 
-RETRY = seconds(1)  # after a watch has ended, or a server has not answered
+RETRY_DELAY = seconds(1)  # after a watch has ended, or a server has not answered
 
 
 @dataclass(eq=False)
@@ -51,24 +51,24 @@ class Waiter:
     def listed(self, reply: Reply, _: object) -> None:
         """Go on with the next object, or watch this one."""
         verb, target = self.verb, self.queue[-1]
-        left = self.deadline - verb.terminal.now
-        if not reply.ok and (is_from_server(reply) or left <= 0):
+        time_left = self.deadline - verb.terminal.now
+        if not reply.ok and (is_from_server(reply) or time_left <= 0):
             if not (self.is_optional and is_from_server(reply)):
                 verb.print_refusal(reply)
             self.queue.pop()
             self.look(None)
         elif not reply.ok:
-            verb.terminal.after(RETRY, self.look, None, verb.because)
+            verb.terminal.after(RETRY_DELAY, self.look, None, verb.because)
         elif self.check(next(iter(reply.body["items"]), None)):
             self.look(None)
-        elif left <= 0:
+        elif time_left <= 0:
             self.give_up()
         elif verb in verb.terminal.running:
             options = {**self.options, "resourceVersion": get(reply.body, "metadata.resourceVersion")}
-            options = in_version(target.kind, options)
+            options = with_api_version(target.kind, options)
             stream = Stream(verb, target.kind.plural, target.namespace, options, self.changed_to)
             stream.resume = self.resume
-            stream.end_after(left, self.give_up)
+            stream.end_after(time_left, self.give_up)
         verb.request_done()
 
     def check(self, document: Document | None) -> bool:
@@ -89,15 +89,15 @@ class Waiter:
             stream.finish()
 
     def resume(self) -> None:
-        self.verb.terminal.after(RETRY, self.look, None, self.verb.because)
+        self.verb.terminal.after(RETRY_DELAY, self.look, None, self.verb.because)
 
     def give_up(self) -> None:
         """Report the current object, and look once at each of the others."""
         target = self.queue.pop()
         plural = target.kind.plural.partition(".")[0]
-        about = f" on {plural}/{target.name}" if self.names_objects else ""
+        suffix = f" on {plural}/{target.name}" if self.names_objects else ""
         self.verb.print_error(
-            f"error: timed out waiting for the condition{about}"
+            f"error: timed out waiting for the condition{suffix}"
             if self.timeout
             else f"error: condition not met for {plural}/{target.name}"
         )

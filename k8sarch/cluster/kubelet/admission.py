@@ -49,8 +49,8 @@ def refusal(
     if not is_critical(pod):
         capacities |= {name: thousandths(amount) for name, amount in settings.allocatable}
     capacities[PODS] = max(settings.max_pods * 1000, CAPACITIES[PODS] if is_critical(pod) else 0)
-    if found := unsupported(pod) or shortage(pod_requests(pod), used, capacities):
-        return found
+    if rejection := check_support(pod) or check_free_capacity(pod_requests(pod), used, capacities):
+        return rejection
     if not is_selected(pod, node):
         failed = "NodeAffinity"
     elif has_port_conflict(pod, others):
@@ -62,7 +62,7 @@ def refusal(
     return failed, f"Predicate {failed} failed: {PREDICATES[failed]}"
 
 
-def unsupported(pod: Document) -> Refusal | None:
+def check_support(pod: Document) -> Refusal | None:
     """Return what a pod needs that no node of this cluster offers, or None."""
     for sysctl in get(pod, "spec.securityContext.sysctls") or ():
         if sysctl["name"].replace("/", ".") not in SAFE_SYSCTLS:
@@ -81,21 +81,21 @@ def capacities_of(node: Document) -> dict[str, int]:
     return {**CAPACITIES, **{name: thousandths(size) for name, size in offered.items() if "/" in name}}
 
 
-def shortage(
+def check_free_capacity(
     requests: dict[str, int], used: dict[str, int], capacities: Mapping[str, int] = CAPACITIES
 ) -> Refusal | None:
     """Return the first of the `requests` that exceeds the free capacity, or None if they fit. An extended
     resource that the node does not list may belong to the whole cluster, and is not checked."""
-    for name, asked in requests.items():
-        if asked and name in capacities and used.get(name, 0) + asked > capacities[name]:
+    for name, requested in requests.items():
+        if requested and name in capacities and used.get(name, 0) + requested > capacities[name]:
             unit = 1 if name == CPU else 1000
-            present = used.get(name, 0) // unit
-            numbers = f"requested: {asked // unit}, used: {present}, capacity: {capacities[name] // unit}"
+            in_use = used.get(name, 0) // unit
+            numbers = f"requested: {requested // unit}, used: {in_use}, capacity: {capacities[name] // unit}"
             return f"OutOf{name}", f"Node didn't have enough resource: {name}, {numbers}"
     return None
 
 
-def infeasibility(requests: dict[str, int]) -> Refusal | None:
+def check_feasibility(requests: dict[str, int]) -> Refusal | None:
     """Return reason and message if `requests` exceed the whole capacity, or None if they could fit."""
     for name, capacity in CAPACITIES.items():
         if requests[name] > capacity:

@@ -43,11 +43,11 @@ class Adoption:
     def process_list(self, message: PodList) -> None:
         """Process the runtime's list: adopt the containers of known pods, and stop the others."""
         self.pods.is_listed = True
-        self.pods.found = {seen.uid: seen for seen in message.sandboxes}
+        self.pods.found = {sandbox.uid: sandbox for sandbox in message.sandboxes}
         for worker in list(self.pods.workers.values()):
-            seen = self.pods.found.pop(worker.uid, None)
-            if seen is not None:
-                self.adopt(worker, seen)
+            sandbox = self.pods.found.pop(worker.uid, None)
+            if sandbox is not None:
+                self.adopt(worker, sandbox)
             else:
                 self.mark_lost(worker)
             self.kubelet.status.write(worker)
@@ -61,10 +61,10 @@ class Adoption:
     def adopt(self, worker: PodWorker, seen: SandboxSeen) -> None:
         """Adopt the sandbox and the containers of a pod."""
         worker.sandbox, worker.ip = READY, seen.ip
-        for found in seen.containers:
-            container = worker.containers.get(found.container)
+        for observed in seen.containers:
+            container = worker.containers.get(observed.container)
             if container is not None:
-                self.adopt_container(worker, container, found)
+                self.adopt_container(worker, container, observed)
 
     def adopt_container(self, worker: PodWorker, container: ContainerWorker, found: ContainerSeen) -> None:
         """Adopt one container in its current state."""
@@ -118,25 +118,27 @@ class Adoption:
     def stop_orphans(self) -> None:
         """Stop all pods of the runtime that the API does not have."""
         orphans, self.pods.found = self.pods.found, {}
-        for uid, seen in orphans.items():
-            namespace, _, name = seen.pod.partition("/")
+        for uid, sandbox in orphans.items():
+            namespace, _, name = sandbox.pod.partition("/")
             document = {
                 "apiVersion": "v1",
                 "kind": "Pod",
                 "metadata": {"name": name, "namespace": namespace, "uid": uid},
-                "spec": {"containers": [{"name": found.container} for found in seen.containers]},
+                "spec": {"containers": [{"name": observed.container} for observed in sandbox.containers]},
             }
-            containers = {found.container: ContainerWorker(found.container, {}) for found in seen.containers}
+            containers = {
+                observed.container: ContainerWorker(observed.container, {}) for observed in sandbox.containers
+            }
             worker = self.pods.workers[uid] = PodWorker(
-                seen.pod, uid, document, (), self.kubelet.world.now, containers
+                sandbox.pod, uid, document, (), self.kubelet.world.now, containers
             )
             self.pods.reserve(worker, pod_requests(document))
             worker.is_gone = True
-            self.adopt(worker, seen)
+            self.adopt(worker, sandbox)
             self.pods.end(
                 worker,
                 "the API no longer has it",
-                merge((seen.change,), self.kubelet.heartbeat.because),
+                merge((sandbox.change,), self.kubelet.heartbeat.because),
                 None,
             )
             self.pods.sync(worker)
@@ -153,5 +155,6 @@ class Adoption:
 def was_ready(worker: PodWorker, container: ContainerWorker) -> bool:
     """Return whether a container is ready in the last status of its pod."""
     return any(
-        each["name"] == container.name and each.get("ready") for each in statuses_in(worker.status or {})
+        status["name"] == container.name and status.get("ready")
+        for status in statuses_in(worker.status or {})
     )

@@ -63,30 +63,33 @@ class Expansion:
         return "".join((*parts, text[end:]))
 
 
-def config_of(kubelet: Kubelet, worker: PodWorker, container: ContainerWorker) -> ContainerConfig:
+def allocate_config(kubelet: Kubelet, worker: PodWorker, container: ContainerWorker) -> ContainerConfig:
     """Return how to run a container, and count it against the limit of the node. Raises Unavailable."""
-    container.config_cost, expansion, begun = 0, Expansion(), meter.spent
-    config = built_config(kubelet, worker, container, expansion)
-    cost = meter.spent - begun + (EXPANDED_MAX - expansion.room) // BYTES_PER_UNIT
-    alive = (each for each in kubelet.pods.workers.values() if each.requests)
-    if cost + sum(other.config_cost for each in alive for other in each.containers.values()) > NODE_COST_MAX:
+    container.config_cost, expansion, spent_before = 0, Expansion(), meter.spent
+    config = build_config(kubelet, worker, container, expansion)
+    cost = meter.spent - spent_before + (EXPANDED_MAX - expansion.room) // BYTES_PER_UNIT
+    alive = (other_worker for other_worker in kubelet.pods.workers.values() if other_worker.requests)
+    if (
+        cost + sum(other.config_cost for other_worker in alive for other in other_worker.containers.values())
+        > NODE_COST_MAX
+    ):
         raise Unavailable("cannot allocate memory")
     container.config_cost = cost
     # Most variables are those of the Services, so a snapshot is much smaller if containers share them.
-    known = {pair: pair for pair in kubelet.last_environment}
-    kubelet.last_environment = tuple(known.get(pair, pair) for pair in config.env)
+    shared_pairs = {pair: pair for pair in kubelet.last_environment}
+    kubelet.last_environment = tuple(shared_pairs.get(pair, pair) for pair in config.env)
     return config._replace(env=kubelet.last_environment)
 
 
 @bounded("argument list too long")
-def built_config(
+def build_config(
     kubelet: Kubelet, worker: PodWorker, container: ContainerWorker, expansion: Expansion
 ) -> ContainerConfig:
     """Resolve the command, the variables and the mounts of a container. Raises Unavailable."""
     spec, pod = container.spec, worker.pod["spec"]
     check_user(worker, container)
     values = service_variables(kubelet.sources.services(), worker)
-    values.update(environment_of(kubelet.sources, worker, container, values, expansion))
+    values.update(resolve_environment(kubelet.sources, worker, container, values, expansion))
     if sum(map(len, values.values())) > ENVIRONMENT_MAX:
         raise Unavailable("argument list too long")
     return ContainerConfig(
@@ -141,11 +144,13 @@ def oom_score(pod: Document, container: Document) -> int:
 
     Source: pkg/kubelet/qos/policy.go.
     """
-    quality = quality_of_service(pod["spec"])
-    if quality == "Guaranteed" or pod["spec"].get("priorityClassName") == "system-node-critical":
+    qos_class = quality_of_service(pod["spec"])
+    if qos_class == "Guaranteed" or pod["spec"].get("priorityClassName") == "system-node-critical":
         return -997
-    asked = thousandths(get(container, ("resources", "requests", "memory"), "0")) // 1_000
-    return 1_000 if quality == "BestEffort" else min(max(1_000 - 1_000 * asked // MACHINE_MEMORY, 3), 999)
+    requested = thousandths(get(container, ("resources", "requests", "memory"), "0")) // 1_000
+    return (
+        1_000 if qos_class == "BestEffort" else min(max(1_000 - 1_000 * requested // MACHINE_MEMORY, 3), 999)
+    )
 
 
 def check_user(worker: PodWorker, container: ContainerWorker) -> None:
@@ -167,7 +172,7 @@ def check_user(worker: PodWorker, container: ContainerWorker) -> None:
     raise Unavailable(f"container has runAsNonRoot and image will run as root {where}")
 
 
-def environment_of(
+def resolve_environment(
     sources: Sources,
     worker: PodWorker,
     container: ContainerWorker,
@@ -177,28 +182,28 @@ def environment_of(
     """Return the variables that the container's spec sets: `envFrom`, then `env`. Raises Unavailable."""
     values: dict[str, str] = {}
     namespace = worker.pod["metadata"]["namespace"]
-    for each in container.spec.get("envFrom") or ():
+    for entry in container.spec.get("envFrom") or ():
         for field, resource in (("configMapRef", CONFIG_MAPS), ("secretRef", SECRETS)):
-            if each.get(field):
-                data = sources.data(resource, namespace, each[field])
-                charge(len(data) * (1 + len(each.get("prefix", "")) // BYTES_PER_UNIT))
-                values.update({each.get("prefix", "") + key: value for key, value in data.items()})
-    for each in container.spec.get("env") or ():
-        chosen = each.get("valueFrom") or {}
-        if each.get("value"):
-            value: str | None = expansion.of(each["value"], ChainMap(values, services))
-        elif chosen.get("fieldRef"):
-            value = field_value(worker, chosen["fieldRef"]["fieldPath"])
-        elif chosen.get("resourceFieldRef"):
-            value = resource_value(worker, container.name, chosen["resourceFieldRef"])
+            if entry.get(field):
+                data = sources.data(resource, namespace, entry[field])
+                charge(len(data) * (1 + len(entry.get("prefix", "")) // BYTES_PER_UNIT))
+                values.update({entry.get("prefix", "") + key: value for key, value in data.items()})
+    for entry in container.spec.get("env") or ():
+        value_from = entry.get("valueFrom") or {}
+        if entry.get("value"):
+            value: str | None = expansion.of(entry["value"], ChainMap(values, services))
+        elif value_from.get("fieldRef"):
+            value = field_value(worker, value_from["fieldRef"]["fieldPath"])
+        elif value_from.get("resourceFieldRef"):
+            value = resource_value(worker, container.name, value_from["resourceFieldRef"])
         else:
-            value = key_value(sources, namespace, chosen) if chosen else ""
+            value = resolve_key_ref(sources, namespace, value_from) if value_from else ""
         if value is not None:
-            values[each["name"]] = value
+            values[entry["name"]] = value
     return values
 
 
-def key_value(sources: Sources, namespace: str, chosen: Document) -> str | None:
+def resolve_key_ref(sources: Sources, namespace: str, chosen: Document) -> str | None:
     """Return the value of a configMapKeyRef or secretKeyRef; None if it is missing and optional. Raises
     Unavailable."""
     for field, resource, kind in (

@@ -119,7 +119,7 @@ class Eviction:
         )
         if resource == STORAGE and self.remove_images():
             return
-        ranked = self.ranked(resource)
+        ranked = self.rank_pods(resource)
         if ranked:
             self.evict_for(resource, ranked[0], available[resource])
 
@@ -129,7 +129,7 @@ class Eviction:
         if CONDITIONS[resource] in self.conditions:
             self.shortages[resource].at = kubelet.now
             return
-        ranked = self.ranked(resource)
+        ranked = self.rank_pods(resource)
         causes = merge(*(container.because for container in ranked[0].containers.values())) if ranked else ()
         causes = kubelet.machine.impaired_by(IMPAIRMENTS[resource]) or causes
         fact = FACTS[resource](kubelet.machine.name, available // MEBIBYTE)
@@ -156,7 +156,7 @@ class Eviction:
             and any(container.has_process for container in worker.containers.values())
         ]
 
-    def ranked(self, resource: str) -> list[PodWorker]:
+    def rank_pods(self, resource: str) -> list[PodWorker]:
         """Return the pods that can be evicted, the first one first."""
 
         def rank(worker: PodWorker) -> tuple[bool, int, int]:
@@ -183,16 +183,18 @@ class Eviction:
             f"available: {bytes_text(available // 1024 * 1024)}. "
         )
         for name, used in self.usage(worker, resource).items():
-            asked = amounts_of((worker.containers[name].spec.get("resources") or {}).get("requests"))
-            request = asked.get(resource, ZERO)
+            requests = amounts_of((worker.containers[name].spec.get("resources") or {}).get("requests"))
+            request = requests.get(resource, ZERO)
             if used * 1_000 > request.size:
                 message += (
                     f"Container {name} was using {bytes_text(used // 1024 * 1024)}, request is {request}, "
                     f"has larger consumption of {resource}. "
                 )
         worker.is_disrupted = True
-        what = "disk space" if resource == STORAGE else resource
-        self.evict(worker, message, f"its node has too little free {what}", self.shortages[resource].because)
+        resource_name = "disk space" if resource == STORAGE else resource
+        self.evict(
+            worker, message, f"its node has too little free {resource_name}", self.shortages[resource].because
+        )
 
     def evict(self, worker: PodWorker, message: str, why: str, because: Causes) -> None:
         """Stop a pod, and report why."""
@@ -206,17 +208,17 @@ class Eviction:
         """Evict all pods that use more disk space than they may. Returns whether there were any."""
         if not any(worker.has_storage_limit for worker in self.kubelet.pods.workers.values()):
             return False
-        found = [
+        over_limit = [
             (worker, message)
             for worker in self.running()
-            if worker.has_storage_limit and (message := self.excess(worker))
+            if worker.has_storage_limit and (message := self.find_exceeded_limit(worker))
         ]
-        for worker, message in found:
+        for worker, message in over_limit:
             causes = merge(*(container.because for container in worker.containers.values()))
             self.evict(worker, message, "it uses more disk space than its limit", causes)
-        return bool(found)
+        return bool(over_limit)
 
-    def excess(self, worker: PodWorker) -> str:
+    def find_exceeded_limit(self, worker: PodWorker) -> str:
         """Return the message about the limit that a pod exceeds, or an empty text."""
         spec = worker.pod["spec"]
         containers, volumes = containers_of(self.kubelet).storage(worker.uid)

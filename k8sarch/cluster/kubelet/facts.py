@@ -29,8 +29,8 @@ class NodeReadinessReported(Fact):
     message: str
 
     def describe(self) -> str:
-        word = "ready" if self.ready == "True" else "not ready"
-        return f"The kubelet of {self.node} says that the node is {word}: {self.message}"
+        state = "ready" if self.ready == "True" else "not ready"
+        return f"The kubelet of {self.node} says that the node is {state}: {self.message}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,8 +117,8 @@ class ReadinessChanged(Fact):
     ready: bool
 
     def describe(self) -> str:
-        word = "answers" if self.ready else "no longer answers"
-        return f"Container {self.container} of pod {self.pod} on {self.node} {word} its readiness probe"
+        verb = "answers" if self.ready else "no longer answers"
+        return f"Container {self.container} of pod {self.pod} on {self.node} {verb} its readiness probe"
 
 
 @dataclass(frozen=True, slots=True)
@@ -157,8 +157,10 @@ class ContainerBackedOff(Fact):
     delay: int
 
     def describe(self) -> str:
-        what = f"{self.container} of pod {self.pod}"
-        return f"The kubelet of {self.node} waits {self.delay // 1_000_000} s before it starts {what} again"
+        subject = f"{self.container} of pod {self.pod}"
+        return (
+            f"The kubelet of {self.node} waits {self.delay // 1_000_000} s before it starts {subject} again"
+        )
 
 
 @dataclass(frozen=True, slots=True)

@@ -87,11 +87,11 @@ class Kubelet(Component):
         self.runtime_events = RuntimeEvents(self)
         self.adoption = Adoption(self)
         self.server = Server(self)
-        mine = f"spec.nodeName={machine.name}"
+        node_selector = f"spec.nodeName={machine.name}"
         self.pod_informer = Informer(
             self.client,
             "pods",
-            field_selector=mine,
+            field_selector=node_selector,
             then=self.pods.pod_changed,
             then_synced=self.pods.start,
         )
@@ -127,13 +127,13 @@ class Kubelet(Component):
             return
         match message:
             case SandboxRunning():
-                self.runtime_events.sandbox_runs(message)
+                self.runtime_events.on_sandbox_running(message)
             case ImagePresent():
-                self.runtime_events.image_present(message)
+                self.runtime_events.on_image_present(message)
             case ContainerRunning():
-                self.runtime_events.container_runs(message)
+                self.runtime_events.on_container_running(message)
             case ContainerExited():
-                self.runtime_events.container_exited(message)
+                self.runtime_events.on_container_exited(message)
             case HookEnded():
                 self.hooks.ended(message)
             case ProbeResult():
@@ -141,18 +141,18 @@ class Kubelet(Component):
             case ServingChanged():
                 self.prober.resume(message)
             case SandboxGone():
-                self.runtime_events.sandbox_gone(message)
+                self.runtime_events.on_sandbox_gone(message)
             case ImageRefused():
-                self.runtime_events.image_refused(message)
+                self.runtime_events.on_image_refused(message)
             case Ready():
-                self.runtime_ready(message)
+                self.on_runtime_ready(message)
             case PodList():
-                self.runtime_listed(message)
+                self.on_pod_list(message)
             case ReadLog() | RunCommand() | ForwardPort() | Measure() | EndRequest():
                 self.server.receive(message, sender)
             case ConnectionClosed() | ConnectionRefused():
                 if sender == self.runtime:
-                    self.runtime_silent()
+                    self.on_runtime_silent()
             case _:
                 raise AssertionError(f"{self.address} cannot be sent {message!r}")
 
@@ -182,7 +182,7 @@ class Kubelet(Component):
     def check_runtime(self, _: None) -> None:
         """Ask the runtime for its status. No answer before the next check counts as a failure."""
         if not self.is_check_answered:
-            self.runtime_silent(is_frozen=True)
+            self.on_runtime_silent(is_frozen=True)
         self.log_problems()
         self.is_check_answered = False
         self.arm(
@@ -204,7 +204,7 @@ class Kubelet(Component):
         for path, error in self.static_pods.errors.items():
             self.note(ManifestRejected(self.machine.name, path, error))
 
-    def runtime_ready(self, status: Ready) -> None:
+    def on_runtime_ready(self, status: Ready) -> None:
         """Handle a status answer. If the runtime did not respond before, list its pods first."""
         if not self.runtime_answers and cri_error(self.machine, self.settings.runtime_endpoint):
             return
@@ -220,7 +220,7 @@ class Kubelet(Component):
                 self.open_connection(self.runtime)
             self.send(self.runtime, ListPods(), ())
 
-    def runtime_listed(self, message: PodList) -> None:
+    def on_pod_list(self, message: PodList) -> None:
         """Process the list of the runtime's pods, and resume normal operation."""
         was_silent = not self.runtime_answers and bool(self.runtime_because)
         self.runtime_answers = True
@@ -233,7 +233,7 @@ class Kubelet(Component):
             )
             self.heartbeat.update_status(None)
 
-    def runtime_silent(self, is_frozen: bool = False) -> None:
+    def on_runtime_silent(self, is_frozen: bool = False) -> None:
         """Handle a runtime that does not respond. If it is only frozen, pending answers may still arrive."""
         if self.runtime_answers:
             self.runtime_answers = False

@@ -55,9 +55,9 @@ def status_of(worker: PodWorker, host_ip: str, now: Instant, is_final: bool = Fa
         ("initContainerStatuses", (INIT, SIDECAR)),
         ("ephemeralContainerStatuses", (EPHEMERAL,)),
     ):
-        found = statuses_of(worker, is_final, *roles)
-        if found:
-            status[field] = found
+        statuses = statuses_of(worker, is_final, *roles)
+        if statuses:
+            status[field] = statuses
     if worker.has_failed and worker.failure:
         status["reason"], status["message"] = worker.failure
     if worker.rejected:
@@ -83,48 +83,48 @@ def statuses_of(worker: PodWorker, is_final: bool, *roles: str) -> list[Document
 def statuses_in(status: Document) -> list[Document]:
     """Return the statuses of all containers, including init and ephemeral ones, from the status of a pod."""
     fields = ("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")
-    return [known for field in fields for known in status.get(field) or ()]
+    return [entry for field in fields for entry in status.get(field) or ()]
 
 
 def conditions_of(worker: PodWorker, phase: str, at: str) -> list[Document]:
     """Return the kubelet's own conditions, followed by those that others wrote."""
-    waiting = [
+    unready = [
         container.name for container in worker.containers_with_role(SIDECAR, MAIN) if not container.is_ready
     ]
     is_finished = phase in FINISHED_PHASES
-    if not waiting and not is_finished:
+    if not unready and not is_finished:
         ready = ("True", "", "")
     elif is_finished:
         ready = ("False", "PodCompleted" if phase == "Succeeded" else "PodFailed", "")
     else:
-        ready = ("False", "ContainersNotReady", f"containers with unready status: [{' '.join(waiting)}]")
+        ready = ("False", "ContainersNotReady", f"containers with unready status: [{' '.join(unready)}]")
     initialized = ("True", "PodCompleted" if phase == "Succeeded" else "", "")
     incomplete = [] if worker.is_initialized or phase == "Succeeded" else worker.incomplete
     if incomplete:
         names = " ".join(container.name for container in incomplete)
         message = f"containers with incomplete status: [{names}]"
         initialized = ("False", "ContainersNotInitialized", message)
-    closed = closed_gates(worker) if ready[0] == "True" else ""
-    pod_ready = ("False", "ReadinessGatesNotReady", closed) if closed else ready
+    gates_message = unmet_gates_message(worker) if ready[0] == "True" else ""
+    pod_ready = ("False", "ReadinessGatesNotReady", gates_message) if gates_message else ready
     has_network = ("True" if worker.sandbox == READY else "False", "", "")
     verdicts = zip(OWN_CONDITIONS, (has_network, initialized, pod_ready, ready), strict=True)
     own = [condition(worker, type_, *verdict, at) for type_, verdict in verdicts]
     present = (worker.pod.get("status") or {}).get("conditions") or ()
     foreign = [
-        known for known in present if known["type"] not in (*OWN_CONDITIONS, SCHEDULED, RESIZE_PENDING)
+        entry for entry in present if entry["type"] not in (*OWN_CONDITIONS, SCHEDULED, RESIZE_PENDING)
     ]
     own.append(condition(worker, SCHEDULED, "True", "", "", at))
     if worker.resize:
         own.append(condition(worker, RESIZE_PENDING, "True", *worker.resize, at))
     if worker.killed and worker.is_disrupted:
-        foreign = [known for known in foreign if known["type"] != "DisruptionTarget"]
+        foreign = [entry for entry in foreign if entry["type"] != "DisruptionTarget"]
         own.append(
             condition(worker, "DisruptionTarget", "True", "TerminationByKubelet", worker.killed[1], at)
         )
     return own + foreign
 
 
-def closed_gates(worker: PodWorker) -> str:
+def unmet_gates_message(worker: PodWorker) -> str:
     """Return upstream's message about the readiness gates whose conditions are not True, or an empty text."""
     messages = []
     for gate in worker.pod["spec"].get("readinessGates") or ():
@@ -139,20 +139,24 @@ def closed_gates(worker: PodWorker) -> str:
 
 def condition(worker: PodWorker, type_: str, status: str, reason: str, message: str, at: str) -> Document:
     """Return a condition. Its transition time changes only with its status."""
-    known = worker.conditions.get(type_)
-    since = known.get("lastTransitionTime", at) if known is not None and known["status"] == status else at
-    made = {
+    previous = worker.conditions.get(type_)
+    since = (
+        previous.get("lastTransitionTime", at)
+        if previous is not None and previous["status"] == status
+        else at
+    )
+    updated = {
         "type": type_,
         **observed_generation(worker),
         "status": status,
         "lastTransitionTime": since,
     }
     if reason:
-        made["reason"] = reason
+        updated["reason"] = reason
     if message:
-        made["message"] = message
-    if made != known:
-        worker.conditions[type_] = made
+        updated["message"] = message
+    if updated != previous:
+        worker.conditions[type_] = updated
     return worker.conditions[type_]
 
 
@@ -211,8 +215,10 @@ def container_state(worker: PodWorker, container: ContainerWorker, is_final: boo
         return {"terminated": terminated(*instance(container))}
     if is_final and container.attempt >= 0:
         return {"terminated": terminated(container.id, UNKNOWN_CODE, UNKNOWN_REASON, 0, 0)}
-    waits = "PodInitializing" if worker.pod["spec"].get("initContainers") else "ContainerCreating"
-    waiting = {"reason": container.reason if container.stage == WAITING and container.reason else waits}
+    default_reason = "PodInitializing" if worker.pod["spec"].get("initContainers") else "ContainerCreating"
+    waiting = {
+        "reason": container.reason if container.stage == WAITING and container.reason else default_reason
+    }
     if container.message and container.stage == WAITING:
         waiting["message"] = container.message
     return {"waiting": waiting}
@@ -224,7 +230,7 @@ def crash_message(worker: PodWorker, container: ContainerWorker) -> str:
     return f"back-off {delay} restarting failed container={container.name} pod={display_name(worker)}"
 
 
-def present_message(image: str) -> str:
+def image_present_message(image: str) -> str:
     """Return the text of the event for an image that needs no pull."""
     return f'Container image "{image}" already present on machine and can be accessed by the pod'
 
@@ -284,6 +290,6 @@ def differs(worker: PodWorker) -> bool:
     present = worker.pod.get("status") or {}
     if present.get("phase") != worker.status["phase"]:
         return True
-    theirs = {known["type"]: known["status"] for known in present.get("conditions") or ()}
+    theirs = {entry["type"]: entry["status"] for entry in present.get("conditions") or ()}
     ours = worker.conditions  # a status that was written before this kubelet started may lack some
     return any(type_ not in ours or theirs.get(type_) != ours[type_]["status"] for type_ in OWN_CONDITIONS)

@@ -35,9 +35,16 @@ from ..runtime.messages import (
     StartContainer,
     StopContainer,
 )
-from .admission import infeasibility, is_selected, pod_requests, refusal, shortage, tolerates_node
+from .admission import (
+    check_feasibility,
+    check_free_capacity,
+    is_selected,
+    pod_requests,
+    refusal,
+    tolerates_node,
+)
 from .back_off import BackOff
-from .container_configs import config_of, limits_of
+from .container_configs import allocate_config, limits_of
 from .eviction import has_storage_limit
 from .facts import PodAccepted, PodKilled, PodRejected
 from .image_names import name_error
@@ -69,7 +76,7 @@ from .pod_actions import (
     WaitForVolumes,
     plan,
 )
-from .pod_status import UNKNOWN_CODE, UNKNOWN_REASON, differs, instance, present_message, statuses_in
+from .pod_status import UNKNOWN_CODE, UNKNOWN_REASON, differs, image_present_message, instance, statuses_in
 from .sandbox_errors import SANDBOX_RETRY_PERIOD, find_sandbox_error
 from .sources import Unavailable
 from .static_pods import mirrored_uid
@@ -79,7 +86,7 @@ if TYPE_CHECKING:
     from .kubelet import Kubelet
 
 
-WRITTEN = (
+OWN_STATUS_FIELDS = (
     "observedGeneration",
     "phase",
     "conditions",
@@ -94,7 +101,7 @@ WRITTEN = (
     "reason",
     "message",
 )
-DEADLINE = "DeadlineExceeded", "Pod was active on the node longer than the specified deadline"
+DEADLINE_FAILURE = "DeadlineExceeded", "Pod was active on the node longer than the specified deadline"
 LOST_WITH_POWER = 255, "Unknown"  # how containerd reports a container whose process has vanished
 OVERDUE = "it was active longer than its activeDeadlineSeconds"
 SYNC_COST_MAX = 50_000  # after this much work at one instant, further pods have to wait
@@ -156,9 +163,9 @@ class PodWorkers:
         if worker is not None:
             worker.is_gone = True
             # A watch reports a last version, whose grace period is 0. A new list only lacks the pod.
-            seen, last = worker.pod["metadata"], event.document["metadata"]
-            is_forced = last["resourceVersion"] != seen.get("resourceVersion")
-            grace = 0 if is_forced else seen.get("deletionGracePeriodSeconds")
+            cached, last = worker.pod["metadata"], event.document["metadata"]
+            is_forced = last["resourceVersion"] != cached.get("resourceVersion")
+            grace = 0 if is_forced else cached.get("deletionGracePeriodSeconds")
             self.end(worker, "the API no longer has it", because, grace)
             self.sync(worker)
 
@@ -204,12 +211,12 @@ class PodWorkers:
     def update_containers(self, worker: PodWorker, because: Causes) -> None:
         """Add new ephemeral containers, and restart a container whose image was changed."""
         for name, new in containers_of(worker.pod["spec"]).items():
-            known = worker.containers.setdefault(name, new)
-            if known.spec.get("image") != new.spec.get("image"):
-                known.spec, known.has_image = new.spec, False
-                if known.stage == RUNNING and not worker.is_ending:
-                    known.must_restart = known.role == MAIN
-                    self.stop(worker, known, "its image was changed", because)
+            container = worker.containers.setdefault(name, new)
+            if container.spec.get("image") != new.spec.get("image"):
+                container.spec, container.has_image = new.spec, False
+                if container.stage == RUNNING and not worker.is_ending:
+                    container.must_restart = container.role == MAIN
+                    self.stop(worker, container, "its image was changed", because)
                     text = f"Container {name} definition changed, will be restarted"
                     self.kubelet.events.record(worker.pod, "Normal", "Killing", text, because)
 
@@ -229,9 +236,9 @@ class PodWorkers:
 
     def read_node(self, entry: tuple[str, str, Causes]) -> None:
         """Read the Node for a pod, which is given by its key, its uid and its causes."""
-        self.kubelet.client.get("nodes", self.kubelet.machine.name, None, self.node_read, entry, entry[2])
+        self.kubelet.client.get("nodes", self.kubelet.machine.name, None, self.on_node_reply, entry, entry[2])
 
-    def node_read(self, reply: Reply, entry: tuple[str, str, Causes]) -> None:
+    def on_node_reply(self, reply: Reply, entry: tuple[str, str, Causes]) -> None:
         """Admit or refuse the pod that waited for the Node."""
         key, uid, because = entry
         kubelet, document = self.kubelet, self.kubelet.pod_informer.cache.get(key)
@@ -246,10 +253,10 @@ class PodWorkers:
     def accept(self, document: Document, because: Causes, is_static: bool = False) -> PodWorker | None:
         """Create a worker for a pod. Returns None if the pod has already finished."""
         kubelet, uid, key = self.kubelet, document["metadata"]["uid"], key_of(document)
-        seen = self.found.pop(uid, None)
+        sandbox = self.found.pop(uid, None)
         status = document.get("status") or {}
         is_ended = is_finished(document)
-        if is_ended and seen is None and "deletionTimestamp" not in document["metadata"]:
+        if is_ended and sandbox is None and "deletionTimestamp" not in document["metadata"]:
             return None
         worker = self.workers[uid] = PodWorker(
             key,
@@ -266,17 +273,17 @@ class PodWorkers:
         worker.grace = seconds(document["spec"].get("terminationGracePeriodSeconds", 30))
         worker.has_storage_limit = has_storage_limit(document["spec"])
         requests = pod_requests(document)
-        if seen is None and not is_ended and "deletionTimestamp" not in document["metadata"]:
+        if sandbox is None and not is_ended and "deletionTimestamp" not in document["metadata"]:
             change = kubelet.record(PodAccepted(kubelet.machine.name, key, uid), because)
-            others = (each.pod for each in self.workers.values() if each.requests and not is_static)
+            others = (other.pod for other in self.workers.values() if other.requests and not is_static)
             node = kubelet.heartbeat.node or {}
-            refused = kubelet.eviction.refusal(document)
-            if refused := refused or refusal(document, node, self.used, others, kubelet.settings):
-                worker.rejected = refused[0], f"Pod was rejected: {refused[1]}"
+            rejection = kubelet.eviction.refusal(document)
+            if rejection := rejection or refusal(document, node, self.used, others, kubelet.settings):
+                worker.rejected = rejection[0], f"Pod was rejected: {rejection[1]}"
                 change = kubelet.record(
                     PodRejected(kubelet.machine.name, key, uid, *worker.rejected), because
                 )
-                kubelet.events.record(document, "Warning", *refused, (change,))
+                kubelet.events.record(document, "Warning", *rejection, (change,))
             worker.status_causes = (change,)
         if not worker.rejected:
             self.reserve(worker, requests)
@@ -287,11 +294,11 @@ class PodWorkers:
         self.restore_status(worker, status)
         if status.get("phase") == "Failed" and status.get("reason"):
             worker.killed = status["reason"], status.get("message", "")  # stop what still runs
-        if seen is not None:
+        if sandbox is not None:
             if kubelet.was_restarted:
                 # as upstream, to spread the probes of adopted pods
                 worker.accepted_at -= kubelet.rng.below(seconds(10))
-            kubelet.adoption.adopt(worker, seen)
+            kubelet.adoption.adopt(worker, sandbox)
         if not is_ended and "deletionTimestamp" not in document["metadata"]:
             self.limit_time(worker)
             kubelet.status.write(worker)
@@ -311,8 +318,8 @@ class PodWorkers:
         """Stop a pod that has exceeded its activeDeadlineSeconds."""
         if worker.is_ending or worker.is_finished:
             return
-        self.kubelet.events.record(worker.pod, "Normal", *DEADLINE, worker.because)
-        self.kill(worker, DEADLINE, OVERDUE, worker.because)
+        self.kubelet.events.record(worker.pod, "Normal", *DEADLINE_FAILURE, worker.because)
+        self.kill(worker, DEADLINE_FAILURE, OVERDUE, worker.because)
 
     def kill(self, worker: PodWorker, failure: tuple[str, str], why: str, because: Causes) -> None:
         """Stop all containers of a pod that is not deleted. It then has failed. `failure`: the reason and the
@@ -326,17 +333,17 @@ class PodWorkers:
     def restore_status(self, worker: PodWorker, status: Document) -> None:
         """Restore state that only the API has: conditions, restart counts, and containers that ended with
         the power or an earlier kubelet."""
-        worker.status = {name: status[name] for name in WRITTEN if name in status}
-        for known in status.get("conditions") or ():
-            worker.conditions[known["type"]] = known
-        for known in statuses_in(status):
-            container = worker.containers.get(known["name"])
-            state = known.get("state") or {}
+        worker.status = {name: status[name] for name in OWN_STATUS_FIELDS if name in status}
+        for entry in status.get("conditions") or ():
+            worker.conditions[entry["type"]] = entry
+        for entry in statuses_in(status):
+            container = worker.containers.get(entry["name"])
+            state = entry.get("state") or {}
             if container is not None and (
-                "running" in state or "terminated" in state or known.get("restartCount")
+                "running" in state or "terminated" in state or entry.get("restartCount")
             ):
-                container.attempt = known.get("restartCount", 0)
-                old = (known.get("containerID") or "").removeprefix("containerd://")
+                container.attempt = entry.get("restartCount", 0)
+                old = (entry.get("containerID") or "").removeprefix("containerd://")
                 container.previous = EndedInstance(old, UNKNOWN_CODE, UNKNOWN_REASON, 0, 0, "")
                 if (started := instant_of(get(state, "running.startedAt"))) is not None:
                     container.previous = EndedInstance(old, *LOST_WITH_POWER, started, self.kubelet.now, "")
@@ -404,10 +411,10 @@ class PodWorkers:
             return
         wanted = pod_requests(worker.pod)
         others = {name: amount - worker.requests.get(name, 0) for name, amount in self.used.items()}
-        worker.resize = infeasibility(wanted)
-        refused = shortage({**wanted, "pods": 0}, others)
-        if refused is not None:
-            worker.resize = worker.resize or ("Deferred", refused[1])
+        worker.resize = check_feasibility(wanted)
+        rejection = check_free_capacity({**wanted, "pods": 0}, others)
+        if rejection is not None:
+            worker.resize = worker.resize or ("Deferred", rejection[1])
         else:
             self.reserve(worker, wanted)
             for name, new in containers_of(worker.pod["spec"]).items():
@@ -419,12 +426,14 @@ class PodWorkers:
         self, worker: PodWorker, container: ContainerWorker, spec: Document, because: Causes
     ) -> None:
         """Change the resources of a container. Restart it if its resizePolicy demands this."""
-        before, after = (limits_and_requests(each) for each in (container.spec, spec))
+        before, after = (limits_and_requests(version) for version in (container.spec, spec))
         changed = [name for name in ("cpu", "memory") if before[name] != after[name]]
         if not changed:
             return
         container.spec = {**container.spec, "resources": spec["resources"]}
-        policies = {each["resourceName"]: each["restartPolicy"] for each in spec.get("resizePolicy") or ()}
+        policies = {
+            policy["resourceName"]: policy["restartPolicy"] for policy in spec.get("resizePolicy") or ()
+        }
         if any(policies.get(name) == "RestartContainer" for name in changed):
             if container.stage == RUNNING and not worker.is_ending:
                 text = f"Container {container.name} resize requires restart"
@@ -447,7 +456,7 @@ class PodWorkers:
                 kubelet.events.record(worker.pod, "Warning", "FailedCreatePodSandBox", text, because)
             return
         instant, spent = self.work
-        spent, begun = spent if instant == kubelet.now else 0, meter.spent
+        spent, spent_before = spent if instant == kubelet.now else 0, meter.spent
         if spent > SYNC_COST_MAX:
             kubelet.after(ms(1), self.wake, worker)
             return
@@ -458,7 +467,7 @@ class PodWorkers:
             ]
         for step in steps:
             self.execute(worker, step)
-        self.work = kubelet.now, spent + meter.spent - begun
+        self.work = kubelet.now, spent + meter.spent - spent_before
         if any(isinstance(step, Restart) for step in steps):
             self.sync(worker)
 
@@ -507,7 +516,7 @@ class PodWorkers:
                     container.crash_back_off.attempt(container.finished_at, self.kubelet.now)
                 self.renew(container)
                 if container.spec["imagePullPolicy"] != "Always":
-                    text = present_message(container.spec["image"])
+                    text = image_present_message(container.spec["image"])
                     self.kubelet.record_event(worker, container, "Pulled", text)
             case Wait(name, until):
                 self.wait(worker, worker.containers[name], until)
@@ -548,11 +557,11 @@ class PodWorkers:
     def pull_image(self, worker: PodWorker, container: ContainerWorker) -> None:
         """Ask the runtime to pull the image of a container, unless its name or its pull policy forbids it."""
         kubelet, image = self.kubelet, container.spec["image"]
-        policy, wrong = container.spec["imagePullPolicy"], name_error(image)
-        if wrong:
-            kubelet.record_event(worker, container, "InspectFailed", wrong, "Warning")
+        policy, error = container.spec["imagePullPolicy"], name_error(image)
+        if error:
+            kubelet.record_event(worker, container, "InspectFailed", error, "Warning")
             kubelet.record_event(worker, container, "Failed", "Error: InvalidImageName", "Warning")
-            self.delay_start(worker, container, "InvalidImageName", wrong)
+            self.delay_start(worker, container, "InvalidImageName", error)
             return
         if policy == "Never" and not kubelet.has_image(image):
             text = f'Container image "{image}" is not present with pull policy of Never'
@@ -582,7 +591,7 @@ class PodWorkers:
         if not kubelet.sources.are_synced(worker) or not kubelet.disks.are_found(worker):
             return  # the pod is synced again when they are
         try:
-            config = config_of(kubelet, worker, container)
+            config = allocate_config(kubelet, worker, container)
         except Unavailable as error:
             self.delay_start(worker, container, "CreateContainerConfigError", str(error))
             kubelet.events.record(worker.pod, "Warning", "Failed", f"Error: {error}", worker.because)
@@ -643,7 +652,7 @@ class PodWorkers:
 
 def resources_of(pod: Document) -> list[Document]:
     """Return the resources of the containers of a pod."""
-    return [each.get("resources") or {} for each in pod["spec"]["containers"]]
+    return [container.get("resources") or {} for container in pod["spec"]["containers"]]
 
 
 def limits_and_requests(container: Document) -> dict[str, tuple[str | None, ...]]:
@@ -654,9 +663,11 @@ def limits_and_requests(container: Document) -> dict[str, tuple[str | None, ...]
 
 def containers_of(spec: Document) -> dict[str, ContainerWorker]:
     """Return a worker for each container of a pod, in the order in which they start."""
-    found = {}
+    workers = {}
     for field, role in (("initContainers", INIT), ("containers", MAIN), ("ephemeralContainers", EPHEMERAL)):
-        for each in spec.get(field) or ():
-            is_sidecar = role == INIT and each.get("restartPolicy") == "Always"
-            found[each["name"]] = ContainerWorker(each["name"], each, SIDECAR if is_sidecar else role)
-    return found
+        for container in spec.get(field) or ():
+            is_sidecar = role == INIT and container.get("restartPolicy") == "Always"
+            workers[container["name"]] = ContainerWorker(
+                container["name"], container, SIDECAR if is_sidecar else role
+            )
+    return workers

@@ -138,11 +138,11 @@ class Prober:
         if message.is_ok != probe.last:
             result = probe.kind, container.attempt, kubelet.now, message.is_ok
             container.probe_changes = (*container.probe_changes, result)[-CHANGES_KEPT:]
-        changed = probe.observe(message.is_ok)
+        has_changed = probe.observe(message.is_ok)
         if not (probe.is_settled and message.is_steady):
-            following = probe.next_probe_at(worker.accepted_at, container.started_at, probe.due)
-            self.plan(worker, container, probe, 0 if following <= kubelet.now else None)
-        if changed:
+            next_at = probe.next_probe_at(worker.accepted_at, container.started_at, probe.due)
+            self.plan(worker, container, probe, 0 if next_at <= kubelet.now else None)
+        if has_changed:
             self.act(worker, container, probe, message, because)
 
     def act(

@@ -36,14 +36,16 @@ from .pod_actions import (
     ContainerWorker,
     PodWorker,
 )
-from .pod_status import display_name, duration_text, present_message
+from .pod_status import display_name, duration_text, image_present_message
 
 if TYPE_CHECKING:
     from .kubelet import Kubelet
 
 
-ERR_IMAGE_PULL_SHOWN = seconds(2)  # our own value; then ErrImagePull becomes ImagePullBackOff
-EXIT_SHOWN = seconds(10)  # until the next sync reports CrashLoopBackOff; 10 to 15 s on a real node of 1.34
+ERR_IMAGE_PULL_SHOWN_FOR = seconds(2)  # our own value; then ErrImagePull becomes ImagePullBackOff
+EXIT_SHOWN_FOR = seconds(
+    10
+)  # until the next sync reports CrashLoopBackOff; 10 to 15 s on a real node of 1.34
 
 
 class RuntimeEvents:
@@ -52,7 +54,7 @@ class RuntimeEvents:
     def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
 
-    def sandbox_runs(self, message: SandboxRunning) -> None:
+    def on_sandbox_running(self, message: SandboxRunning) -> None:
         """The sandbox of a pod was created."""
         worker = self.kubelet.pods.workers.get(message.uid)
         if worker is None:
@@ -65,7 +67,7 @@ class RuntimeEvents:
                 container.because = merge(container.because, because)
             self.kubelet.pods.sync(worker)
 
-    def sandbox_gone(self, message: SandboxGone) -> None:
+    def on_sandbox_gone(self, message: SandboxGone) -> None:
         """The sandbox of a pod was removed."""
         worker = self.kubelet.pods.workers.get(message.uid)
         if worker is not None and worker.sandbox == READY and not message.was_asked:
@@ -82,14 +84,14 @@ class RuntimeEvents:
             worker.status_causes = merge(self.kubelet.world.because, worker.status_causes)
             self.kubelet.pods.sync(worker)
 
-    def image_present(self, message: ImagePresent) -> None:
+    def on_image_present(self, message: ImagePresent) -> None:
         """An image is available on the node."""
         worker, container = self.kubelet.pods.find(message.uid, message.container)
         if worker is None or container is None or container.stage != PULLING:
             return
         container.apply("pulled")
         container.has_image, container.reason, container.message = True, "", ""
-        event_message = present_message(message.image)
+        event_message = image_present_message(message.image)
         if message.took:
             container.because = merge(self.kubelet.world.because, container.because)
             took = duration_text(message.took)
@@ -100,7 +102,7 @@ class RuntimeEvents:
         self.kubelet.record_event(worker, container, "Pulled", event_message)
         self.kubelet.pods.sync(worker)
 
-    def image_refused(self, message: ImageRefused) -> None:
+    def on_image_refused(self, message: ImageRefused) -> None:
         """An image could not be pulled."""
         worker, container = self.kubelet.pods.find(message.uid, message.container)
         if worker is None or container is None or container.stage not in (PULLING, STARTING):
@@ -126,7 +128,7 @@ class RuntimeEvents:
         self.kubelet.status.write(worker)
         self.kubelet.arm(
             f"{worker.uid} {container.name}: pull",
-            ERR_IMAGE_PULL_SHOWN,
+            ERR_IMAGE_PULL_SHOWN_FOR,
             self.enter_pull_back_off,
             (worker, container),
             because,
@@ -151,7 +153,7 @@ class RuntimeEvents:
             worker.status_causes = merge(container.because, worker.status_causes)
             self.kubelet.status.write(worker)
 
-    def container_runs(self, message: ContainerRunning) -> None:
+    def on_container_running(self, message: ContainerRunning) -> None:
         """A container was started."""
         worker, container = self.kubelet.pods.find(message.uid, message.container)
         if worker is None:
@@ -183,7 +185,7 @@ class RuntimeEvents:
         container.because = because
         worker.status_causes = merge(because, worker.status_causes)
 
-    def container_exited(self, message: ContainerExited) -> None:
+    def on_container_exited(self, message: ContainerExited) -> None:
         """A container exited."""
         worker, container = self.kubelet.pods.find(message.uid, message.container)
         if worker is None or container is None:
@@ -230,8 +232,8 @@ class RuntimeEvents:
             worker.status_causes = merge(container.because, worker.status_causes)
             message = f"Back-off restarting failed container {container.name} in pod {display_name(worker)}"
             kubelet.events.record(worker.pod, "Warning", "BackOff", message, container.because)
-            left = 0 if container.must_restart else max(finished_at + EXIT_SHOWN - kubelet.now, 0)
-            kubelet.after(left, self.show_back_off, (worker, container, container.id), container.because)
+            remaining = 0 if container.must_restart else max(finished_at + EXIT_SHOWN_FOR - kubelet.now, 0)
+            kubelet.after(remaining, self.show_back_off, (worker, container, container.id), container.because)
 
     def show_back_off(self, entry: tuple[PodWorker, ContainerWorker, str]) -> None:
         """Report CrashLoopBackOff for the instance with this ID, if it still waits."""

@@ -28,7 +28,7 @@ from ..kernel.clock import Duration, Instant, ms, seconds
 from ..runtime.container_states import RUNNING
 from ..runtime.containers import SYSTEM_MEMORY, containers_of
 from ..runtime.programs import EXEC_TIME_MAX, KILLED, UNFINISHED_MAX
-from ..shell.commands.network import headers_in
+from ..shell.commands.network import parse_headers
 from ..shell.log import LogLine, Output
 from .pod_status import statuses_in
 from .static_pods import mirrored_uid
@@ -38,7 +38,9 @@ if TYPE_CHECKING:
 
 
 FOLLOW_PERIOD = ms(500)  # how often a followed log is read; upstream is notified of new lines
-ANNOUNCED = seconds(20)  # the run time from which API servers are told of a command; they wait for 30 s
+ANNOUNCE_THRESHOLD = seconds(
+    20
+)  # the run time from which API servers are told of a command; they wait for 30 s
 LOCALHOST = "127.0.0.1"
 REASONS = {200: "OK", 403: "Forbidden", 404: "Not Found"}
 SYSTEM_CPU = 60_000_000  # nanocores that the system, the kubelet and the runtime use
@@ -102,10 +104,10 @@ class Server:
         name = request.pod.partition("/")[2]
         if pod is None or request.uid not in (pod["metadata"]["uid"], mirrored_uid(pod)):
             raise RequestError(f'pod "{name}" cannot be found - no logs available')
-        container_id = logged_instance(pod, request.container, request.previous)
+        container_id = find_instance_id(pod, request.container, request.previous)
         lines = self.lines(request, container_id)
         follower = Follower(sender, request, container_id)
-        remember(follower, lines)
+        mark_sent(follower, lines)
         if request.tail is not None:
             lines = lines[len(lines) - request.tail :] if request.tail < len(lines) else lines
         if request.since is not None:
@@ -129,7 +131,7 @@ class Server:
         lines = self.lines(request, follower.container_id)
         new = [line for line in lines if line.at > follower.at]
         new = [line for line in lines if line.at == follower.at][follower.seen :] + new
-        remember(follower, lines)
+        mark_sent(follower, lines)
         is_last = not self.grows(follower)
         if new or is_last:
             answer = KubeletAnswer(request.id, 200, {"text": text_of(new, request.timestamps)}, is_last)
@@ -179,7 +181,7 @@ class Server:
         traces.typed = process.trace or traces.typed
         if output.is_unfinished:
             self.kubelet.send(sender, StillRuns(request.id, EXEC_TIME_MAX + UNFINISHED_MAX))
-        elif output.took >= ANNOUNCED:
+        elif output.took >= ANNOUNCE_THRESHOLD:
             self.kubelet.send(sender, StillRuns(request.id, output.took))
         self.answer_command(request, sender, output, output.took)
 
@@ -219,17 +221,17 @@ class Server:
             return
         words = request.request.partition("\r\n")[0].split()
         path = words[1] if len(words) > 1 else "/"
-        headers = headers_in(request.request.partition("\r\n\r\n")[0].split("\r\n")[1:])
+        headers = parse_headers(request.request.partition("\r\n\r\n")[0].split("\r\n")[1:])
         host, method = dict(headers).get("host", ""), words[0] if words else "GET"
         reply = containers_of(self.kubelet).programs.respond(
             sandbox.ip, request.port, LOCALHOST, path, host, "", method, headers, sandbox
         )
         if reply.error:
-            where = f"{LOCALHOST}:{request.port}"
+            address = f"{LOCALHOST}:{request.port}"
             raise RequestError(
                 f"error forwarding port {request.port} to pod {request.uid}, uid : "
                 f"failed to connect to localhost:{request.port} inside namespace, "
-                f"IPv4: dial tcp4 {where}: connect: connection refused"
+                f"IPv4: dial tcp4 {address}: connect: connection refused"
             )
         answer = KubeletAnswer(request.id, 200, {"response": http_response(reply.status, reply.text)})
         self.kubelet.after(reply.took, self.send_later, (sender, answer))
@@ -244,13 +246,13 @@ class Server:
         for uid, sandbox in containers.sandboxes.items():
             for name, process in sandbox.processes.items():
                 if process.state == RUNNING:
-                    thousandths, memory = containers.usage(uid, name)
-                    usage = Usage(thousandths * 1_000_000, memory)
+                    millicores, memory = containers.usage(uid, name)
+                    usage = Usage(millicores * 1_000_000, memory)
                     pods.setdefault(uid, {})[name] = usage
                     node = Usage(node.cpu + usage.cpu, node.memory + usage.memory)
         for pod in self.kubelet.pod_informer.cache.values():
-            if (static := mirrored_uid(pod) or "") in pods:
-                pods[pod["metadata"]["uid"]] = pods.pop(static)
+            if (static_uid := mirrored_uid(pod) or "") in pods:
+                pods[pod["metadata"]["uid"]] = pods.pop(static_uid)
         return Measured(number, node, pods)
 
 
@@ -263,27 +265,29 @@ def http_response(status: int, text: str) -> str:
     )
 
 
-def logged_instance(pod: Document, container: str, previous: bool) -> str:
+def find_instance_id(pod: Document, container: str, previous: bool) -> str:
     """Return the ID of the current or the previous instance of a container. Raises RequestError."""
-    status = next((each for each in statuses_in(pod.get("status") or {}) if each["name"] == container), None)
-    what = f'container "{container}" in pod "{pod["metadata"]["name"]}"'
+    status = next(
+        (entry for entry in statuses_in(pod.get("status") or {}) if entry["name"] == container), None
+    )
+    subject = f'container "{container}" in pod "{pod["metadata"]["name"]}"'
     if status is None:
-        raise RequestError(f"{what} is not available")
+        raise RequestError(f"{subject} is not available")
     state = status.get("state") or {}
     last = get(status, "lastState.terminated.containerID", "")
     if previous:
         if not last:
-            raise RequestError(f"previous terminated {what} not found")
+            raise RequestError(f"previous terminated {subject} not found")
         return plain_id(last)
     if "running" in state:
         return plain_id(status.get("containerID", ""))
-    found = get(state, "terminated.containerID", "") or last
-    if found:
-        return plain_id(found)
+    ended_id = get(state, "terminated.containerID", "") or last
+    if ended_id:
+        return plain_id(ended_id)
     if "terminated" in state:
-        raise RequestError(f"{what} is terminated")
+        raise RequestError(f"{subject} is terminated")
     reason = get(state, "waiting.reason", "ContainerCreating")
-    raise RequestError(f"{what} is waiting to start: {NOT_PULLED.get(reason, reason)}")
+    raise RequestError(f"{subject} is waiting to start: {NOT_PULLED.get(reason, reason)}")
 
 
 def plain_id(container_id: str) -> str:
@@ -291,7 +295,7 @@ def plain_id(container_id: str) -> str:
     return container_id.rpartition("//")[2]
 
 
-def remember(follower: Follower, lines: list[LogLine]) -> None:
+def mark_sent(follower: Follower, lines: list[LogLine]) -> None:
     """Record that all `lines` were sent to a follower."""
     if lines:
         follower.at = lines[-1].at

@@ -45,9 +45,11 @@ MANIFESTS_MAX = 20
 TEXT_MAX = 32_768
 PARSE_COST_MAX = 10_000
 RETRY_PERIOD = seconds(10)
-SETTLES = ms(10)  # a command that changes several files causes one scan
+SCAN_DELAY = ms(10)  # a command that changes several files causes one scan
 SCAN_PERIOD, SCAN_BURST = seconds(5), 10  # limit the rate of scans
-STATUSES = "static pods"  # the file with their last statuses; upstream finds restart counts in /var/log/pods
+STATUSES_FILE = (
+    "static pods"  # the file with their last statuses; upstream finds restart counts in /var/log/pods
+)
 NO_EVICTION = {"operator": "Exists", "effect": "NoExecute"}
 
 
@@ -70,7 +72,7 @@ class StaticPods:
 
     def file_changed(self, path: str) -> None:
         if self.folder and (is_within(path, self.folder) or is_within(self.folder, path)):
-            delay = max(SETTLES, self.next_scan - self.kubelet.now)
+            delay = max(SCAN_DELAY, self.next_scan - self.kubelet.now)
             self.kubelet.arm("manifests", delay, self.scan, None, None, "Then it reads its manifests.")
 
     def scan(self, _: None = None) -> None:
@@ -126,7 +128,7 @@ class StaticPods:
         """Start the pods whose predecessors have ended. Terminating pods count towards MANIFESTS_MAX."""
         pods = self.kubelet.pods
         running = [worker.key for worker in pods.workers.values() if worker.is_static]
-        statuses = dict(self.kubelet.file(STATUSES).records())
+        statuses = dict(self.kubelet.file(STATUSES_FILE).records())
         for key, pod in self.wanted.items():
             uid = pod["metadata"]["uid"]
             if key not in running and uid not in pods.workers and len(running) < MANIFESTS_MAX:
@@ -138,8 +140,8 @@ class StaticPods:
 
     def save_status(self, worker: PodWorker, status: Document | None) -> None:
         """Keep the state of a pod's containers for the next kubelet, or forget it."""
-        file = self.kubelet.file(STATUSES)
-        others = [each for each in file.records()[-2 * MANIFESTS_MAX :] if each[0] != worker.uid]
+        file = self.kubelet.file(STATUSES_FILE)
+        others = [record for record in file.records()[-2 * MANIFESTS_MAX :] if record[0] != worker.uid]
         file.replace(others if status is None else [*others, (worker.uid, status)])
 
     def pod_ended(self, worker: PodWorker) -> None:
@@ -202,11 +204,15 @@ class StaticPods:
 
 def mirror_pod(worker: PodWorker, node: Document) -> Document:
     """Return the mirror pod of a static pod."""
-    own = worker.pod["metadata"]
+    pod_metadata = worker.pod["metadata"]
     owner = {"apiVersion": "v1", "kind": "Node", **{key: node["metadata"][key] for key in ("name", "uid")}}
     metadata = {
-        **{key: own[key] for key in ("name", "namespace", "labels") if key in own},
-        "annotations": {**own["annotations"], MIRROR: worker.uid, SEEN: timestamp(worker.accepted_at)},
+        **{key: pod_metadata[key] for key in ("name", "namespace", "labels") if key in pod_metadata},
+        "annotations": {
+            **pod_metadata["annotations"],
+            MIRROR: worker.uid,
+            SEEN: timestamp(worker.accepted_at),
+        },
         "ownerReferences": [{**owner, "controller": True}],
     }
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": worker.pod["spec"]}
@@ -234,14 +240,14 @@ def decode_pod(body: object, path: str, node: str) -> Document | str:
         kind, version = str(body["kind"])[:80], str(body.get("apiVersion", ""))[:80]
         raise ValueError(f'no kind "{kind}" is registered for version "{version}" in scheme')
     pod, _ = conformed("Pod", body, drops_empty=True)
-    given, spec = pod.get("metadata") or {}, pod.get("spec") or {}
+    declared, spec = pod.get("metadata") or {}, pod.get("spec") or {}
     uid = blake2b(orjson.dumps([pod, node, path], option=orjson.OPT_SORT_KEYS), digest_size=16).hexdigest()
     metadata = {
-        "name": f"{given.get('name', '')}-{node}",
-        "namespace": given.get("namespace") or "default",
+        "name": f"{declared.get('name', '')}-{node}",
+        "namespace": declared.get("namespace") or "default",
         "uid": uid,
-        **({"labels": given["labels"]} if given.get("labels") else {}),
-        "annotations": {**given.get("annotations", {}), HASH: uid, SOURCE: "file"},
+        **({"labels": declared["labels"]} if declared.get("labels") else {}),
+        "annotations": {**declared.get("annotations", {}), HASH: uid, SOURCE: "file"},
     }
     spec = {**spec, "nodeName": node, "tolerations": [*spec.get("tolerations", ()), NO_EVICTION]}
     pod = Pod.defaulted(Pod.prepare_for_create({**pod, "metadata": metadata, "spec": spec}))

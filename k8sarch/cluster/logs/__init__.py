@@ -20,7 +20,7 @@ from ..kubelet.facts import ManifestRejected, NetworkMissed, ProbeFailed, Runtim
 from .entry import Entry
 from .tables import TABLES, VARIANTS
 
-REPEATED = (
+RATE_LIMITED_FACTS = (
     RequestFailed,
     WarningReported,
     ElectionRepeated,
@@ -51,13 +51,13 @@ def log(component: Component, fact: Any) -> None:
             size += min(len(value), FIELD_MAX)
             if len(value) > FIELD_MAX:
                 fact = replace(fact, **{name: value[:FIELD_MAX]})
-    if isinstance(fact, REPEATED):
-        logged = invocation.last_logged_at
-        if component.now - logged.get(fact, -REPEAT_PERIOD) < REPEAT_PERIOD:
+    if isinstance(fact, RATE_LIMITED_FACTS):
+        last_logged_at = invocation.last_logged_at
+        if component.now - last_logged_at.get(fact, -REPEAT_PERIOD) < REPEAT_PERIOD:
             return
-        logged[fact] = component.now
-        if len(logged) > REMEMBERED_MAX:
-            del logged[next(iter(logged))]
+        last_logged_at[fact] = component.now
+        if len(last_logged_at) > REMEMBERED_MAX:
+            del last_logged_at[next(iter(last_logged_at))]
     entry = Entry(
         templates=lines,
         fact=fact,

@@ -124,7 +124,7 @@ class ApiClient(Component):
         except StatusError as error:
             self.record(ApiAnswered(call, error.code, error.status()))
             return
-        self.connect_anew()
+        self.reconnect_if_idle()
         if request.verb == "watch":
             self.streams[call] = Stream(self, call, request)
             return
@@ -134,11 +134,15 @@ class ApiClient(Component):
         timeout = COMMAND_TIMEOUT if request.subresource == "exec" else REQUEST_TIMEOUT
         self.client.send(request, self.answered, (call, request.verb), None, timeout)
 
-    def connect_anew(self) -> None:
+    def reconnect_if_idle(self) -> None:
         """Open another connection for another program, as each kubectl does. The old one may lead to an API
         server that has died since."""
-        asked, self.asked = self.asked, self.world.now
-        if self.world.now - asked > PROGRAM_ENDED_AFTER and not self.client.calls and not self.streams:
+        last_request_at, self.asked = self.asked, self.world.now
+        if (
+            self.world.now - last_request_at > PROGRAM_ENDED_AFTER
+            and not self.client.calls
+            and not self.streams
+        ):
             self.client.stop()
             self.client.start()
 

@@ -13,9 +13,9 @@ from ..kernel.journal import Causes
 from ..kernel.machine import Machine
 from .shop import shop_objects
 
-BEGINS = seconds(3)
+START_DELAY = seconds(3)
 RETRY_DELAY = seconds(1)
-DONE = ("AlreadyExists",)
+IGNORED_REASONS = ("AlreadyExists",)
 
 # the kinds that the `objects` of a spec can have
 PLURALS = {
@@ -42,7 +42,7 @@ class Installer(Component):
     def start(self) -> None:
         self.client.start()
         if self.waiting:
-            self.after(BEGINS, self.open, because=())
+            self.after(START_DELAY, self.open, because=())
 
     def receive(self, message: object, sender: str) -> None:
         assert self.client.handle(message, sender), f"{self.address} cannot be sent {message!r}"
@@ -64,7 +64,7 @@ class Installer(Component):
 
     def answered(self, reply: Reply, because: Causes) -> None:
         """Continue with the next object, or retry after an error."""
-        if reply.ok or reply.reason in DONE:
+        if reply.ok or reply.reason in IGNORED_REASONS:
             del self.waiting[0]
             self.create_next(because)
         else:

@@ -108,9 +108,9 @@ class LoadBalancer(Component):
 
     def redispatch(self, client: str) -> None:
         """A server has not answered in time: choose another one."""
-        silent = self.silent.pop(client)
-        self.record(BackendSilent(silent, client, CONNECT_TIMEOUT))
-        self.dispatch(OpenConnection(silent), client)
+        server = self.silent.pop(client)
+        self.record(BackendSilent(server, client, CONNECT_TIMEOUT))
+        self.dispatch(OpenConnection(server), client)
 
     def backends_in_turn(self) -> list[Backend]:
         """Return all servers, starting with the next one in turn."""

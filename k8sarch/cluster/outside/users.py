@@ -19,7 +19,7 @@ from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from .facts import EntryJoined, EntryLeft, RequestAnswered, RequestFailed
 
-BEGINS = seconds(20)  # by then, a cluster started at 0 has installed the sample application
+STARTS_AT = seconds(20)  # by then, a cluster started at 0 has installed the sample application
 THEN_CHECK = "Then the external load balancer checks each node."
 CHECK_PERIOD = seconds(5)
 CHECKS_FAILED_MAX = 2
@@ -32,7 +32,12 @@ class Users(Component):
     a tenth."""
 
     def __init__(
-        self, machine: Machine, name: str, rate: int = 2, service: str = "shop/web", begins: Instant = BEGINS
+        self,
+        machine: Machine,
+        name: str,
+        rate: int = 2,
+        service: str = "shop/web",
+        begins: Instant = STARTS_AT,
     ) -> None:
         super().__init__(machine, name)
         self.service = service
@@ -49,7 +54,7 @@ class Users(Component):
     def start(self) -> None:
         first = max(self.begins - CHECK_PERIOD - self.world.now, 0)
         self.arm("health checks", first, self.check, then=THEN_CHECK)
-        self.after(max(self.begins - self.world.now, 0), self.send_one, None, ())
+        self.after(max(self.begins - self.world.now, 0), self.send_next_request, None, ())
 
     def receive(self, message: object, sender: str) -> None:
         match message:
@@ -67,18 +72,18 @@ class Users(Component):
 
     # Requests
 
-    def send_one(self, _: None) -> None:
+    def send_next_request(self, _: None) -> None:
         """Send the next request, and fail those that have waited too long."""
         self.after(
             self.interval + self.rng.below(self.interval // 10 + 1) - self.interval // 20,
-            self.send_one,
+            self.send_next_request,
             None,
             (),
         )
         while self.pending:
             oldest = next(iter(self.pending))
-            sent, entry = self.pending[oldest]
-            if self.world.now - sent < REQUEST_TIMEOUT:
+            sent_at, entry = self.pending[oldest]
+            if self.world.now - sent_at < REQUEST_TIMEOUT:
                 break
             self.fail(oldest, "no answer in 10 s", "", cause_of_silence(self, entry))
         self.count = number = self.count + 1
@@ -111,9 +116,9 @@ class Users(Component):
             hop, why, at_pod, by = answer.failure
             self.fail(answer.request, why, at_pod, self.world.because, hop, by)
             return
-        known = self.pending.pop(answer.request, None)
-        if known is not None:
-            self.record(RequestAnswered(answer.request, answer.path, self.world.now - known[0], known[1]))
+        pending = self.pending.pop(answer.request, None)
+        if pending is not None:
+            self.record(RequestAnswered(answer.request, answer.path, self.world.now - pending[0], pending[1]))
 
     def connection_timed_out(self, entry: tuple[int, str]) -> None:
         """Fail a request to a node that did not respond within one second."""
@@ -123,9 +128,9 @@ class Users(Component):
 
     def fail(self, number: int, why: str, at_pod: str, because: Causes, hop: str = "", by: str = "") -> None:
         """Record the failure of a request, once."""
-        known = self.pending.pop(number, None)
-        if known is not None:
-            self.record(RequestFailed(number, hop or self.hop(), why, at_pod, by, known[1]), because)
+        pending = self.pending.pop(number, None)
+        if pending is not None:
+            self.record(RequestFailed(number, hop or self.hop(), why, at_pod, by, pending[1]), because)
 
     # Health checks
 
@@ -142,8 +147,8 @@ class Users(Component):
             elif self.unanswered[name]:
                 self.failed[name] += 1
                 if self.failed[name] == CHECKS_FAILED_MAX:
-                    left = EntryLeft(name, "two health checks in a row failed")
-                    self.removed[name] = self.record(left, cause_of_silence(self, name))
+                    fact = EntryLeft(name, "two health checks in a row failed")
+                    self.removed[name] = self.record(fact, cause_of_silence(self, name))
             self.unanswered[name] = True
             self.send(f"{name}/{DATAPLANE}", HealthCheck(self.service), ())
 
@@ -151,7 +156,7 @@ class Users(Component):
         """Handle the answer to a health check."""
         if is_open and node in self.failed:
             self.failed[node], self.unanswered[node] = 0, False
-            left = self.removed.pop(node, 0)
-            if left:
-                because = merge(self.changed_since(left, node), self.world.because, (left,))
+            removal = self.removed.pop(node, 0)
+            if removal:
+                because = merge(self.changed_since(removal, node), self.world.because, (removal,))
                 self.record(EntryJoined(node), because)

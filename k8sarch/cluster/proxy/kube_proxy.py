@@ -67,18 +67,18 @@ class KubeProxy(Component):
             self.plan_sync()
 
     def service_changed(self, event: Event) -> None:
-        self.make_due(event.key, event.because)
+        self.mark_due(event.key, event.because)
 
     def slice_changed(self, event: Event) -> None:
         """Update the rules of the Service of a changed slice."""
         for service in services_of(event.document):
-            self.make_due(service, event.because)
+            self.mark_due(service, event.because)
 
     def node_changed(self, event: Event) -> None:
         """Update all rules when the zone of the node has changed."""
         if get(event.old or {}, ZONE) != get(event.new or {}, ZONE):
             for service in dataplane_of(self).rules:
-                self.make_due(service, event.because)
+                self.mark_due(service, event.because)
 
     def preferred(self, slices: tuple[Document, ...]) -> tuple[str, ...]:
         """Return the addresses to which the hints in the slices of a Service lead this node."""
@@ -89,7 +89,7 @@ class KubeProxy(Component):
             self.node = Informer(self.client, "nodes", None, f"metadata.name={name}", then=self.node_changed)
         return preferred_addresses(hinted, name, get(self.node.cache.get(name) or {}, ZONE))
 
-    def make_due(self, service: str, because: Causes) -> None:
+    def mark_due(self, service: str, because: Causes) -> None:
         """Include `service` in the next sync."""
         self.due_services[service] = merge(because, self.due_services.get(service, ()))
         if self.services.synced and self.slices.synced:
@@ -109,15 +109,17 @@ class KubeProxy(Component):
         """Update the rules of the Services that are due. If that is much work, some wait for the next
         time."""
         self.synced_at = self.world.now
-        dataplane, node, begun = dataplane_of(self), self.machine.name, meter.spent
+        dataplane, node, spent_before = dataplane_of(self), self.machine.name, meter.spent
         for key in list(self.due_services):
-            if meter.spent - begun > SYNC_COST_MAX:
+            if meter.spent - spent_before > SYNC_COST_MAX:
                 self.plan_sync()
                 return
             because = self.due_services.pop(key)
             service, rule = self.services.cache.get(key), dataplane.rules.get(key)
             slices = tuple(
-                each for each in self.by_service.get(key).values() if each["addressType"] == "IPv4"
+                endpoint_slice
+                for endpoint_slice in self.by_service.get(key).values()
+                if endpoint_slice["addressType"] == "IPv4"
             )
             if service is None:
                 dataplane.services.pop(key, None)

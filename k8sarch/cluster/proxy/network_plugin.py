@@ -26,8 +26,8 @@ class NetworkPlugin(Component):
         self.client.start()
 
     def receive(self, message: object, sender: str) -> None:
-        taken = self.client.handle(message, sender)
-        assert taken, f"{self.address} cannot be sent {message!r}"
+        is_handled = self.client.handle(message, sender)
+        assert is_handled, f"{self.address} cannot be sent {message!r}"
 
     def policy_changed(self, event: Event) -> None:
         """Keep the newest version of a policy."""
@@ -36,11 +36,11 @@ class NetworkPlugin(Component):
                 Informer(self.client, "pods", then=self.pod_changed),
                 Informer(self.client, "namespaces", then=self.namespace_changed),
             ]
-        known = self.known()
+        node_policies = self.known()
         if event.new is None:
-            known.policies.pop(event.key, None)
+            node_policies.policies.pop(event.key, None)
         else:
-            known.policies[event.key], known.because[event.key] = event.new, event.because
+            node_policies.policies[event.key], node_policies.because[event.key] = event.new, event.because
 
     def pod_changed(self, event: Event) -> None:
         """Keep the newest version of a pod under its address."""

@@ -52,8 +52,8 @@ class KubeletRole(Role):
     was_backing_off = False
 
     def process(self) -> Kubelet | None:
-        found = self.world.process_as(f"{self.of}/kubelet", Kubelet)
-        return found if found and found.alive == RUNNING and found.runtime_answers else None
+        kubelet = self.world.process_as(f"{self.of}/kubelet", Kubelet)
+        return kubelet if kubelet and kubelet.alive == RUNNING and kubelet.runtime_answers else None
 
     def is_available(self) -> bool:
         return self.process() is not None
@@ -92,13 +92,13 @@ class KubeletRole(Role):
             return None
         worker, container, _ = due[0]
         name = split_key(worker.key)[1]
-        wanted = (
+        desired = (
             f"{name} is marked for deletion" if worker.is_ending else f"{name} is bound to {self.of}",
             f"`restartPolicy: {worker.restart_policy}`",
         )
         sandbox, image, process = self.found(worker, container)
         items = (
-            Item("The API server says", wanted, f"pods/{worker.key}"),
+            Item("The API server says", desired, f"pods/{worker.key}"),
             Item("The runtime has", (f"{sandbox}, {image}", process), f"components/{self.kubelet.runtime}"),
         )
         options = tuple(Option(move, label) for move, (label, _) in CALLS.items())
@@ -119,12 +119,18 @@ class KubeletRole(Role):
 
     def make(self, verb: str, name: str) -> Judgement:
         worker, container, step = self.due()[0]
-        own, reason = STEPS[type(step)]
-        self.moved, self.was_backing_off = (worker, container), own == "wait"
+        expected_verb, reason = STEPS[type(step)]
+        self.moved, self.was_backing_off = (worker, container), expected_verb == "wait"
         worker.because = merge(self.world.because, worker.because)
         container.because = merge(self.world.because, container.because)
         self.call(verb, worker, container)
-        grade = SAME if verb == own else ALLOWED if verb == "pull" and not container.has_image else WRONG
+        grade = (
+            SAME
+            if verb == expected_verb
+            else ALLOWED
+            if verb == "pull" and not container.has_image
+            else WRONG
+        )
         subject = container.spec["image"] if verb == "pull" else worker.key
         return Judgement(grade, CALLS[verb][1] and f"{CALLS[verb][1]}\n{subject}", reason)
 
@@ -135,7 +141,7 @@ class KubeletRole(Role):
         if verb == "run" and has_sandbox and container.stage == actions.EXITED:
             pods.execute(worker, actions.Restart(name))
         is_waiting = container.stage == actions.WAITING
-        ways: dict[str, tuple[bool, Step, object]] = {
+        calls_by_verb: dict[str, tuple[bool, Step, object]] = {
             "sandbox": (not has_sandbox, actions.RunSandbox(), RunPodSandbox(uid, worker.key)),
             "pull": (is_waiting, actions.Pull(name), PullImage(uid, name, image, False)),
             "run": (
@@ -150,8 +156,8 @@ class KubeletRole(Role):
             ),
             "remove": (has_sandbox, actions.RemoveSandbox(), RemovePodSandbox(uid)),
         }
-        if verb in ways:
-            is_possible, step, message = ways[verb]
+        if verb in calls_by_verb:
+            is_possible, step, message = calls_by_verb[verb]
             if is_possible:
                 pods.execute(worker, step)
             else:

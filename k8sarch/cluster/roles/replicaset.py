@@ -74,11 +74,11 @@ class ReplicaSetRole(Role):
     def turn(self) -> Turn:
         view = view_of(self.replica_set)
         selector = labels_text(get(view.document, "spec.selector.matchLabels"))
-        ask = (
+        question = (
             f"ReplicaSet {view.name} has `replicas: {view.replicas}` and selects {selector}. What do you do?"
         )
         options = Option("create", "Create a pod"), Option("wait", "Nothing to do")
-        return Turn(ask, options, tuple(self.item(name, pod) for name, pod in self.pods().items()))
+        return Turn(question, options, tuple(self.item(name, pod) for name, pod in self.pods().items()))
 
     def item(self, name: str, pod: Document) -> Item:
         is_owned = bool(tuple(controller_uid(pod)))
@@ -95,8 +95,8 @@ class ReplicaSetRole(Role):
         """Return the plan of the real controller, as moves."""
         moves = []
         for step in ReplicaSetController().reconcile(self.of, self.runner.cache):
-            for each in step.steps if isinstance(step, InParallel) else (step,):
-                match each:
+            for action in step.steps if isinstance(step, InParallel) else (step,):
+                match action:
                     case Create():
                         moves.append("create")
                     case Delete(document=pod):
@@ -113,18 +113,18 @@ class ReplicaSetRole(Role):
 
     def make(self, verb: str, name: str) -> Judgement:
         planned, counted = self.planned(), active_pods(self.replica_set, self.runner.cache)
-        own_verb, _, own_name = planned[0].partition(" ")
+        expected_verb, _, target = planned[0].partition(" ")
         wanted = view_of(self.replica_set).replicas
         count = f"The controller counts {len(counted)} of {wanted}"
         reason = {
             "create": f"{count} and creates what is missing. A pod counts until it is marked for deletion.",
             "wait": f"{count} and does nothing. A pod counts whether it is ready or not.",
-            "delete": f"{count} and deletes {own_name}. Pods without a node go first, and ready pods last.",
-            "adopt": f"{own_name} matches the selector and has no owner, so the controller adopts it.",
-            "release": f"{own_name} no longer matches the selector. The controller releases it, then counts.",
-        }[own_verb]
-        is_surplus = verb == own_verb == "delete" and self.pods()[name] in counted
-        is_early = (verb, own_verb) == ("create", "release") and len(counted) < wanted
+            "delete": f"{count} and deletes {target}. Pods without a node go first, and ready pods last.",
+            "adopt": f"{target} matches the selector and has no owner, so the controller adopts it.",
+            "release": f"{target} no longer matches the selector. The controller releases it, then counts.",
+        }[expected_verb]
+        is_surplus = verb == expected_verb == "delete" and self.pods()[name] in counted
+        is_early = (verb, expected_verb) == ("create", "release") and len(counted) < wanted
         grade = SAME if f"{verb} {name}".strip() in planned else ALLOWED if is_surplus or is_early else WRONG
         with self.runner.client.acting_for(self.name):
             return Judgement(grade, self.send(verb, name), reason)
@@ -149,8 +149,8 @@ class ReplicaSetRole(Role):
         owned = [pod for pod in controlled("pods", view.uid, self.runner.cache) if is_active(pod)]
         ready = sum(ready_since(pod) is not None for pod in owned)
         foreign = sum(not is_selected(view.document, pod) for pod in owned)
-        told = f"{view.name} now owns {counted_in_words(len(owned), 'active pod')} ({ready} ready)"
-        return f"{told}, including {foreign} that it does not select." if foreign else f"{told}."
+        summary = f"{view.name} now owns {counted_in_words(len(owned), 'active pod')} ({ready} ready)"
+        return f"{summary}, including {foreign} that it does not select." if foreign else f"{summary}."
 
     def is_done(self) -> bool:
         return self.last_verb == "wait"
@@ -165,5 +165,5 @@ def state_of(pod: Document) -> str:
 
 
 def labels_text(labels: dict[str, str] | None) -> str:
-    shown = list((labels or {}).items())[:LABELS_MAX]
-    return ", ".join(f"`{key}={value}`" for key, value in shown) or "no labels"
+    pairs = list((labels or {}).items())[:LABELS_MAX]
+    return ", ".join(f"`{key}={value}`" for key, value in pairs) or "no labels"

@@ -10,12 +10,12 @@ from .role import WRONG, Role, Turn
 
 BETWEEN, SETTLING, OPEN, FAILED, OVER = "between", "settling", "open", "failed", "over"
 POLL_PERIOD = ms(200)
-WRONG_SETTLES = seconds(4)  # a wrong move gets more time to show its effect
-HAND_BACK_SETTLES = seconds(3)
+WRONG_MOVE_SETTLE_TIME = seconds(4)  # a wrong move gets more time to show its effect
+HAND_BACK_SETTLE_TIME = seconds(3)
 # Undoing a move goes back to just before it. The clock pauses this long after a turn has opened, so that the
 # turn is open there, too.
 PAUSE_AFTER = ms(1)
-MOVES_KEPT = 30
+MOVES_MAX = 30
 
 
 class Rounds:
@@ -52,7 +52,7 @@ class Rounds:
         judgement = self.role.make(verb, name)
         self.world.because, self.role.last_verb = command, verb
         self.pending = MoveJudged(self.number, self.world.now, did, expected, *judgement, "")
-        self.settle(WRONG_SETTLES if judgement.grade == WRONG else self.role.settles)
+        self.settle(WRONG_MOVE_SETTLE_TIME if judgement.grade == WRONG else self.role.settles)
 
     def settle(self, delay: Duration) -> None:
         self.state, self.command = SETTLING, self.world.because
@@ -70,7 +70,7 @@ class Rounds:
             self.state, is_last = SETTLING, self.number == self.count
             if is_last:
                 role.hand_back()
-            world.schedule(HAND_BACK_SETTLES if is_last else 0, self, self.end, is_last, command)
+            world.schedule(HAND_BACK_SETTLE_TIME if is_last else 0, self, self.end, is_last, command)
         else:
             if self.state == SETTLING and role.is_held() and role.turn():
                 self.wait_for_learner(OPEN)
@@ -84,7 +84,7 @@ class Rounds:
         if self.pending:
             effect = self.role.effect() if self.role.is_held() else "Your process has stopped."
             fact, self.pending = replace(self.pending, effect=effect), None
-            self.judged = [*self.judged, fact][-MOVES_KEPT:]
+            self.judged = [*self.judged, fact][-MOVES_MAX:]
             self.world.journal.append(self.world.now, self.command, fact)
 
     def wait_for_learner(self, state: str) -> None:

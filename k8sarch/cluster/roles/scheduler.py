@@ -29,8 +29,15 @@ class SchedulerRole(Role):
     decision: Change | None = None  # its binding with the scheduler's scores; only for the Scheduler scene
 
     def leader(self) -> Scheduler | None:
-        found = (self.world.process_as(f"{name}/scheduler", Scheduler) for name in self.world.machines)
-        return next((each for each in found if each and each.alive == RUNNING and each.is_ready()), None)
+        schedulers = (self.world.process_as(f"{name}/scheduler", Scheduler) for name in self.world.machines)
+        return next(
+            (
+                process
+                for process in schedulers
+                if process and process.alive == RUNNING and process.is_ready()
+            ),
+            None,
+        )
 
     def is_available(self) -> bool:
         return self.leader() is not None
@@ -55,15 +62,19 @@ class SchedulerRole(Role):
 
     def workers(self) -> list[str]:
         nodes = self.scheduler.informers["nodes"].cache
-        return [name for name, each in self.world.machines.items() if each.role == "worker" and name in nodes]
+        return [
+            name
+            for name, machine in self.world.machines.items()
+            if machine.role == "worker" and name in nodes
+        ]
 
     def turn(self) -> Turn | None:
         key = self.first_key()
         if not key:
             return None
         options = [Option(f"bind {name}", name, f"machines/{name}") for name in self.workers()]
-        ask = f"Which node gets `{split_key(key)[1]}`? Drag the pod there, or choose."
-        return Turn(ask, (*options, Option("reject", "No node fits")), subject=f"pods/{key}")
+        question = f"Which node gets `{split_key(key)[1]}`? Drag the pod there, or choose."
+        return Turn(question, (*options, Option("reject", "No node fits")), subject=f"pods/{key}")
 
     def choose(self) -> tuple[PodInfo, Choice | NoFit]:
         pod = PodInfo(self.scheduler.informers["pods"].cache[self.first_key()])
@@ -110,8 +121,8 @@ class SchedulerRole(Role):
             return f"The API server stored the binding, but the kubelet refused the pod: Failed, `{reason}`."
         if not get(pod, "status.startTime"):
             return "No kubelet has reported on the pod."
-        refused = getattr(self.decision.fact, "refusals", ()) if self.decision else ()
-        if any(node == pod["spec"]["nodeName"] for node, _, _ in refused):
+        refusals = getattr(self.decision.fact, "refusals", ()) if self.decision else ()
+        if any(node == pod["spec"]["nodeName"] for node, _, _ in refusals):
             return "The kubelet accepted the pod all the same: only the scheduler checks this rule."
         return "The kubelet accepted the pod."
 

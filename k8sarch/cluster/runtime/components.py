@@ -34,8 +34,8 @@ FAILS_AFTER = ms(50)
 
 def component_in(machine: Machine, image: Image, config: ContainerConfig) -> str:
     """Return the name of the component that a container runs, or ""."""
-    is_own = not config.command or posixpath.basename(config.command[0]) == image.program
-    return machine.find_program(image.program) if config.has_host_network and is_own else ""
+    runs_own_program = not config.command or posixpath.basename(config.command[0]) == image.program
+    return machine.find_program(image.program) if config.has_host_network and runs_own_program else ""
 
 
 class Shim:

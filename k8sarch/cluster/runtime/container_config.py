@@ -40,9 +40,9 @@ def user_of(pod: Document, container: Document, image: str) -> User:
     """Return the user and groups that the securityContext of the pod and that of the container set, or else
     those of the image."""
     context = {**pod, **container}
-    own = next((ids for word, ids in ROOTLESS.items() if word in image), (0, 0))
-    user, usual = own if context.get("runAsUser") is None else (context["runAsUser"], 0)
-    group, owner = context.get("runAsGroup", usual) or 0, pod.get("fsGroup")
+    image_ids = next((ids for word, ids in ROOTLESS.items() if word in image), (0, 0))
+    user, default_group = image_ids if context.get("runAsUser") is None else (context["runAsUser"], 0)
+    group, owner = context.get("runAsGroup", default_group) or 0, pod.get("fsGroup")
     groups = {group, *(pod.get("supplementalGroups") or ()), *(() if owner is None else (owner,))}
     return User(user, group, tuple(sorted(groups)), owner)
 

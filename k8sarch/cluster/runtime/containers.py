@@ -13,7 +13,7 @@ from ..cni.address_plan import NODE_PREFIX, address_after, node_address
 from ..cni.dataplane import dataplane_of
 from ..cni.names import cause_of_silent_dns
 from ..cni.packets import NOT_CHOSEN, Answer, Failure, Question, Stop
-from ..cni.routes import refuse, send_back
+from ..cni.routes import refuse, send_answer
 from ..cni.traces import Trace
 from ..kernel.binary import StartError
 from ..kernel.clock import Duration, Instant, ms, seconds
@@ -53,21 +53,21 @@ from .probe_answers import TOO_SLOW, check
 from .programs import SHELL_MEMORY, VOLUMES, Programs, command_of
 from .refusals import start_server
 from .surroundings import Surroundings
-from .versions import asks_about
+from .versions import asks_version_or_help
 
 SIGKILL_CODE = 137  # 128 + 9
-REFUSES = ms(50)  # how long a program runs that cannot start
+FAILED_START_TIME = ms(50)  # how long a program runs that cannot start
 RELEASED_MAX = 253  # maximum number of released addresses that are remembered: the whole range of a node
-KEPT_MAX = 100  # maximum number of containers whose logs outlive their sandbox
+KEPT_LOGS_MAX = 100  # maximum number of containers whose logs outlive their sandbox
 STOPPED_MAX = 10
-KEPT_BYTES_MAX = 8_192  # kept of the log of an ended container
+KEPT_LOG_BYTES_MAX = 8_192  # kept of the log of an ended container
 MACHINE_MEMORY = 8 * 1024 * MEBIBYTE
 SYSTEM_MEMORY = 600 * MEBIBYTE  # used by the system, the kubelet and the runtime
 LEFT_BY_LEAK = 50 * MEBIBYTE  # see faults/memory_pressure.py
 SYSTEM_DISK = 8 * 1024 * MEBIBYTE  # used by the system
 SCRIPTS_MEMORY_MAX = 8 * MEBIBYTE  # what the scripts of one machine may hold in the memory of the server
 NETWORK_DISK = "disk "  # how the names of volumes begin that are not on the disk of this machine
-NAMES_KEPT = seconds(30)  # the time to live of the answers of CoreDNS
+DNS_TTL = seconds(30)  # the time to live of the answers of CoreDNS
 SECOND = seconds(1)
 SAMPLES_MAX = 120  # of the memory of one container, at most one a second
 OOM_KILLED = "OOMKilled"
@@ -150,8 +150,8 @@ class Process:
     @property
     def serves(self) -> Duration:
         """The CPU time of one request. In images of the sample application, the variable CPU_MS sets it."""
-        own = self.setting("CPU_MS")
-        return ms(int(own)) if own.isdecimal() and len(own) < 6 else self.image.serves
+        cpu_ms = self.setting("CPU_MS")
+        return ms(int(cpu_ms)) if cpu_ms.isdecimal() and len(cpu_ms) < 6 else self.image.serves
 
     @property
     def uses_memory(self) -> bool:
@@ -251,10 +251,12 @@ class Containers(Component):
         sandbox = self.sandboxes.get(uid)
         if sandbox is None:
             ip = node_address(self.machine.name) if has_host_network else self.allocate_address()
-            asked = self.world.because
+            request_causes = self.world.because
             # A pod that was requested while the runtime was down had to wait for its start.
-            began = self.changed_since(max(asked, default=0), f"{self.machine.name}/runtime")
-            change = self.record(SandboxCreated(self.machine.name, pod, ip), merge(asked, began))
+            runtime_start = self.changed_since(max(request_causes, default=0), f"{self.machine.name}/runtime")
+            change = self.record(
+                SandboxCreated(self.machine.name, pod, ip), merge(request_causes, runtime_start)
+            )
             sandbox = self.sandboxes[uid] = Sandbox(uid, pod, ip, change, created_at=self.now)
             for earlier in self.stopped:
                 if earlier.uid == uid:
@@ -274,7 +276,7 @@ class Containers(Component):
     def sandbox_of(self, ip: str, pod: str) -> Sandbox | None:
         """Return the pod with an address. At that of the node, it is the pod with the key `pod`."""
         return self.by_ip.get(ip) or next(
-            (each for each in self.sandboxes.values() if (each.ip, each.pod) == (ip, pod)), None
+            (sandbox for sandbox in self.sandboxes.values() if (sandbox.ip, sandbox.pod) == (ip, pod)), None
         )
 
     def sandbox_at(self, ip: str, port: int, own: Sandbox | None = None) -> Sandbox | None:
@@ -285,15 +287,15 @@ class Containers(Component):
         """
         if ip in self.by_ip:
             return self.by_ip[ip]
-        sharing = [each for each in self.sandboxes.values() if each.ip == ip]
+        sharing = [sandbox for sandbox in self.sandboxes.values() if sandbox.ip == ip]
         guess = None
-        for sandbox in sorted(sharing, key=lambda each: each is not own):
+        for sandbox in sorted(sharing, key=lambda candidate: candidate is not own):
             for process in sandbox.processes.values():
                 if process.is_serving and self.programs.listens(sandbox, process, port):
                     if sandbox is own or not process.has_unknown_ports:
                         return sandbox
                     guess = guess or sandbox
-        return own or next((each for each in sharing if port in each.host_ports), guess)
+        return own or next((candidate for candidate in sharing if port in candidate.host_ports), guess)
 
     def remove_sandbox(self, uid: str) -> int:
         """Kill the processes of a sandbox and release its address.
@@ -308,9 +310,9 @@ class Containers(Component):
                 self.end(sandbox, process, SIGKILL_CODE, "its sandbox was removed")
         for name, process in sandbox.processes.items():
             if process.log.size:
-                process.log.shrink(KEPT_BYTES_MAX)
+                process.log.shrink(KEPT_LOG_BYTES_MAX)
                 self.kept[uid, name] = process.log, sandbox.previous.get(name, Log())
-        while len(self.kept) > KEPT_MAX:
+        while len(self.kept) > KEPT_LOGS_MAX:
             del self.kept[next(iter(self.kept))]
         del self.sandboxes[uid]
         self.by_ip.pop(sandbox.ip, None)
@@ -352,7 +354,7 @@ class Containers(Component):
         previous = sandbox.processes.get(container)
         assert previous is None or previous.state == EXITED, f"{container} of {sandbox.pod} runs already"
         if previous is not None:
-            previous.log.shrink(KEPT_BYTES_MAX)
+            previous.log.shrink(KEPT_LOG_BYTES_MAX)
             sandbox.previous[container] = previous.log
         # A static pod returns with the same uid, but its containers are new.
         owner = sandbox.id if (uid, container) in self.kept else uid
@@ -376,8 +378,8 @@ class Containers(Component):
         because = (process.change,)
         if self.refuse_memory_limit(sandbox, process):
             return process
-        is_question = asks_about(image.program, (*config.command[1:], *config.args))
-        if not is_question and (component := component_in(self.machine, image, config)):
+        asks_for_info = asks_version_or_help(image.program, (*config.command[1:], *config.args))
+        if not asks_for_info and (component := component_in(self.machine, image, config)):
             Shim(self, uid, process, component).start(sandbox)
             return process
         process.is_program = self.programs.start(sandbox, process)
@@ -387,16 +389,18 @@ class Containers(Component):
             process.log.write(self.now, start_server(Surroundings(self, sandbox, process), config.args))
         except StartError as error:
             process.log.write(self.now, f"{error}\n")
-            self.after(REFUSES, self.exit, (uid, process, 1, "it lacks something that it needs"), because)
+            self.after(
+                FAILED_START_TIME, self.exit, (uid, process, 1, "it lacks something that it needs"), because
+            )
             return process
         if image.program == "coredns":
             FirstList(self, process).start()
-        starts = 0
+        startup_time = 0
         if image.starts is not None:
-            starts = process.cpu.work(self.now, image.starts)
-            self.after(starts, self.start_serving, (uid, process), because)
+            startup_time = process.cpu.work(self.now, image.starts)
+            self.after(startup_time, self.start_serving, (uid, process), because)
         if image.exits is not None:
-            throttled = starts - (image.starts or 0)
+            throttled = startup_time - (image.starts or 0)
             self.after(throttled + image.exits, self.exit_by_itself, (uid, process), because)
         return process
 
@@ -419,11 +423,11 @@ class Containers(Component):
         if process.shim is not None and not process.shim.is_frozen:
             process.shim.terminate(why)
             return process
-        stops = None if process.is_program or process.shim or process.is_frozen else process.image.stops
-        if stops is None or stops >= grace:
+        stop_time = None if process.is_program or process.shim or process.is_frozen else process.image.stops
+        if stop_time is None or stop_time >= grace:
             timer, due = f"{process.id}: grace", self.world.now + grace
-            known = self.due(timer)
-            if known is None or due < known:
+            armed_for = self.due(timer)
+            if armed_for is None or due < armed_for:
                 self.arm(
                     timer,
                     grace,
@@ -436,9 +440,9 @@ class Containers(Component):
             process.is_stopping, process.signalled_at = True, self.now
             if process.is_program:
                 self.programs.signal(sandbox, process, why)
-            elif stops is not None:
+            elif stop_time is not None:
                 self.after(process.image.drains, self.stop_serving, (uid, process))
-                self.after(stops, self.exit, (uid, process, process.image.stop_code, why))
+                self.after(stop_time, self.exit, (uid, process, process.image.stop_code, why))
         return process
 
     def find(self, uid: str, container: str) -> tuple[Sandbox | None, Process | None]:
@@ -527,10 +531,15 @@ class Containers(Component):
             self.kill_for_memory(sandbox, process, "it used more memory than its limit", because)
         while self.available_memory() < 0:
             running = [
-                (each.used_memory * 1_000 // MACHINE_MEMORY + each.config.oom_score, place, owner, each)
-                for place, owner in enumerate(self.sandboxes.values())
-                for each in owner.processes.values()
-                if each.uses_memory
+                (
+                    candidate.used_memory * 1_000 // MACHINE_MEMORY + candidate.config.oom_score,
+                    index,
+                    owner,
+                    candidate,
+                )
+                for index, owner in enumerate(self.sandboxes.values())
+                for candidate in owner.processes.values()
+                if candidate.uses_memory
             ]
             _, _, owner, victim = max(running, key=lambda entry: entry[:2])
             self.kill_for_memory(owner, victim, "the machine had no memory left", because)
@@ -593,7 +602,7 @@ class Containers(Component):
             free -= sum(sum(part.values()) for uid in self.sandboxes for part in self.storage(uid))
         return free
 
-    def listing(self) -> tuple[SandboxSeen, ...]:
+    def list_sandboxes(self) -> tuple[SandboxSeen, ...]:
         """Return all sandboxes with their containers."""
         return tuple(
             SandboxSeen(
@@ -661,7 +670,7 @@ class Containers(Component):
         self.set_serving(sandbox.uid, process, False, (process.change,))
         process.message = process.message or self.programs.termination_message(process)
         process.tasks = None  # breaks a reference cycle
-        self.send(f"{self.machine.name}/runtime", exit_of(sandbox.uid, process), (process.change,))
+        self.send(f"{self.machine.name}/runtime", exit_message(sandbox.uid, process), (process.change,))
 
     def set_serving(
         self, uid: str, process: Process, is_serving: bool, because: Causes | None = None
@@ -795,7 +804,7 @@ class Containers(Component):
         sandbox, process, question = entry
         image = process.image
         if not image.calls:
-            send_back(
+            send_answer(
                 self,
                 Answer(question.request, question.way, (sandbox.pod,), None, question.entry),
                 self.world.because,
@@ -803,7 +812,7 @@ class Containers(Component):
             return
         if cause_of_silent_dns(self, sandbox.ip) is None:
             process.looked_up_at = self.now
-        elif self.now - process.looked_up_at > NAMES_KEPT:
+        elif self.now - process.looked_up_at > DNS_TTL:
             look_up((self, Lookup(*entry, image.calls, (image.calls,))))
             return
         namespace = sandbox.pod.partition("/")[0]
@@ -822,23 +831,25 @@ class Containers(Component):
 
     def forward_answer(self, answer: Answer) -> None:
         """Pass an answer through a pod of this machine on to the pod's own caller."""
-        *ahead, stop = answer.way
+        *earlier_stops, stop = answer.way
         sandbox = self.sandbox_of(stop.ip, stop.pod)
         path, failure, because = answer.path, answer.failure, self.world.because
         if sandbox is None or sandbox.pod != stop.pod:
-            asker = ahead[-1].app
-            failure = Failure(f"{asker}>{stop.app}", "the connection was reset: the pod ended", stop.pod)
+            caller = earlier_stops[-1].app
+            failure = Failure(f"{caller}>{stop.app}", "the connection was reset: the pod ended", stop.pod)
             because = (self.released[stop.ip],) if stop.ip in self.released else because
         elif failure is not None:
-            process, why = sandbox.server(), in_log(failure, stop.app)
+            process, why = sandbox.server(), describe_failure(failure, stop.app)
             if process is not None:
                 process.log.write(self.now, f"error: GET http://{process.image.calls}/: {why}\n")
-        send_back(
-            self, Answer(answer.request, tuple(ahead), (stop.pod, *path), failure, answer.entry), because
+        send_answer(
+            self,
+            Answer(answer.request, tuple(earlier_stops), (stop.pod, *path), failure, answer.entry),
+            because,
         )
 
 
-def in_log(failure: Failure, app: str) -> str:
+def describe_failure(failure: Failure, app: str) -> str:
     """Return how the program `app` sees that the Service which it called did not answer."""
     if not failure.hop.startswith(f"{app}>"):
         return "502 Bad Gateway"  # the called program could not reach another one
@@ -850,12 +861,12 @@ def in_log(failure: Failure, app: str) -> str:
 def answers_by_path(process: Process, probe: Probe) -> bool:
     """Return whether the answer to a probe depends on more than whether the process accepts requests."""
     image = process.image
-    is_wrong = bool(probe.port and image.ports) and probe.port not in image.ports
+    is_wrong_port = bool(probe.port and image.ports) and probe.port not in image.ports
     is_special = probe.protocol != "http" or bool(probe.host)
-    return bool(image.program or process.files or is_wrong or is_special or probe.path == ALL_HEALTHY)
+    return bool(image.program or process.files or is_wrong_port or is_special or probe.path == ALL_HEALTHY)
 
 
-def exit_of(uid: str, process: Process) -> ContainerExited:
+def exit_message(uid: str, process: Process) -> ContainerExited:
     """Return the message that reports the end of a process."""
     return ContainerExited(
         uid,

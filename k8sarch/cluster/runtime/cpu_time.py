@@ -46,9 +46,9 @@ class CpuTime:
 
     def work(self, now: Instant, needed: Duration) -> Duration:
         """Use CPU time. Returns how long that takes, with the pauses that the limit demands."""
-        present, current, previous = self.window
-        if now // WINDOW != present:
-            current, previous = 0, current if now // WINDOW == present + 1 else 0
+        window_number, current, previous = self.window
+        if now // WINDOW != window_number:
+            current, previous = 0, current if now // WINDOW == window_number + 1 else 0
         self.window = now // WINDOW, current + needed, previous
         self.total += needed
         return self.throttle(now, needed) if self.limit and needed else needed
@@ -69,13 +69,13 @@ class CpuTime:
                 self.throttled_periods += at < end
                 self.throttled += end - at
                 at = end
-                whole = min(self.budget, PERIOD)  # what a whole period allows
-                skipped = (needed - 1) // whole
-                needed -= skipped * whole
+                per_period = min(self.budget, PERIOD)  # what a whole period allows
+                skipped = (needed - 1) // per_period
+                needed -= skipped * per_period
                 at += skipped * PERIOD
                 self.periods += skipped
-                self.throttled_periods += skipped * (whole < PERIOD)
-                self.throttled += skipped * (PERIOD - whole)
+                self.throttled_periods += skipped * (per_period < PERIOD)
+                self.throttled += skipped * (PERIOD - per_period)
         return at - now
 
     def usage(self, now: Instant) -> int:

@@ -41,7 +41,7 @@ timeout timer try types underscores uninitialized upstream use user userid uwsgi
 working xclient zone
 """
 FIRST_WORDS = frozenset(FIRST_WORD_LIST.split())
-TABLES = ("types", "map", "geo", "split_clients", "charset_map")  # blocks that contain no directives
+TABLE_BLOCKS = ("types", "map", "geo", "split_clients", "charset_map")  # blocks that contain no directives
 BLOCKS = {  # directive → the blocks in which it is allowed
     **dict.fromkeys(("events", "http", "user", "worker_processes", "pid"), ("",)),
     "server": ("http", "stream", "mail", "upstream"),
@@ -50,8 +50,17 @@ BLOCKS = {  # directive → the blocks in which it is allowed
     "listen": ("server",),
 }
 ONE_ARGUMENT = ("root", "alias", "proxy_pass", "include", "pid", "worker_processes", "worker_connections")
-RESPONDING = ("alias", "auth_basic", "deny", "fastcgi_pass", "if", "proxy_pass", "rewrite", "try_files")
-TEMPORARY = ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
+RESPONSE_DIRECTIVES = (
+    "alias",
+    "auth_basic",
+    "deny",
+    "fastcgi_pass",
+    "if",
+    "proxy_pass",
+    "rewrite",
+    "try_files",
+)
+TEMP_PATH_KINDS = ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
 
 
 class ConfigError(Exception):
@@ -80,7 +89,7 @@ class NginxConfig:
             self.is_plain = self.is_plain and not is_large
             return
         self.texts[path], depth = text, len(blocks)
-        for words, end, where in statements_in(text, path):
+        for words, end, where in parse_statements(text, path):
             if end == "}" and not words and len(blocks) > depth:
                 blocks.pop()
             elif not end and (words or len(blocks) > depth):
@@ -88,7 +97,7 @@ class NginxConfig:
                 raise ConfigError(f"unexpected end of file, expecting {expected}{where}")
             elif end == "}" or (end and not words):
                 raise ConfigError(f'unexpected "{end}"{where}')
-            elif words and (not blocks or blocks[-1][0] not in TABLES):
+            elif words and (not blocks or blocks[-1][0] not in TABLE_BLOCKS):
                 self.check(words, end, blocks[-1][0] if blocks else "", where)
                 self.apply(files, words, blocks, where)
             if end == "{":
@@ -138,14 +147,14 @@ class NginxConfig:
         code, *body = directives.get("return") or [""]
         if self.is_plain and "if" not in directives and re.fullmatch("[245][0-9][0-9]", code):
             return int(code), "".join(body).replace("\\n", "\n")
-        unknown = [name for name in (*RESPONDING, "return") if name in directives]
+        unknown = [name for name in (*RESPONSE_DIRECTIVES, "return") if name in directives]
         if unknown or not self.is_plain:
-            what = unknown[0] if unknown else "the choice of a server or location"
-            return 200, f"{MARK} nginx: {what} is not simulated. This line stands for the response.\n"
+            feature = unknown[0] if unknown else "the choice of a server or location"
+            return 200, f"{MARK} nginx: {feature} is not simulated. This line stands for the response.\n"
         return directives.get("root", ["/etc/nginx/html"])[0]
 
 
-def statements_in(text: str, path: str) -> Iterator[tuple[list[str], str, str]]:
+def parse_statements(text: str, path: str) -> Iterator[tuple[list[str], str, str]]:
     """Yield the words of each statement, the character that ends it ("" at the end), and its place."""
     words: list[str] = []
     for token in TOKEN.finditer(text):
@@ -169,11 +178,13 @@ def load_config(container: Surroundings, arguments: Sequence[str]) -> NginxConfi
     for host, where in list(config.hosts.items())[:FILES_MAX]:
         if host not in config.upstreams and not container.look_up(host)[1]:
             raise ConfigError(f'host not found in upstream "{host}"{where}')
-    for kind in TEMPORARY if "http" in settings else ():
-        usual = f"/var/cache/nginx/{kind.removesuffix('_body')}_temp"
-        check_writable(container, "mkdir()", (settings.get(f"{kind}_temp_path") or [usual])[0])
-    given = re.search(r"\bpid\s+([^\s;]+)", " ".join(arguments))  # with -g
-    check_writable(container, "open()", given[1] if given else settings.get("pid", ["/run/nginx.pid"])[0])
+    for kind in TEMP_PATH_KINDS if "http" in settings else ():
+        default_path = f"/var/cache/nginx/{kind.removesuffix('_body')}_temp"
+        check_writable(container, "mkdir()", (settings.get(f"{kind}_temp_path") or [default_path])[0])
+    pid_option = re.search(r"\bpid\s+([^\s;]+)", " ".join(arguments))  # with -g
+    check_writable(
+        container, "open()", pid_option[1] if pid_option else settings.get("pid", ["/run/nginx.pid"])[0]
+    )
     if files.is_directory("/etc/nginx/templates"):  # the entrypoint would make more files of these
         config.is_plain = False
         config.ports.append(0)
@@ -183,10 +194,10 @@ def load_config(container: Surroundings, arguments: Sequence[str]) -> NginxConfi
 def check_writable(container: Surroundings, function: str, path: str) -> None:
     """Raise ConfigError unless nginx can create a file. /var/run is a link to /run."""
     names = path, path.removeprefix("/var") if path.startswith("/var/run/") else f"/var{path}"
-    places = [container.files.find(name)[0] for name in names]
-    if any(place.path and not place.is_read_only for place in places):
+    mounts = [container.files.find(name)[0] for name in names]
+    if any(mount.path and not mount.is_read_only for mount in mounts):
         return
-    if places[0].is_read_only:
+    if mounts[0].is_read_only:
         raise ConfigError(f'{function} "{path}" failed (30: Read-only file system)')
     if container.user.id and not path.startswith(("/tmp/", "/var/tmp/", "/dev/")):
         raise ConfigError(f'{function} "{path}" failed (13: Permission denied)')

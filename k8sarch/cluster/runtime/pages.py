@@ -34,7 +34,7 @@ SAMPLES = {
 # The programs of the sample application are healthy while the file MAINTENANCE is missing. For ALL_HEALTHY,
 # they also ask the Service that they call.
 HEALTHY, ALL_HEALTHY, MAINTENANCE = "/healthy", "/healthy/all", "/tmp/maintenance"
-COLOUR = "/etc/greeter/colour"  # a file that the image greeter reads for each response
+COLOUR_FILE = "/etc/greeter/colour"  # a file that the image greeter reads for each response
 
 
 def page(
@@ -51,7 +51,7 @@ def page(
         root = response
     root = root or ("" if image.name in SAMPLES else ROOTS.get(image.program, ""))
     if root:
-        answer = file_at(files, posixpath.normpath(posixpath.join(root, path.lstrip("/"))), root)
+        answer = serve_file(files, posixpath.normpath(posixpath.join(root, path.lstrip("/"))), root)
         if answer[0] == 200 or image.is_known or surroundings.process.is_program:
             return answer
     if config.args[:1] == ("liveness",) and path == "/healthz":
@@ -70,7 +70,7 @@ def page(
         text = re.search(r"-text[= ]\"?([^\"]*)", arguments)
         return 200, (text[1].strip() if text else "hello-world") + "\n"
     if image.name == "greeter":
-        colour = files.read(COLOUR).strip() if files.is_file(COLOUR) else ""
+        colour = files.read(COLOUR_FILE).strip() if files.is_file(COLOUR_FILE) else ""
         return 200, f"{dict(config.env).get('GREETING', '')}{colour and f', in {colour}'}\n"
     if path in (HEALTHY, ALL_HEALTHY) and files.is_file(MAINTENANCE):
         return 503, "in maintenance\n"
@@ -92,7 +92,7 @@ def page(
     )
 
 
-def file_at(files: Files, path: str, root: str) -> tuple[int, str]:
+def serve_file(files: Files, path: str, root: str) -> tuple[int, str]:
     """Return the status and the body for a file below `root`."""
     if files.is_directory(path) and files.is_file(posixpath.join(path, "index.html")):
         path = posixpath.join(path, "index.html")

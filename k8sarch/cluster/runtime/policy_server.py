@@ -29,7 +29,7 @@ RULES_FILE = "/etc/policy/rules.yaml"
 FORBIDDEN = 403
 
 
-class Unusable(Exception):
+class InvalidInput(Exception):
     """The rules or the request are invalid. The text says why."""
 
 
@@ -38,12 +38,12 @@ def reviewed(content: str, rules: str) -> tuple[int, str]:
     try:
         with budget(COST_MAX):
             charge(len(content) // 100)
-            return 200, orjson.dumps(answer_to(request_in(content), rules_in(rules))).decode()
+            return 200, orjson.dumps(apply_rules(parse_request(content), parse_rules(rules))).decode()
     except TooExpensive:
         return 500, "the rules exceed the cost limit\n"
     except orjson.JSONEncodeError as error:  # the request is nested too deeply
         return 500, f"{error}\n"
-    except Unusable as error:
+    except InvalidInput as error:
         return 500, f"{error}\n"
 
 
@@ -51,39 +51,39 @@ def log_line(content: str, status: int, text: str) -> str:
     """Return what the program logs about an answer."""
     if status != 200:
         return f"error: {text}"
-    request, response = request_in(content), orjson.loads(text)["response"]
-    place = "/".join(str(request[field]) for field in ("namespace", "name") if request.get(field))
+    request, response = parse_request(content), orjson.loads(text)["response"]
+    key = "/".join(str(request[field]) for field in ("namespace", "name") if request.get(field))
     verdict = "allowed" if response["allowed"] else f"denied: {response['status']['message']}"
-    changed = " with a patch" if "patch" in response else ""
+    patch_note = " with a patch" if "patch" in response else ""
     kind = get(request, "kind.kind")
-    return f"{request.get('operation')} {kind} {place}: {verdict}{changed}\n"
+    return f"{request.get('operation')} {kind} {key}: {verdict}{patch_note}\n"
 
 
-def request_in(content: str) -> dict[str, Any]:
+def parse_request(content: str) -> dict[str, Any]:
     """Return the request of an AdmissionReview. Raises Unusable."""
     try:
         review = orjson.loads(content)
     except orjson.JSONDecodeError as error:
-        raise Unusable("the body is not an AdmissionReview") from error
+        raise InvalidInput("the body is not an AdmissionReview") from error
     request = review.get("request") if isinstance(review, dict) else None
     if not isinstance(request, dict) or review.get("apiVersion") != VERSION:
-        raise Unusable("the body is not an AdmissionReview")
+        raise InvalidInput("the body is not an AdmissionReview")
     return request
 
 
-def rules_in(text: str) -> tuple[dict[str, Any], ...]:
+def parse_rules(text: str) -> tuple[dict[str, Any], ...]:
     """Parse the rules. Raises Unusable."""
     try:
         documents = parse_yaml_documents(text)
     except NotYaml as error:
-        raise Unusable(f"the rules are invalid: {error}") from error
+        raise InvalidInput(f"the rules are invalid: {error}") from error
     rules = documents[0] if documents else []
     if not isinstance(rules, list) or not all(isinstance(rule, dict) for rule in rules):
-        raise Unusable("the rules are invalid: they must be a list of objects")
+        raise InvalidInput("the rules are invalid: they must be a list of objects")
     return tuple(rules)
 
 
-def answer_to(request: dict[str, Any], rules: tuple[dict[str, Any], ...]) -> dict[str, Any]:
+def apply_rules(request: dict[str, Any], rules: tuple[dict[str, Any], ...]) -> dict[str, Any]:
     """Return the AdmissionReview with the response. Raises Unusable."""
     names = {"request": request, "object": request.get("object"), "oldObject": request.get("oldObject")}
     evaluation, patch, warnings = Evaluation(), [], []
@@ -114,4 +114,4 @@ def holds(condition: Any, names: dict[str, Any], evaluation: Evaluation) -> bool
     try:
         return evaluation.result(str(condition), names) is True
     except (CelError, Failure) as error:
-        raise Unusable(f"the condition '{condition}' cannot be evaluated: {error}") from error
+        raise InvalidInput(f"the condition '{condition}' cannot be evaluated: {error}") from error

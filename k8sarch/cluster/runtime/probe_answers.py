@@ -38,8 +38,8 @@ def check(programs: Programs, sandbox: Sandbox, process: Process, probe: Probe) 
     refused = f"dial tcp {address}: connect: connection refused"
     if not probe.path:
         is_open = not is_elsewhere and any(
-            each.is_serving and programs.listens(sandbox, each, probe.port)
-            for each in sandbox.processes.values()
+            other.is_serving and programs.listens(sandbox, other, probe.port)
+            for other in sandbox.processes.values()
         )
         if probe.protocol != "grpc":
             return is_open, "" if is_open else refused

@@ -44,7 +44,7 @@ from .pages import ALL_HEALTHY, HEALTHY, page
 from .reverse_proxy import serve_gateway, serve_ingress
 from .root_files import files_of_image
 from .surroundings import Surroundings, has_command
-from .versions import asks_about
+from .versions import asks_version_or_help
 
 if TYPE_CHECKING:
     from .containers import Containers, Process, Sandbox
@@ -59,7 +59,7 @@ COLLECT_PERIOD = seconds(1)
 EXEC_OUTPUT_MAX = 1_048_576
 FILE_MAX = 2 * VOLUME_BYTES_MAX  # what a command can print at once: the largest file, in an archive
 WAITING_MAX = 20  # commands of one container that wait for input or are unfinished
-NOTICED_GROWTH = 4_096  # bytes by which a script grows before the memory of the machine is checked
+GROWTH_CHECK_BYTES = 4_096  # bytes by which a script grows before the memory of the machine is checked
 VOLUMES = "volumes"  # the file with the volumes that outlive their pod
 VOLUMES_MAX = 100  # on one machine; the oldest is dropped
 MESSAGE_MAX, LOGGED_MESSAGE_MAX, LOGGED_LINES_MAX = 4_096, 2_048, 80  # as in the kubelet
@@ -92,7 +92,9 @@ def command_of(image: Image, config: ContainerConfig) -> tuple[str, ...]:
             return config.args
     if image.command:
         return image.command
-    is_server = image.starts is not None and not (image.is_known and asks_about(image.program, config.args))
+    is_server = image.starts is not None and not (
+        image.is_known and asks_version_or_help(image.program, config.args)
+    )
     return (image.program, *config.args) if image.program and not is_server else ()
 
 
@@ -112,8 +114,10 @@ class Programs:
             volumes.append(self.containers.machine.root)
             for sandbox in self.containers.sandboxes.values():
                 volumes += sandbox.volumes.values()
-                own = [each.files.mounts[-1].volume for each in sandbox.processes.values() if each.files]
-                volumes += own
+                root_volumes = [
+                    process.files.mounts[-1].volume for process in sandbox.processes.values() if process.files
+                ]
+                volumes += root_volumes
             self.space.used = sum(volume.space for volume in volumes)
             self.space.has_large = any(volume.extra_bytes for volume in volumes)
 
@@ -176,7 +180,7 @@ class Programs:
         self.plan(sandbox, process, wake)
         self.growth += max(tasks.memory - process.script_memory, 0)
         process.script_memory = tasks.memory
-        if self.growth > NOTICED_GROWTH:
+        if self.growth > GROWTH_CHECK_BYTES:
             self.growth = 0
             containers.limit_scripts()
 
@@ -281,15 +285,15 @@ class Programs:
         """Let the command of the task `number` go on until it has spent `allowance`. Returns what it
         prints."""
         tasks, (source, output, errors) = self.tasks(sandbox, process), streams
-        began = now = self.containers.now
+        started_at = now = self.containers.now
         limit = meter.spent + allowance
-        printed, complaints, size = [], [], 0
+        output_texts, error_texts, size = [], [], 0
         waits = is_unfinished = False
         for _ in range(EXEC_PAUSES_MAX):
             is_done = tasks.run_slice(now, limit - meter.spent, number) and not tasks.awaits_answer(number)
             wake = tasks.next_wake(number)
-            printed.append(output.text)
-            complaints.append(errors.text)
+            output_texts.append(output.text)
+            error_texts.append(errors.text)
             size += len(output.text) + len(errors.text)
             is_stuck = is_done and wake is None and not output.text and not errors.text
             output.text = errors.text = ""
@@ -299,19 +303,21 @@ class Programs:
             if not is_done or number not in tasks.tasks or is_stuck or size > EXEC_OUTPUT_MAX:
                 break
             now = now if wake is None else wake
-            if now - began > EXEC_TIME_MAX:
+            if now - started_at > EXEC_TIME_MAX:
                 break
-        took = max(now - began, COLLECT_PERIOD if is_unfinished else 0)
+        took = max(now - started_at, COLLECT_PERIOD if is_unfinished else 0)
         if waits:
             tasks.open[number] = streams
         else:
             tasks.signal(number, "KILL")
         status = 0 if waits else tasks.statuses.pop(number, KILLED)
         if meter.spent + SLICE_COST > limit:  # this event has done enough
-            self.plan(sandbox, process, min(process.wakes or FOREVER, began + BETWEEN_SLICES))
+            self.plan(sandbox, process, min(process.wakes or FOREVER, started_at + BETWEEN_SLICES))
         else:
             self.run_tasks(sandbox, process, "a command in the container ended it")
-        return Output("".join(printed), "".join(complaints), status, took, number * waits, is_unfinished)
+        return Output(
+            "".join(output_texts), "".join(error_texts), status, took, number * waits, is_unfinished
+        )
 
     def waits_for_lines(self, process: Process) -> bool:
         """Return whether the first process of a container is waiting for input."""
@@ -331,13 +337,19 @@ class Programs:
     def files(self, sandbox: Sandbox, process: Process) -> Files:
         """Return the file system of a container."""
         if process.files is None:
-            own = Volume()
-            own.contents = files_of_image(process.image, process.config, sandbox.pod, sandbox.ip)
-            own.size = own.image_bytes = sum(len(text or "") for text in own.contents.values())
-            places = [self.place(sandbox, mount) for mount in process.config.mounts]
+            root_volume = Volume()
+            root_volume.contents = files_of_image(process.image, process.config, sandbox.pod, sandbox.ip)
+            root_volume.size = root_volume.image_bytes = sum(
+                len(text or "") for text in root_volume.contents.values()
+            )
+            mounts = [self.place(sandbox, mount) for mount in process.config.mounts]
             config = process.config
             process.files = Files(
-                own, places, self.space, runs_as_root=config.user.id == 0, is_read_only=config.has_fixed_root
+                root_volume,
+                mounts,
+                self.space,
+                runs_as_root=config.user.id == 0,
+                is_read_only=config.has_fixed_root,
             )
         return process.files
 
@@ -384,9 +396,9 @@ class Programs:
     def keep_volume(self, name: str) -> Volume:
         """Create a volume on the disk of this machine."""
         volume = Volume()
-        kept = self.containers.file(VOLUMES).synced
-        kept.append((name, volume))
-        del kept[:-VOLUMES_MAX]
+        volumes = self.containers.file(VOLUMES).synced
+        volumes.append((name, volume))
+        del volumes[:-VOLUMES_MAX]
         return volume
 
     # Requests
@@ -478,9 +490,9 @@ class Programs:
                         return HttpResponse(502, f"cannot look up {name}\n", took=took + LOOKUP_TIMEOUT)
                     took += len(names) * ANSWER_TIME
                 if path == ALL_HEALTHY and process.image.calls:
-                    asked = self.ask_service(surroundings, process.image.calls)
-                    took += asked.took
-                    if asked.error or asked.status != 200:
+                    reply = self.ask_service(surroundings, process.image.calls)
+                    took += reply.took
+                    if reply.error or reply.status != 200:
                         status, text = 503, f"{process.image.calls} does not answer\n"
                 if process.image.program in ("nginx", "httpd"):
                     line = f'{client} - - "GET {path} HTTP/1.1" {status} {len(text)} "-" "-"\n'

@@ -20,10 +20,10 @@ from .coredns import load_corefile
 if TYPE_CHECKING:
     from .surroundings import Surroundings
 
-CHOICES = ("ROOT_PASSWORD", "ALLOW_EMPTY_PASSWORD", "RANDOM_ROOT_PASSWORD")
-DATABASES = {  # image → the variables of which it needs one
-    "mysql": tuple(f"MYSQL_{choice}" for choice in CHOICES),
-    "mariadb": tuple(f"{brand}_{choice}" for brand in ("MARIADB", "MYSQL") for choice in CHOICES),
+PASSWORD_SUFFIXES = ("ROOT_PASSWORD", "ALLOW_EMPTY_PASSWORD", "RANDOM_ROOT_PASSWORD")
+PASSWORD_VARIABLES = {  # image → the variables of which it needs one
+    "mysql": tuple(f"MYSQL_{choice}" for choice in PASSWORD_SUFFIXES),
+    "mariadb": tuple(f"{brand}_{choice}" for brand in ("MARIADB", "MYSQL") for choice in PASSWORD_SUFFIXES),
     "postgres": ("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"),
 }
 PORT_IN_USE = {  # program → its error
@@ -51,8 +51,8 @@ def start_server(container: Surroundings, arguments: Sequence[str]) -> str:
     unread = [*arguments, *(path for path in unread if path.startswith(CONFIG_FOLDERS))]
     ports = () if unread else image.ports
     if image.name in nginx.IMAGES:
-        is_usual = not (unread or process.files or config.has_fixed_root or config.user.id)
-        if not is_usual:
+        is_default = not (unread or process.files or config.has_fixed_root or config.user.id)
+        if not is_default:
             try:
                 process.nginx = nginx.load_config(container, arguments)
             except nginx.ConfigError as error:
@@ -68,13 +68,15 @@ def start_server(container: Surroundings, arguments: Sequence[str]) -> str:
         process.bound = ports
     if not unread or image.program == "http-echo":
         return ""
-    listed = " ".join(unread)[:300]
-    return f"{MARK} {image.program} is a stand-in. These are not checked, and most have no effect: {listed}\n"
+    ignored = " ".join(unread)[:300]
+    return (
+        f"{MARK} {image.program} is a stand-in. These are not checked, and most have no effect: {ignored}\n"
+    )
 
 
 def check_password(container: Surroundings) -> None:
     """Raise StartError if a database has none of the variables with which it sets its password."""
-    needed, env = DATABASES.get(container.image.name), container.process.config.env
+    needed, env = PASSWORD_VARIABLES.get(container.image.name), container.process.config.env
     if not needed or any(value and name.removesuffix("_FILE") in needed for name, value in env):
         return
     if container.image.name == "postgres":

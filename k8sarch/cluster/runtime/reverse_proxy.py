@@ -24,10 +24,12 @@ ROUTING_COST_MAX = 20_000  # for all Ingresses or HTTPRoutes, in one request
 def serve_ingress(proxy: Surroundings, controller: IngressController, host: str, path: str) -> HttpResponse:
     """Respond as an ingress controller."""
     node = dataplane_of(proxy.containers)
-    own = (each for each in node.ingresses.values() if controller.serves(each, node.ingress_classes))
+    ingresses = (
+        ingress for ingress in node.ingresses.values() if controller.serves(ingress, node.ingress_classes)
+    )
     try:
         with budget(ROUTING_COST_MAX):  # a probe or a hook has no budget of its own
-            route = None if host == PASSED_ON else route_for(own, host, path, controller.rewrites)
+            route = None if host == PASSED_ON else route_for(ingresses, host, path, controller.rewrites)
     except TooExpensive:
         return HttpResponse(500, "The patterns of the Ingresses take too long to simulate.\n")
     if route is None or "service" not in route.backend:
@@ -45,9 +47,9 @@ def serve_gateway(proxy: Surroundings, request: HttpRequest) -> HttpResponse:
     try:
         with budget(ROUTING_COST_MAX):
             listeners = [
-                each
-                for each in listeners_in(service.document if service else {})
-                if each["port"] == request.port
+                listener
+                for listener in listeners_in(service.document if service else {})
+                if listener["port"] == request.port
             ]
             chosen = choose(listeners, host, path, request.method, dict(request.headers))
     except TooExpensive:
@@ -60,8 +62,8 @@ def serve_gateway(proxy: Surroundings, request: HttpRequest) -> HttpResponse:
         reply = HttpResponse(redirect["statusCode"], location=chosen.location(redirect, host, path))
     elif backend := chosen.backend(proxy.containers.rng):
         key, port = f"{backend['namespace']}/{backend['name']}", {"number": backend.get("port", 80)}
-        onward = chosen.new_path(chosen.filter("urlRewrite"), path)
-        reply = pass_on(proxy, key, port, onward, f"{host}{path}", chosen.route)
+        new_path = chosen.new_path(chosen.filter("urlRewrite"), path)
+        reply = pass_on(proxy, key, port, new_path, f"{host}{path}", chosen.route)
     else:
         reply = HttpResponse(500, "500 Internal Server Error\n")
     line = f'{host} "{request.method} {path}" {reply.status} route={chosen.route if chosen else "-"}\n'

@@ -3,7 +3,7 @@
 from ..cni.names import cluster_resolver
 from .container_config import ContainerConfig
 from .image import Image
-from .nginx import TEMPORARY, UNPRIVILEGED
+from .nginx import TEMP_PATH_KINDS, UNPRIVILEGED
 
 FOLDERS = (
     "bin", "dev", "etc", "home", "lib", "mnt", "opt", "proc", "root", "run", "sbin", "srv", "sys", "tmp",
@@ -57,7 +57,7 @@ PROGRAM_FILES: dict[str, dict[str, str | None]] = {
     "httpd": {"usr/local/apache2/htdocs/index.html": "<html><body><h1>It works!</h1></body></html>\n"},
 }
 TEMPORARY_PATHS = "".join(
-    f"    {kind}_temp_path /tmp/{kind.removesuffix('_body')}_temp;\n" for kind in TEMPORARY
+    f"    {kind}_temp_path /tmp/{kind.removesuffix('_body')}_temp;\n" for kind in TEMP_PATH_KINDS
 )
 UNPRIVILEGED_FILES = {
     "etc/nginx/nginx.conf": NGINX_CONF.replace("user  nginx", "pid /tmp/nginx.pid").replace(

@@ -15,7 +15,7 @@ from ..kernel.files import is_within
 from ..kernel.journal import Causes
 from ..kernel.machine import Machine
 from .container_states import RUNNING
-from .containers import containers_of, exit_of
+from .containers import containers_of, exit_message
 from .image_store import ImageStore
 from .messages import (
     START_ERROR,
@@ -117,7 +117,7 @@ class Runtime(Component):
                 self.send(sender, self.status, self.status_because)
             case ListPods():
                 self.listener = sender
-                self.send(sender, PodList(containers_of(self).listing()), ())
+                self.send(sender, PodList(containers_of(self).list_sandboxes()), ())
             case ConnectionRefused() | ConnectionClosed():
                 pass  # a dead registry causes a time-out; a restarted kubelet lists the pods again
             case _:
@@ -158,7 +158,7 @@ class Runtime(Component):
         """Stop a container. If it has already exited, report this."""
         process = containers_of(self).stop(message.uid, message.container, message.grace, message.why)
         if process is not None and process.state != RUNNING:
-            self.send(sender, exit_of(message.uid, process), (process.change,))
+            self.send(sender, exit_message(message.uid, process), (process.change,))
 
 
 def cri_error(machine: Machine, endpoint: str) -> str:

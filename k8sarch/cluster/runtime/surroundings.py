@@ -48,20 +48,20 @@ from .container_config import ContainerConfig
 from .coredns import USUAL, find_dns_server
 from .facts import NameLookedUp
 from .image import Image
-from .versions import VERSIONS, asks_about
+from .versions import VERSIONS, asks_version_or_help
 
 if TYPE_CHECKING:
     from .containers import Containers, Process, Sandbox
 
 
-COMMON = """[ arch awk base64 basename cat chgrp chmod chown cp cut date dd df dirname du echo egrep env
+COMMON_TOOLS = """[ arch awk base64 basename cat chgrp chmod chown cp cut date dd df dirname du echo egrep env
 expr fallocate false fgrep find grep head hostname id install kill ln ls md5sum mkdir mktemp mount mv nice
 nohup nproc printenv printf pwd readlink realpath rm rmdir sed seq sh sha1sum sha256sum sleep sort stat sync
 tac tail tar tee test timeout touch tr true truncate tty uname uniq unlink wc which whoami xargs yes"""
 TOOL_NAMES = {
-    "busybox": f"{COMMON} ash free httpd ifconfig ip killall nc netcat nslookup pgrep pidof ping pkill ps "
+    "busybox": f"{COMMON_TOOLS} ash free httpd ifconfig ip killall nc netcat nslookup pgrep pidof ping pkill ps "
     "rev setsid telnet time top uptime watch wget",
-    "debian": f"{COMMON} apt apt-get bash dash getent perl pidof setsid stdbuf",
+    "debian": f"{COMMON_TOOLS} apt apt-get bash dash getent perl pidof setsid stdbuf",
     "network": "curl dig host ifconfig ip nc netcat nslookup ping telnet wget",
 }
 TOOLS = {group: frozenset(names.split()) for group, names in TOOL_NAMES.items()}
@@ -85,8 +85,8 @@ PROGRAMS = {  # program of an image → other commands in such an image
 }
 API_SERVER = BUILT_IN["kubernetes.default"]
 API_ENDPOINT = api_server_address(1), API_PORT
-OUTSIDE = "203.0.113.10"  # the address of every host on the internet (RFC 5737)
-PUBLIC = re.compile(r"^[a-z0-9.-]+\.(com|org|net|io|edu|gov|ch|de|uk|eu|sh)\.?$")
+INTERNET_ADDRESS = "203.0.113.10"  # the address of every host on the internet (RFC 5737)
+PUBLIC_NAME = re.compile(r"^[a-z0-9.-]+\.(com|org|net|io|edu|gov|ch|de|uk|eu|sh)\.?$")
 NAMES_MAX = 50  # of one container, whose lookups are recorded
 NAME_MAX = 253  # characters of a name in DNS
 PACKAGES_MAX = 100  # that are installed in one container
@@ -122,9 +122,9 @@ def ask_internet(request: HttpRequest) -> HttpResponse:
     """Return a stand-in for the home page of a host, with which a connection can be tried. There are no other
     files. Hosts such as get.docker.com have a script as their home page."""
     if request.path != "/" or request.host.startswith("get."):
-        return HttpResponse(error=NO_FILE, address=OUTSIDE)
+        return HttpResponse(error=NO_FILE, address=INTERNET_ADDRESS)
     text = f"<!DOCTYPE html>\n<title>{request.host}</title>\n[simulated] This is not the real page.\n"
-    return HttpResponse(200 if request.port in (80, 443) else 0, text, address=OUTSIDE, took=ms(50))
+    return HttpResponse(200 if request.port in (80, 443) else 0, text, address=INTERNET_ADDRESS, took=ms(50))
 
 
 class Surroundings:
@@ -154,7 +154,7 @@ class Surroundings:
         name = word.rpartition("/")[2]
         is_installed = name in (name_in_path(word), ENTRYPOINT) and self.has(name)
         is_described = self.is_known and (name in VERSIONS or name not in IN_CONTAINERS)
-        if is_described and (is_installed or self.has_own(word)) and asks_about(name, arguments):
+        if is_described and (is_installed or self.has_own(word)) and asks_version_or_help(name, arguments):
             return print_version
         return IN_CONTAINERS.get(name, serve) if is_installed else None
 
@@ -222,14 +222,14 @@ class Surroundings:
     @property
     def has_old_nslookup(self) -> bool:
         """Whether the image is BusyBox 1.28 or older, whose nslookup prints a different format."""
-        found = re.search(r":1\.(\d+)", self.process.reference)
-        return self.image.name == "busybox" and found is not None and int(found[1][:4]) <= 28
+        match = re.search(r":1\.(\d+)", self.process.reference)
+        return self.image.name == "busybox" and match is not None and int(match[1][:4]) <= 28
 
     @property
     def version(self) -> str:
         """The version in the tag of the image, with three parts."""
-        found = re.search(r":v?(\d{1,4}(?:\.\d{1,4}){0,2})", self.process.reference)
-        parts = found[1].split(".") if found else ["1", "27"]
+        match = re.search(r":v?(\d{1,4}(?:\.\d{1,4}){0,2})", self.process.reference)
+        parts = match[1].split(".") if match else ["1", "27"]
         return ".".join([*parts, "0", "0"][:3])
 
     def has(self, name: str) -> bool:
@@ -303,57 +303,59 @@ class Surroundings:
                 return name, (address,)
         if is_address(name):
             return name, (name,)
-        found = self.ask_dns(name) if self.has_dns else None
-        self.record_lookup(name, found)
-        return (name, ()) if found is None else (found.name, found.addresses)
+        answer = self.ask_dns(name) if self.has_dns else None
+        self.record_lookup(name, answer)
+        return (name, ()) if answer is None else (answer.name, answer.addresses)
 
     def ask_dns(self, name: str) -> Found | None:
         """Return the answer of the DNS server, as its Corefile determines it."""
         server = find_dns_server(self.containers) if DNS_SERVER in self.resolver.servers else None
         corefile = server.corefile if server and server.corefile else USUAL
-        asked, found = corefile.rewrites.get(name.rstrip("."), name), None
-        if address := corefile.hosts.get(asked.rstrip(".")):
-            found = Found(name, (address,))
-        elif not corefile.passes_on(asked):
+        query_name, answer = corefile.rewrites.get(name.rstrip("."), name), None
+        if address := corefile.hosts.get(query_name.rstrip(".")):
+            answer = Found(name, (address,))
+        elif not corefile.passes_on(query_name):
             return None
         elif corefile.serves_cluster:
-            found = resolve(self.containers, self.resolver, asked, self.ip)
-        rest = found or Found(asked, ())  # an ExternalName has no address either
-        if not rest.addresses and PUBLIC.search(rest.name.lower()) and "forward" in corefile.plugins:
-            found = rest._replace(addresses=(OUTSIDE,))
+            answer = resolve(self.containers, self.resolver, query_name, self.ip)
+        rest = answer or Found(query_name, ())  # an ExternalName has no address either
+        if not rest.addresses and PUBLIC_NAME.search(rest.name.lower()) and "forward" in corefile.plugins:
+            answer = rest._replace(addresses=(INTERNET_ADDRESS,))
         if server and "log" in corefile.plugins:
-            query, code = f"A IN {rest.name.rstrip('.')}. udp", "NOERROR" if found else "NXDOMAIN"
+            query, code = f"A IN {rest.name.rstrip('.')}. udp", "NOERROR" if answer else "NXDOMAIN"
             server.log.write(self.containers.now, f'[INFO] {self.ip} - "{query}" {code}\n')
-        return found
+        return answer
 
     def record_lookup(self, name: str, found: Found | None) -> None:
         """Record what the DNS server answered, if it has pods and the answer is new."""
-        known, address = self.process.names, next(iter(found.addresses if found else ()), "")
-        if DNS_SERVICE not in dataplane_of(self.containers).services or known.get(name) == address:
+        recorded, address = self.process.names, next(iter(found.addresses if found else ()), "")
+        if DNS_SERVICE not in dataplane_of(self.containers).services or recorded.get(name) == address:
             return
-        if len(known) < NAMES_MAX:
-            known[name] = address
+        if len(recorded) < NAMES_MAX:
+            recorded[name] = address
             tried = self.resolver.candidates(name) if self.has_dns else []
-            full = (*found.aliases, found.name)[0] if found else ""
-            end = tried.index(full) + 1 if full in tried else len(tried)
+            full_name = (*found.aliases, found.name)[0] if found else ""
+            end = tried.index(full_name) + 1 if full_name in tried else len(tried)
             self.containers.record(NameLookedUp(self.sandbox.pod, name, tuple(tried[:end]), address))
 
     def aliases(self, name: str) -> tuple[str, ...]:
         """Return the chain of CNAME records that begins with a name, or nothing if it has none."""
-        found = resolve(self.containers, self.resolver, name, self.ip)
-        return () if found is None or not found.aliases else (*found.aliases, found.name)
+        answer = resolve(self.containers, self.resolver, name, self.ip)
+        return () if answer is None or not answer.aliases else (*answer.aliases, answer.name)
 
     def service_records(self, name: str) -> tuple[str, list[str]]:
         """Return the full name and the SRV records of a Service."""
         services = dataplane_of(self.containers).services
-        for full in self.resolver.candidates(name[:NAME_MAX]) if DNS_SERVER in self.resolver.servers else ():
-            if records := service_records(services, full):
-                return full, records
+        for full_name in (
+            self.resolver.candidates(name[:NAME_MAX]) if DNS_SERVER in self.resolver.servers else ()
+        ):
+            if records := service_records(services, full_name):
+                return full_name, records
         return name, []
 
     def reaches(self, address: str) -> bool:
         """Return whether an address is reachable."""
-        if address == OUTSIDE:
+        if address == INTERNET_ADDRESS:
             return self.may_leave(address, 0)
         return address.startswith("127.") or connect(self.containers, self.ip, address, 0).error != TIMED_OUT
 
@@ -367,18 +369,18 @@ class Surroundings:
         _, addresses = self.look_up(host)
         if not addresses:
             return "Name or service not known"
-        reached = Connection(self.ip, port)
+        connection = Connection(self.ip, port)
         if not addresses[0].startswith("127."):
-            reached = connect(self.containers, self.ip, addresses[0], port)
-        if reached.error:
-            return reached.error
-        return self.containers.programs.server_at(reached.ip, reached.port) or REFUSED
+            connection = connect(self.containers, self.ip, addresses[0], port)
+        if connection.error:
+            return connection.error
+        return self.containers.programs.server_at(connection.ip, connection.port) or REFUSED
 
     def fetch(self, request: HttpRequest) -> HttpResponse:
         """Send an HTTP request."""
         charge(REQUEST_COST + (len(request.path) + len(request.content)) // 100)
         host, port, path = request.host, request.port, request.path
-        full, addresses = self.look_up(host)
+        full_name, addresses = self.look_up(host)
         if not addresses:
             has_dns = self.has_dns
             self.keep_trace(Trace(fault="no_name" if has_dns else "no_dns"), host, "")
@@ -389,29 +391,36 @@ class Surroundings:
                 self.ip, port, self.ip, path, "", request.content, own=self.sandbox
             )
             return reply._replace(address=address)
-        if address in (OUTSIDE, API_SERVER):
+        if address in (INTERNET_ADDRESS, API_SERVER):
             # policies apply after the address of a Service was replaced
             target = API_ENDPOINT if address == API_SERVER else (address, port)
             if not self.may_leave(*target):
                 return HttpResponse(error=TIMED_OUT, address=address)
-        if address == OUTSIDE:
+        if address == INTERNET_ADDRESS:
             return ask_internet(request)
         if address == API_SERVER and port == 443:
             return self.ask_api_server(request)
         trace = follow(self.containers, self.ip, address, port)
-        reached = connection_of(trace)
-        if reached.error:
-            self.keep_trace(trace, host, full)
-            return HttpResponse(error=reached.error, address=address, took=ms(1))
-        named, content = request.named or host, request.content
+        connection = connection_of(trace)
+        if connection.error:
+            self.keep_trace(trace, host, full_name)
+            return HttpResponse(error=connection.error, address=address, took=ms(1))
+        host_header, content = request.named or host, request.content
         programs = self.containers.programs
         reply = programs.ask_pod(
-            reached.ip, reached.port, self.ip, path, named, content, request.method, request.headers
+            connection.ip,
+            connection.port,
+            self.ip,
+            path,
+            host_header,
+            content,
+            request.method,
+            request.headers,
         )
-        self.keep_trace(with_reply(trace, reply), host, full)
+        self.keep_trace(with_reply(trace, reply), host, full_name)
         self.process.trace = reply.onward or self.process.trace
         delay = self.containers.world.links.request_delay(
-            self.containers.machine.name, machine_of(reached.ip)
+            self.containers.machine.name, machine_of(connection.ip)
         )
         return reply._replace(address=address, took=reply.took + delay)
 
@@ -421,12 +430,12 @@ class Surroundings:
         server = next_server(world, self.containers.address)
         if server is None:
             return HttpResponse(error=TIMED_OUT)
-        read = DirectRead(server, request.path, partial(self.api_answered, later, world.now))
+        read = DirectRead(server, request.path, partial(self.on_api_answer, later, world.now))
         if answer := read.send(request.token, request.method, request.client_timeout):
             return HttpResponse(*answer, address=API_SERVER, took=API_TIME)
         return HttpResponse(later=later)
 
-    def api_answered(self, later: Later, asked: Instant, answer: Answer, cost: Cost) -> None:
+    def on_api_answer(self, later: Later, asked: Instant, answer: Answer, cost: Cost) -> None:
         """Continue the command that waits. Its shell pays for the answer."""
         containers, process = self.containers, self.process
         if containers.alive and process.tasks is not None:

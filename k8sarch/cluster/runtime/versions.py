@@ -30,13 +30,13 @@ VERSIONS = {  # program → the arguments that ask for its version, the answer, 
     "node": ("--version -v", "v{}", "24.8.0"),
     "go": ("version", "go version go{} linux/amd64", "1.25.1"),
 }
-QUESTIONS = ("--version", "-version", "version", "--help", "-help", "-h", "help")
+INFO_ARGUMENTS = ("--version", "-version", "version", "--help", "-help", "-h", "help")
 
 
-def asks_about(program: str, arguments: list[str] | tuple[str, ...]) -> bool:
+def asks_version_or_help(program: str, arguments: list[str] | tuple[str, ...]) -> bool:
     """Return whether a command line asks for the version or the help of its program."""
     flags = VERSIONS[program][0].split() if program in VERSIONS else ()
-    if len(arguments) == 1 and arguments[0] in (*flags, *QUESTIONS):
+    if len(arguments) == 1 and arguments[0] in (*flags, *INFO_ARGUMENTS):
         return True
     return program.startswith(("kube-", "etcd")) and not {"--version", "--help"}.isdisjoint(arguments)
 

@@ -343,8 +343,8 @@ class Scheduler(Component):
     def assume(self, pod: PodInfo, queued: QueuedPod, choice: Choice, claims: list[Document]) -> None:
         """Count the pod on its node, and bind it when its claims are bound."""
         # A pod that is older than the election was waiting for a leader, so that is a cause as well.
-        able_since = max(self.elected_by, self.changed_since(0, self.address))  # or it was resumed
-        wait_causes = able_since if able_since > queued.because[:1] else ()
+        active_since = max(self.elected_by, self.changed_since(0, self.address))  # or it was resumed
+        wait_causes = active_since if active_since > queued.because[:1] else ()
         refusals = summarize_verdicts(choice.verdicts)
         fact = PodScheduledTo(pod.key, choice.node, choice.table, refusals, self.address, queued.attempts)
         number = self.record(fact, merge(queued.because, wait_causes))

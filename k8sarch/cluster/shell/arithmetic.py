@@ -24,7 +24,7 @@ class ArithmeticFault(ValueError):
     """The expression is invalid."""
 
 
-def signed(number: int) -> int:
+def wrap_int64(number: int) -> int:
     """Wrap a number to 64 bits."""
     return (number + 2**63) % 2**64 - 2**63
 
@@ -35,11 +35,11 @@ def evaluate(text: str, variables: dict[str, str]) -> int:
     text = text.strip()[:EXPRESSION_MAX].rstrip()
     while at < len(text):
         charge(4)
-        found = TOKEN.match(text, at)
-        if not found:
+        match = TOKEN.match(text, at)
+        if not match:
             raise ArithmeticFault("arithmetic syntax error")
-        tokens.append(found[0].strip())
-        at = found.end()
+        tokens.append(match[0].strip())
+        at = match.end()
     if not tokens:
         return 0
     reader = Evaluator(tokens, variables)
@@ -68,12 +68,12 @@ class Evaluator:
         text = "" if self.is_skipping else self.variables.get(name, "")
         charge_bytes(4 * len(text))
         text = text.strip()
-        found = re.fullmatch(r"([-+]?)(0[xX][0-9a-fA-F]+|\d{1,30})", text)
-        if not found:
+        match = re.fullmatch(r"([-+]?)(0[xX][0-9a-fA-F]+|\d{1,30})", text)
+        if not match:
             if text:
                 raise ArithmeticFault("arithmetic syntax error")
             return 0
-        return signed(int(found[1] + "1") * number(found[2]))
+        return wrap_int64(int(match[1] + "1") * number(match[2]))
 
     def expression(self, least: int) -> int:
         """Read an expression with operators of at least the precedence `least`."""
@@ -106,7 +106,7 @@ class Evaluator:
 
     def combine(self, operator: str, left: int, right: int) -> int:
         """Return the result of a binary operator, unless it is skipped."""
-        return 0 if self.is_skipping else signed(combine(operator, left, right))
+        return 0 if self.is_skipping else wrap_int64(combine(operator, left, right))
 
     def operand(self) -> int:
         """Read a number, a variable, an assignment, a group, or a unary operator."""
@@ -129,7 +129,7 @@ class Evaluator:
             return self.variable(token)
         if not re.match(r"\d", token):
             raise ArithmeticFault("arithmetic syntax error")
-        return signed(number(token))
+        return wrap_int64(number(token))
 
     def variable(self, name: str) -> int:
         """Read a variable that may be followed by an assignment, ++ or --."""
@@ -149,7 +149,7 @@ class Evaluator:
 
     def assign(self, name: str, value: int) -> int:
         """Set a variable and return its value."""
-        value = signed(value)
+        value = wrap_int64(value)
         if not self.is_skipping:
             self.variables[name] = str(value)
         return value

@@ -192,8 +192,8 @@ class Call:
         unknown. The files of a read-only volume, such as a ConfigMap, are known."""
         if self.host.is_known:
             return False
-        place, _ = self.files.find(self.path(name))
-        return "/" not in name or not (place.path and place.is_read_only)
+        mount, _ = self.files.find(self.path(name))
+        return "/" not in name or not (mount.path and mount.is_read_only)
 
     def read(self) -> str:
         """Return the whole standard input."""
@@ -229,10 +229,10 @@ class Call:
         pipe = self.tasks.source(self.task)
         if pipe is None or (not pipe.text and pipe.writers <= 0):
             return None
-        line, feed, rest = pipe.text.partition("\n")
+        line, newline, rest = pipe.text.partition("\n")
         charge_copy(len(rest))
         charge_bytes(len(line))
-        if not feed and pipe.writers > 0 and not pipe.is_full:
+        if not newline and pipe.writers > 0 and not pipe.is_full:
             raise NeedsInput
         pipe.text = rest
         return line
@@ -250,10 +250,10 @@ class Call:
         Files that cannot be read are reported and omitted.
         """
         inputs: list[tuple[str, str]] = []
-        letters = 0
+        length = 0
         for name in names or ["-"]:
-            letters += len(inputs[-1][1]) if inputs else 0
-            if letters > INPUTS_MAX:
+            length += len(inputs[-1][1]) if inputs else 0
+            if length > INPUTS_MAX:
                 self.print_error(f"{name}: Cannot allocate memory")
                 self.task.has_failed = True
                 break
@@ -274,7 +274,7 @@ class Call:
         return inputs
 
 
-def count_of(text: str, default: int) -> int:
+def parse_count(text: str, default: int) -> int:
     """Return an option or operand as a number without its sign, or `default` if it is not a number."""
     digits = text.lstrip("+-")
     return int(digits) if digits.isdecimal() and len(digits) < 10 else default

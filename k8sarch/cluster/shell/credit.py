@@ -16,7 +16,7 @@ from ..kernel.cost import Cost
 STEP_COST_MAX: Cost = 60_000
 SLICE_COST: Cost = 20_000  # after this much, no further step begins at the same instant
 BURST: Cost = 60_000  # the credit of a new container, and the most that it can save
-INCOME: Cost = 2_000  # the growth of a credit per second
+CREDIT_PER_SECOND: Cost = 2_000  # the growth of a credit per second
 SPEED: Cost = 5_000  # what a processor does per second, and what a shell gets in one turn
 WAIT_MAX = seconds(60)  # for a turn
 BETWEEN_SLICES = ms(20)
@@ -60,7 +60,7 @@ class Credit:
             self.counted = now
         if now < self.counted:
             return 0
-        self.units = min(self.units + (now - self.counted) * INCOME // seconds(1), self.burst)
+        self.units = min(self.units + (now - self.counted) * CREDIT_PER_SECOND // seconds(1), self.burst)
         self.counted = now
         return min(self.units, self.processor.available(now))
 

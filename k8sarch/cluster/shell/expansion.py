@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from ..kernel.cost import charge, charge_bytes
 from .arithmetic import ArithmeticFault, evaluate
 from .code import Arithmetic, Parameter, Substitution, Text, Word, WordPart
-from .patterns import Pattern, escaped, matches, search, wildcard
+from .patterns import Pattern, escape_glob, matches, search, wildcard
 
 if TYPE_CHECKING:
     from .task import Task
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 
 VALUE_MAX = 65_536
-LETTERS_MAX = 1_048_576  # to which the words of one command can expand, with all intermediate values
+EXPANSION_CHARS_MAX = 1_048_576  # to which the words of one command can expand, with all intermediate values
 FIELDS_MAX = 10_000
 ITEMS_MAX = 100_000  # of a `for` loop
 WILDCARD = re.compile(r"[*?\[]")
@@ -47,21 +47,21 @@ class Expansion:
     def fields(self, words: tuple[Word, ...], most: int = FIELDS_MAX) -> list[str]:
         """Return the arguments to which the words expand. Raises ExpansionFault if there are more than
         `most`."""
-        found: list[str] = []
+        fields: list[str] = []
         for word in words:
-            braced = braces(word) if self.task.is_bash else None
+            braced = expand_braces(word) if self.task.is_bash else None
             if braced is None:
-                found += self.split(self.expand_tilde(word))
+                fields += self.split(self.expand_tilde(word))
             elif len(word) == 1 and not re.search(r"[*?\[~]", "".join(braced[1])):
-                found += braced[1]
+                fields += braced[1]
             else:
-                place, texts = braced
+                index, texts = braced
                 for text in texts:
-                    part = (*word[:place], Text(text, False), *word[place + 1 :])
-                    found += self.split(self.expand_tilde(part))
-            if len(found) > most:
+                    part = (*word[:index], Text(text, False), *word[index + 1 :])
+                    fields += self.split(self.expand_tilde(part))
+            if len(fields) > most:
                 raise ExpansionFault("Argument list too long")
-        return found
+        return fields
 
     def text(self, word: Word) -> str:
         """Expand a word without field splitting."""
@@ -79,7 +79,7 @@ class Expansion:
     def pattern(self, word: Word) -> str:
         """Expand a word to a pattern. Quoted characters match themselves."""
         return "".join(
-            escaped(value) if part.is_quoted else value for part in word for value in self.values(part)
+            escape_glob(value) if part.is_quoted else value for part in word for value in self.values(part)
         )
 
     def split(self, word: Word) -> list[str]:
@@ -119,35 +119,35 @@ class Expansion:
         text = "".join(piece for piece, _ in field)
         if not any(not is_quoted and WILDCARD.search(piece) for piece, is_quoted in field):
             return [text]
-        pattern = "".join(escaped(piece) if is_quoted else piece for piece, is_quoted in field)
-        found = [""]
+        pattern = "".join(escape_glob(piece) if is_quoted else piece for piece, is_quoted in field)
+        paths = [""]
         is_absolute = pattern.startswith("/")
         for part in pattern.strip("/").split("/"):
             charge(1)
-            further = []
-            for folder in found:
+            next_paths = []
+            for folder in paths:
                 path = posixpath.normpath(posixpath.join(self.task.folder, "/" * is_absolute + folder))
                 names = self.files.names(path) if self.files.is_directory(path) else []
-                further += [
+                next_paths += [
                     posixpath.join(folder, name)
                     for name in names
                     if matches(part, name) and (part.startswith(".") or not name.startswith("."))
                 ]
-            found = further[:FIELDS_MAX]
-        return ["/" * is_absolute + name for name in found] or [text]
+            paths = next_paths[:FIELDS_MAX]
+        return ["/" * is_absolute + name for name in paths] or [text]
 
     def values(self, part: WordPart) -> list[str]:
         """Return the value of a part of a word; several for `$@`. Raises ExpansionFault if the command gets
         too long."""
-        found = self.unlimited(part)
-        letters = sum(map(len, found))
-        charge(2 + len(found) // 10 + letters // 100)
-        self.letters += letters
-        if self.letters > LETTERS_MAX:
+        values = self.expand_part(part)
+        length = sum(map(len, values))
+        charge(2 + len(values) // 10 + length // 100)
+        self.letters += length
+        if self.letters > EXPANSION_CHARS_MAX:
             raise ExpansionFault("Argument list too long")
-        return found
+        return values
 
-    def unlimited(self, part: WordPart) -> list[str]:
+    def expand_part(self, part: WordPart) -> list[str]:
         """Return the value of a part of a word, of any length."""
         if isinstance(part, Text):
             return [part.text]
@@ -196,7 +196,7 @@ class Expansion:
                 raise ExpansionFault(f"{name}: parameter not set")
             return [""]
         if operator in TRIMS:
-            return [trimmed(value, operator, self.pattern(part.word))]
+            return [trim_affix(value, operator, self.pattern(part.word))]
         if operator in ("/", "//"):
             return [self.replaced(value, part)]
         if operator == ":":
@@ -220,18 +220,18 @@ class Expansion:
     def replaced(self, value: str, part: Parameter) -> str:
         """Return `${name/pattern/text}`."""
         pattern, _, text = self.pattern(part.word).partition("/")
-        result, at, letters = [], 0, 0
+        result, at, length = [], 0, 0
         if not pattern:
             return value
         text = text.replace("\\", "")
         program = wildcard(pattern) if re.search(r"[*?\[\\]", pattern) else Pattern(pattern)
-        while at <= len(value) and letters < VALUE_MAX:
-            found = search(program, value, at)
-            if found is None or found[1] == found[0]:
+        while at <= len(value) and length < VALUE_MAX:
+            spans = search(program, value, at)
+            if spans is None or spans[1] == spans[0]:
                 break
-            result += [value[at : found[0]], text]
-            letters += found[0] - at + len(text)
-            at = found[1]
+            result += [value[at : spans[0]], text]
+            length += spans[0] - at + len(text)
+            at = spans[1]
             if part.operator == "/":
                 break
         return ("".join(result) + value[at:])[:VALUE_MAX]
@@ -248,33 +248,33 @@ class Expansion:
         return value[begin : begin + length] if length >= 0 else value[begin:length]
 
 
-def trimmed(value: str, operator: str, pattern: str) -> str:
+def trim_affix(value: str, operator: str, pattern: str) -> str:
     """Remove the shortest (% #) or longest (%% ##) suffix or prefix that matches the pattern."""
-    found = search(wildcard(pattern, *TRIMS[operator]), value)
-    return value if found is None else value[: found[2]] + value[found[3] :]
+    spans = search(wildcard(pattern, *TRIMS[operator]), value)
+    return value if spans is None else value[: spans[2]] + value[spans[3] :]
 
 
-def braces(word: Word) -> tuple[int, list[str]] | None:
+def expand_braces(word: Word) -> tuple[int, list[str]] | None:
     """Expand the first {a,b} or {1..9} as bash does. Returns the place of its part in the word and the texts
     that replace that part, or None if there are no such braces."""
-    for place, part in enumerate(word):
+    for index, part in enumerate(word):
         if not isinstance(part, Text) or part.is_quoted:
             continue
         charge_bytes(len(part.text))
-        found = re.search(r"\{([^{}]*)\}", part.text)
-        if not found:
+        match = re.search(r"\{([^{}]*)\}", part.text)
+        if not match:
             continue
-        before, after = part.text[: found.start()], part.text[found.end() :]
-        numbers = re.fullmatch(r"(-?\d{1,9})\.\.(-?\d{1,9})", found[1])
-        values: Sequence[int | str] = found[1].split(",")
+        before, after = part.text[: match.start()], part.text[match.end() :]
+        numbers = re.fullmatch(r"(-?\d{1,9})\.\.(-?\d{1,9})", match[1])
+        values: Sequence[int | str] = match[1].split(",")
         if numbers:
             first, last = int(numbers[1]), int(numbers[2])
             step = 1 if last >= first else -1
             values = range(first, last + step, step)
         elif len(values) == 1:
             continue
-        if len(values) > ITEMS_MAX or len(values) * (len(before) + len(after)) > LETTERS_MAX:
+        if len(values) > ITEMS_MAX or len(values) * (len(before) + len(after)) > EXPANSION_CHARS_MAX:
             raise ExpansionFault("Argument list too long")
         charge(len(values) * (30 + len(before) + len(after)) // 100)
-        return place, [f"{before}{value}{after}" for value in values]
+        return index, [f"{before}{value}{after}" for value in values]
     return None

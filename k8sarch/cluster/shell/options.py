@@ -175,10 +175,12 @@ class Parser:
             return option[1] in self.syntax.lacking_letters
         name, lacking = option.lstrip("-"), self.syntax.lacking_names
         charge(len(lacking) // 5)
-        if any(name.startswith(known) and not name.removeprefix(known)[:1].isalpha() for known in lacking):
+        if any(name.startswith(prefix) and not name.removeprefix(prefix)[:1].isalpha() for prefix in lacking):
             return True
         declared = [spelling.lstrip("-") for spelling in self.syntax.spellings]
-        return self.dialect.is_getopt and any(known.startswith(name) for known in (*declared, *lacking))
+        return self.dialect.is_getopt and any(
+            candidate.startswith(name) for candidate in (*declared, *lacking)
+        )
 
     def refuse(self, option: str, message: str, letter_message: str = "") -> NoReturn:
         """Raise OptionError with a message of the dialect."""

@@ -42,7 +42,7 @@ from .words import DEPTH_MAX, SyntaxFault, WordReader
 
 SCRIPT_MAX = 65_536
 CACHED_MAX = 500  # characters of a script whose code is kept, such as that of a probe
-BYTES_OF_CODE = 15  # for each unit that parsing costs
+CODE_BYTES_PER_UNIT = 15  # for each unit that parsing costs
 ASSIGNMENT = re.compile(r"[A-Za-z_][A-Za-z0-9_]*\+?=")
 NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 REDIRECT = re.compile(r"(\d?)(<<<|<<-|<<|<&|<>|<|>>|>&|>\||>)|(&>>|&>)")
@@ -58,12 +58,12 @@ def parse(script: str) -> Compiled:
     if len(script) > SCRIPT_MAX:
         raise SyntaxFault("syntax error: the script is too long")
     before = meter.spent
-    code, cost = (cached_code_of if len(script) <= CACHED_MAX else code_of)(script)
+    code, cost = (compile_script_cached if len(script) <= CACHED_MAX else compile_script)(script)
     charge(before + cost - meter.spent)  # code from the cache costs the same
-    return Compiled(code, len(script) + BYTES_OF_CODE * cost)
+    return Compiled(code, len(script) + CODE_BYTES_PER_UNIT * cost)
 
 
-def code_of(script: str) -> tuple[Code, Cost]:
+def compile_script(script: str) -> tuple[Code, Cost]:
     """Return the instructions of a script, and what it cost to read it."""
     before = meter.spent
     parser = Parser(script)
@@ -73,15 +73,15 @@ def code_of(script: str) -> tuple[Code, Cost]:
     return code, meter.spent - before
 
 
-cached_code_of = lru_cache(maxsize=128)(code_of)
+compile_script_cached = lru_cache(maxsize=128)(compile_script)
 
 
-def substitutions_in(thing: object) -> Iterator[Substitution]:
+def substitutions_in(node: object) -> Iterator[Substitution]:
     """Yield the command substitutions in the words of an instruction."""
-    if isinstance(thing, Substitution):
-        yield thing
-    elif isinstance(thing, tuple):
-        for part in thing:
+    if isinstance(node, Substitution):
+        yield node
+    elif isinstance(node, tuple):
+        for part in node:
             yield from substitutions_in(part)
 
 
@@ -98,8 +98,8 @@ class Parser(WordReader):
     def reserved(self) -> str:
         """Return the reserved word that is next, or an empty text."""
         self.blank()
-        found = RESERVED.match(self.text, self.at)
-        return found[1] if found else ""
+        match = RESERVED.match(self.text, self.at)
+        return match[1] if match else ""
 
     def expect(self, word: str) -> None:
         """Skip a reserved word."""
@@ -162,7 +162,7 @@ class Parser(WordReader):
             self.at += 1
             if self.text.startswith("&", self.at):
                 self.at += 1
-                parts[-1] = self.grouped((Redirect(2, ">&", (Text("1", False),)),), parts[-1])
+                parts[-1] = self.wrap_in_group((Redirect(2, ">&", (Text("1", False),)),), parts[-1])
             self.lines()
             parts.append(self.command())
         code = parts[0] if len(parts) == 1 else (Pipeline(tuple(parts)),)
@@ -172,15 +172,15 @@ class Parser(WordReader):
         """Read a compound command with its redirections, a function, or a simple command."""
         charge(12)
         self.blank()
-        found = FUNCTION.match(self.text, self.at)
-        if found and (found[1] or found[2]) not in ("if", "while", "for", "case"):
-            self.at = found.end()
+        match = FUNCTION.match(self.text, self.at)
+        if match and (match[1] or match[2]) not in ("if", "while", "for", "case"):
+            self.at = match.end()
             before, unread = meter.spent, len(self.text) - self.at
             code = self.command()
-            size = unread - (len(self.text) - self.at) + BYTES_OF_CODE * (meter.spent - before)
-            return (Function(found[1] or found[2], Compiled(code, size)),)
-        if found := NOT_SIMULATED.match(self.text, self.at):
-            raise SyntaxFault(f"{found[1]} is not simulated")
+            size = unread - (len(self.text) - self.at) + CODE_BYTES_PER_UNIT * (meter.spent - before)
+            return (Function(match[1] or match[2], Compiled(code, size)),)
+        if match := NOT_SIMULATED.match(self.text, self.at):
+            raise SyntaxFault(f"{match[1]} is not simulated")
         word = self.reserved()
         if self.text.startswith("((", self.at):
             return self.arithmetic_command()
@@ -210,9 +210,9 @@ class Parser(WordReader):
         redirects = []
         while (redirect := self.redirect()) is not None:
             redirects += redirect
-        return self.grouped(tuple(redirects), code) if redirects else code
+        return self.wrap_in_group(tuple(redirects), code) if redirects else code
 
-    def grouped(self, redirects: tuple[Redirect, ...], code: Code) -> Code:
+    def wrap_in_group(self, redirects: tuple[Redirect, ...], code: Code) -> Code:
         """Return `code` with redirections around it."""
         return (*self.with_substitutions(Group(redirects, len(code) + 1)), *code, Leave())
 
@@ -275,10 +275,10 @@ class Parser(WordReader):
         self.blank()
         if self.text.startswith("((", self.at):
             return self.counting_loop()
-        found = NAME.match(self.text, self.at)
-        if not found:
+        match = NAME.match(self.text, self.at)
+        if not match:
             raise self.unexpected()
-        self.at = found.end()
+        self.at = match.end()
         words: list[Word] = [(Parameter("@", "", (), True),)]
         self.lines()
         if self.reserved() == "in":
@@ -289,19 +289,19 @@ class Parser(WordReader):
         self.sees(";")
         body = self.body()
         begin = self.with_substitutions(For(tuple(words), len(body) + 3))
-        return (*begin, Next(found[0]), *body, Again(-len(body) - 1), Leave())
+        return (*begin, Next(match[0]), *body, Again(-len(body) - 1), Leave())
 
     def counting_loop(self) -> Code:
         """Read the rest of `for ((first; test; step)); do …; done`."""
         self.at += 2
-        found = re.compile(r"([^;]*);([^;]*);([^;]*?)\)\)").match(self.text, self.at)
-        if not found:
+        match = re.compile(r"([^;]*);([^;]*);([^;]*?)\)\)").match(self.text, self.at)
+        if not match:
             raise self.unexpected()
-        self.at = found.end()
+        self.at = match.end()
         let = (Text("let", False),)
         first, test, step = (
             self.with_substitutions(Simple((), (let, self.inner(part.strip() or "1").quoted("")), ()))
-            for part in found.groups()
+            for part in match.groups()
         )
         body = self.body()
         length = len(step) + len(test) + len(body)
@@ -331,8 +331,8 @@ class Parser(WordReader):
             self.lines()
         self.at += 4
         code: Code = (Leave(),)
-        for patterns_of, body in reversed(branches):
-            match = self.with_substitutions(Match(patterns_of, len(body) + 2))
+        for branch_patterns, body in reversed(branches):
+            match = self.with_substitutions(Match(branch_patterns, len(body) + 2))
             charge(len(code) // 50)
             code = (*match, *body, Jump(len(code)), *code)
         return (*self.with_substitutions(Case(subject, len(code))), *code)
@@ -354,15 +354,15 @@ class Parser(WordReader):
             if redirect is not None:
                 redirects += redirect
                 continue
-            found = ASSIGNMENT.match(self.text, self.at) if not words else None
-            if found:
-                self.at = found.end()
+            match = ASSIGNMENT.match(self.text, self.at) if not words else None
+            if match:
+                self.at = match.end()
                 value: Value = ()
                 if self.text.startswith("(", self.at):
                     value = (self.items(),)
                 elif not self.text.startswith((" ", "\t"), self.at):
                     value = self.word() or ()
-                assignments.append((found[0][:-1], value))
+                assignments.append((match[0][:-1], value))
                 continue
             word = self.word()
             if word is None:
@@ -391,10 +391,10 @@ class Parser(WordReader):
         words: list[Word] = []
         while True:
             self.lines()
-            found = re.match(r"&&|\|\||[<>()]", self.text[self.at : self.at + 2])
-            if found:
-                self.at += len(found[0])
-                words.append((Text(found[0], False),))
+            match = re.match(r"&&|\|\||[<>()]", self.text[self.at : self.at + 2])
+            if match:
+                self.at += len(match[0])
+                words.append((Text(match[0], False),))
                 continue
             word = self.word(ends=" \t\n;")
             if word is None:
@@ -406,19 +406,19 @@ class Parser(WordReader):
     def redirect(self) -> list[Redirect] | None:
         """Read a redirection if one is next."""
         self.blank()
-        found = REDIRECT.match(self.text, self.at)
-        if not found:
+        match = REDIRECT.match(self.text, self.at)
+        if not match:
             return None
-        self.at = found.end()
-        if found[0] in ("<", ">") and self.text.startswith("(", self.at):
+        self.at = match.end()
+        if match[0] in ("<", ">") and self.text.startswith("(", self.at):
             raise SyntaxFault("process substitution is not simulated; use a pipe or a file")
-        if found[3]:
+        if match[3]:
             word = self.word()
             if word is None:
                 raise self.unexpected()
-            return [Redirect(1, found[3][1:], word), Redirect(2, ">&", (Text("1", False),))]
-        operator = found[2]
-        descriptor = int(found[1]) if found[1] else 0 if operator[0] == "<" else 1
+            return [Redirect(1, match[3][1:], word), Redirect(2, ">&", (Text("1", False),))]
+        operator = match[2]
+        descriptor = int(match[1]) if match[1] else 0 if operator[0] == "<" else 1
         if operator in ("<<", "<<-"):
             return [Redirect(descriptor, "<<", self.here_document(operator == "<<-"))]
         word = self.word()

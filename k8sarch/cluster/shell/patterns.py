@@ -42,14 +42,14 @@ class Pattern(NamedTuple):
     size: int = 0
 
 
-def regular(text: str, is_extended: bool = True, ignore_case: bool = False) -> Pattern:
+def compile_regex(text: str, is_extended: bool = True, ignore_case: bool = False) -> Pattern:
     """Compile a regular expression. Raises BadPattern."""
     charge_bytes(len(text))
     if not ignore_case and not SPECIAL.search(text):
         return Pattern(text)
     check_length(text)
     if not is_extended:  # in a basic expression, these are special only behind a backslash
-        text = re.sub(r"\\([(){}|+?])|([(){}|+?])", lambda found: found[1] or "\\" + found[2], text)
+        text = re.sub(r"\\([(){}|+?])|([(){}|+?])", lambda match: match[1] or "\\" + match[2], text)
     parts, at, groups = ["(?i)" * ignore_case], 0, 0
     can_repeat = False
     while at < len(text):
@@ -77,7 +77,7 @@ def regular(text: str, is_extended: bool = True, ignore_case: bool = False) -> P
         parts.append(part)
         can_repeat = character not in "(|^"
     source = "".join(parts)
-    return compiled(source, is_longest=not LAZY.search(source))
+    return compile_re2(source, is_longest=not LAZY.search(source))
 
 
 def wildcard(text: str, form: str = "{}", star: str = ".*") -> Pattern:
@@ -96,7 +96,7 @@ def wildcard(text: str, form: str = "{}", star: str = ".*") -> Pattern:
         else:
             part = star if character == "*" else "." if character == "?" else literal(character)
         parts.append(part)
-    return compiled(form.format("".join(parts)))
+    return compile_re2(form.format("".join(parts)))
 
 
 def check_length(text: str) -> None:
@@ -118,24 +118,24 @@ def bracket(text: str, at: int, inverters: str) -> tuple[str, int]:
     begin = at = at + is_inverted
     members = ""
     while at == begin or not text.startswith("]", at):
-        found = MEMBER.match(text, at)
-        if found is None:
+        match = MEMBER.match(text, at)
+        if match is None:
             raise BadPattern("Unmatched [, [^, [:, [., or [=")
-        name, first, last = found.groups()
+        name, first, last = match.groups()
         if name in CLASSES:
-            members += found[0]
+            members += match[0]
         elif first and first <= (last or first):
             members += f"{literal(first)}-{literal(last or first)}"
-        at = found.end()
+        at = match.end()
     if not members:  # RE2 has no empty set
         members, is_inverted = EVERY_CHARACTER, not is_inverted
     return f"[{'^' * is_inverted}{members}]", at + 1
 
 
-def compiled(source: str, is_longest: bool = False) -> Pattern:
+def compile_re2(source: str, is_longest: bool = False) -> Pattern:
     """Compile an expression in the syntax of RE2. `is_longest`: of the matches at one position, the longest
     wins, as in POSIX. Raises BadPattern."""
-    program = program_of(source, is_longest)
+    program = load_program(source, is_longest)
     if program is None:
         charge(REFUSAL_COST)
         raise BadPattern("the expression is invalid or too long")
@@ -144,7 +144,7 @@ def compiled(source: str, is_longest: bool = False) -> Pattern:
 
 
 @lru_cache(maxsize=64)
-def program_of(source: str, is_longest: bool) -> Any:
+def load_program(source: str, is_longest: bool) -> Any:
     options = re2.Options()
     options.log_errors, options.dot_nl, options.max_mem = False, True, MEMORY_MAX
     options.longest_match = is_longest
@@ -164,14 +164,14 @@ def search(pattern: Pattern, text: str, start: int = 0) -> dict[int, int] | None
     groups = pattern.program.groups
     states = (len(text) - start) * pattern.size * (4 + groups) // 4  # each state has a copy of the groups
     charge(SEARCH_COST + groups + width * (len(text) + states) // STATES_PER_UNIT)
-    found = pattern.program.search(text, start)
-    if found is None:
+    match = pattern.program.search(text, start)
+    if match is None:
         return None
-    spans = enumerate(map(found.span, range(groups + 1)))
+    spans = enumerate(map(match.span, range(groups + 1)))
     return {2 * group + end: span[end] for group, span in spans if span[0] >= 0 for end in (0, 1)}
 
 
-def escaped(text: str) -> str:
+def escape_glob(text: str) -> str:
     """Return a shell pattern that matches exactly this text."""
     charge(len(text) // 20)
     for character in "\\*?[]":

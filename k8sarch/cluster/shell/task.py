@@ -6,13 +6,13 @@ from typing import Any, NamedTuple
 from ..kernel.clock import Instant
 from ..kernel.cost import charge, charge_bytes
 from .code import Check, Compiled, Jump
-from .expansion import LETTERS_MAX, ExpansionFault
+from .expansion import EXPANSION_CHARS_MAX, ExpansionFault
 from .log import Log
 
 OUTPUT_MAX = 65_536
 VARIABLES_MAX = 2_000
 VARIABLES_BYTES_MAX = 65_536
-SHORT = 64  # setting a shorter value does not check the total size
+SHORT_VALUE_MAX = 64  # setting a shorter value does not check the total size
 TEXT_BYTES = 60  # what a text takes in memory besides its characters
 TASK_BYTES = 1_000
 
@@ -27,7 +27,7 @@ def size_of_memory(memory: object) -> int:
     if isinstance(memory, str):
         return len(memory)
     if isinstance(memory, tuple | dict):
-        return sum(TEXT_BYTES + size_of_memory(each) for each in memory)
+        return sum(TEXT_BYTES + size_of_memory(item) for item in memory)
     return getattr(memory, "size", 0)
 
 
@@ -66,7 +66,7 @@ class Capture(Pipe):
     __slots__ = ()
 
     def __init__(self) -> None:
-        super().__init__(size=LETTERS_MAX)
+        super().__init__(size=EXPANSION_CHARS_MAX)
 
     @property
     def is_full(self) -> bool:
@@ -178,8 +178,14 @@ class Task:
         if name in self.variables:
             return self.variables[name]
         if name.isdecimal():
-            place = int(name[:4])
-            return None if place > len(self.arguments) else self.arguments[place - 1] if place else self.name
+            position = int(name[:4])
+            return (
+                None
+                if position > len(self.arguments)
+                else self.arguments[position - 1]
+                if position
+                else self.name
+            )
         if name in ("@", "*"):
             charge_bytes(size_of_texts(self.arguments))
             return " ".join(self.arguments)
@@ -202,9 +208,9 @@ class Task:
 
     def remember(self, name: str, value: str) -> None:
         """Set a variable. Raises ExpansionFault if the variables need too much memory."""
-        charge(1 + (len(self.variables) // 20 if len(value) > SHORT else 0))
+        charge(1 + (len(self.variables) // 20 if len(value) > SHORT_VALUE_MAX else 0))
         self.variables[name] = value
-        if len(value) > SHORT and sum(map(len, self.variables.values())) > VARIABLES_BYTES_MAX:
+        if len(value) > SHORT_VALUE_MAX and sum(map(len, self.variables.values())) > VARIABLES_BYTES_MAX:
             self.variables[name] = ""
             raise ExpansionFault("out of memory")
         if len(self.variables) > VARIABLES_MAX:
@@ -220,14 +226,14 @@ class Task:
 
     def assign_items(self, name: str, items: list[str]) -> None:
         """Set an array, or add to it if the name ends with `+`."""
-        known = self.items(name[:-1]) if name.endswith("+") else []
+        existing = self.items(name[:-1]) if name.endswith("+") else []
         name = name.rstrip("+")
-        for place in range(len(self.items(name))):
-            self.variables.pop(f"{name}[{place}]", None)
-        for place, item in enumerate(known + items):
+        for index in range(len(self.items(name))):
+            self.variables.pop(f"{name}[{index}]", None)
+        for index, item in enumerate(existing + items):
             charge_bytes(len(name))
-            self.remember(f"{name}[{place}]", item)
-        self.remember(name, (known + items or [""])[0])
+            self.remember(f"{name}[{index}]", item)
+        self.remember(name, (existing + items or [""])[0])
 
     def environment(self) -> dict[str, str]:
         """Return the exported variables."""
@@ -243,8 +249,8 @@ class Task:
             self.functions,
         ]
         charge(len(self.functions) // 4 + sum(map(len, texts)) // 20)
-        own = (body.size for name, body in self.functions.items() if inherited.get(name) != body)
-        return sum(own) + sum(map(size_of_texts, texts))
+        own_sizes = (body.size for name, body in self.functions.items() if inherited.get(name) != body)
+        return sum(own_sizes) + sum(map(size_of_texts, texts))
 
     def size(self, parent: "Task | None") -> int:
         """Return about how many bytes the task holds. The code that it shares with a `parent` that waits for

@@ -57,12 +57,12 @@ TASKS_MAX = 64
 STATUSES_MAX = 100
 FRAMES_MAX = 60
 MESSAGE_MAX = 4_096
-TURN = 50  # steps of one task before the next task runs
+STEPS_PER_TURN = 50  # steps of one task before the next task runs
 STEP_COST = 8  # besides what the step charges
-MEASURED_AFTER = 500  # units of cost since the memory was last measured
+MEASURE_AFTER_COST = 500  # units of cost since the memory was last measured
 TOO_EXPENSIVE, TOO_EXPENSIVE_STATUS = "CPU time limit exceeded", 128 + 24  # SIGXCPU
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-CHANGES_STREAMS = ("exec", "break", "continue")
+STREAM_CHANGING_COMMANDS = ("exec", "break", "continue")
 
 
 class Tasks:
@@ -217,21 +217,23 @@ class Tasks:
         """
         self.now = now
         before = meter.spent
-        is_moving = is_done = True
-        while is_moving and is_done:
-            is_moving = False
+        has_progressed = is_done = True
+        while has_progressed and is_done:
+            has_progressed = False
             charge(len(self.tasks))
-            for task in [each for each in self.tasks.values() if not root or each.root == root]:
-                for _ in range(TURN):
+            for task in [
+                candidate for candidate in self.tasks.values() if not root or candidate.root == root
+            ]:
+                for _ in range(STEPS_PER_TURN):
                     if task.number not in self.tasks or not self.is_ready(task):
                         break
                     if meter.spent - before >= allowance:
                         is_done = False
                         break
-                    is_moving = True
+                    has_progressed = True
                     self.step(task)
         self.unmeasured += meter.spent - before
-        if self.unmeasured >= MEASURED_AFTER:
+        if self.unmeasured >= MEASURE_AFTER_COST:
             self.measure()
         return is_done
 
@@ -244,7 +246,7 @@ class Tasks:
     def awaits_answer(self, root: int) -> bool:
         """Whether a task that descends from `root` waits for an answer whose time is not known."""
         commands = (task.command for task in self.tasks.values() if task.root == root)
-        return any(each is not None and isinstance(each.memory, Later) for each in commands)
+        return any(command is not None and isinstance(command.memory, Later) for command in commands)
 
     def measure(self) -> None:
         """Update `memory`. The owner ends the tasks if they hold too much."""
@@ -433,8 +435,8 @@ class Tasks:
         """Start the parts of a pipeline. Each reads the output of the previous one."""
         source = None if step.is_background else task.sinks[0]
         children = []
-        for place, part in enumerate(step.parts):
-            output = task.sinks[1] if place == len(step.parts) - 1 else Pipe(size=self.pipe_size)
+        for index, part in enumerate(step.parts):
+            output = task.sinks[1] if index == len(step.parts) - 1 else Pipe(size=self.pipe_size)
             children.append(self.fork(task, part, [source, output, task.sinks[2]]).number)
             source = output
         if step.is_background:
@@ -486,7 +488,7 @@ class Tasks:
             return
         call = Call(self, task, command.arguments, command.memory)
         frames = len(task.frames)
-        if name in CHANGES_STREAMS:
+        if name in STREAM_CHANGING_COMMANDS:
             task.sinks = command.sinks if name != "exec" else task.sinks
         try:
             result = find_command(call)(call)
@@ -509,7 +511,7 @@ class Tasks:
         self.complete(task, command, result)
         if len(task.frames) > frames:  # `eval` or `.`: the redirections apply to its commands
             task.frames[-1].before = (task.arguments, command.sinks)
-        elif name not in CHANGES_STREAMS:
+        elif name not in STREAM_CHANGING_COMMANDS:
             task.sinks = command.sinks
         if task.is_replaced and not task.awaited:
             raise Exit(task.status)

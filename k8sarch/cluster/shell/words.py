@@ -48,8 +48,8 @@ class WordReader:
     def blank(self) -> None:
         """Skip spaces, tabs, continued lines and comments."""
         charge(1)
-        found = BLANK.match(self.text, self.at)
-        self.at = found.end() if found else self.at
+        match = BLANK.match(self.text, self.at)
+        self.at = match.end() if match else self.at
 
     def sees(self, token: str) -> bool:
         """Skip blanks, and `token` if it is next."""
@@ -65,8 +65,8 @@ class WordReader:
         rest = self.text[self.at :].lstrip(" \t")
         if not rest:
             return SyntaxFault(f"syntax error: unexpected end of file{expecting}", True)
-        found = re.match(r"\n|;;|&&|\|\||[;&|<>()]|[^\s;&|<>()]+", rest)
-        token = "newline" if rest[0] == "\n" else found[0][:40] if found else rest[:1]
+        match = re.match(r"\n|;;|&&|\|\||[;&|<>()]|[^\s;&|<>()]+", rest)
+        token = "newline" if rest[0] == "\n" else match[0][:40] if match else rest[:1]
         quoted = token if token == "newline" else f'"{token}"'
         return SyntaxFault(f"syntax error: unexpected {quoted}{expecting}")
 
@@ -76,9 +76,9 @@ class WordReader:
 
     def inner(self, text: str) -> Self:
         """Return a reader for a part of this text."""
-        within = type(self)(text)
-        within.depth, within.substitutions = self.depth + 1, self.substitutions
-        return within
+        reader = type(self)(text)
+        reader.depth, reader.substitutions = self.depth + 1, self.substitutions
+        return reader
 
     def word(self, ends: str = ENDS_WORD) -> Word | None:
         """Read a word if one is next."""
@@ -103,10 +103,10 @@ class WordReader:
                 self.at += 2
                 parts.append(self.ansi_quoted())
             elif character in "$`":
-                parts.append(self.dollar(False))
+                parts.append(self.read_expansion(False))
             else:
-                found = PLAIN.match(text, self.at)
-                run = found[0] if found else character
+                match = PLAIN.match(text, self.at)
+                run = match[0] if match else character
                 self.at += len(run)
                 if parts and isinstance(parts[-1], Text) and not parts[-1].is_quoted:
                     charge_copy(len(parts[-1].text))
@@ -126,11 +126,11 @@ class WordReader:
 
     def ansi_quoted(self) -> Text:
         """Read the rest of `$'…'`."""
-        found = ANSI_QUOTED.match(self.text, self.at)
-        if not found:
+        match = ANSI_QUOTED.match(self.text, self.at)
+        if not match:
             raise SyntaxFault("syntax error: unterminated quoted string", True)
-        self.at = found.end()
-        return Text(unescape(found[1]).replace("\\'", "'"), True)
+        self.at = match.end()
+        return Text(unescape(match[1]).replace("\\'", "'"), True)
 
     def quoted(self, end: str) -> Word:
         """Read text with expansions up to the quote `end`, or to the end of the text if it is empty."""
@@ -155,15 +155,15 @@ class WordReader:
                 if literal:
                     parts.append(Text("".join(literal), True))
                     literal = []
-                parts.append(self.dollar(True))
-            elif found := LITERAL.match(text, self.at):
-                literal.append(found[0])
-                self.at = found.end()
+                parts.append(self.read_expansion(True))
+            elif match := LITERAL.match(text, self.at):
+                literal.append(match[0])
+                self.at = match.end()
         if literal:
             parts.append(Text("".join(literal), True))
         return tuple(parts)
 
-    def dollar(self, is_quoted: bool) -> Text | Parameter | Substitution | Arithmetic:
+    def read_expansion(self, is_quoted: bool) -> Text | Parameter | Substitution | Arithmetic:
         """Read an expansion that begins with `$` or a backquote."""
         charge(4)
         text = self.text
@@ -172,15 +172,15 @@ class WordReader:
             raise SyntaxFault("syntax error: nested too deeply")
         try:
             if text[self.at] == "`":
-                found = BACKQUOTED.match(text, self.at)
-                if not found:
+                match = BACKQUOTED.match(text, self.at)
+                if not match:
                     raise SyntaxFault("syntax error: EOF in backquote substitution", True)
-                self.at = found.end()
-                charge(found[1].count("\\"))
-                within = self.inner(re.sub(r"\\([`$\\])", r"\1", found[1]))
-                code = within.commands(())
-                if within.at < len(within.text):
-                    raise within.unexpected()
+                self.at = match.end()
+                charge(match[1].count("\\"))
+                reader = self.inner(re.sub(r"\\([`$\\])", r"\1", match[1]))
+                code = reader.commands(())
+                if reader.at < len(reader.text):
+                    raise reader.unexpected()
                 return self.substitution(code, is_quoted)
             if text.startswith("$((", self.at):
                 self.at += 3
@@ -195,13 +195,13 @@ class WordReader:
                 return self.substitution(code, is_quoted)
             if text.startswith("${", self.at):
                 self.at += 2
-                return self.braced(is_quoted)
-            found = PARAMETER.match(text, self.at + 1)
-            if not found:
+                return self.read_braced(is_quoted)
+            match = PARAMETER.match(text, self.at + 1)
+            if not match:
                 self.at += 1
                 return Text("$", is_quoted)
-            self.at = found.end()
-            return Parameter(found[0], "", (), is_quoted)
+            self.at = match.end()
+            return Parameter(match[0], "", (), is_quoted)
         finally:
             self.depth -= 1
 
@@ -214,30 +214,30 @@ class WordReader:
         self.substitutions[number] = code
         return Substitution(number, is_quoted)
 
-    def braced(self, is_quoted: bool) -> Parameter:
+    def read_braced(self, is_quoted: bool) -> Parameter:
         """Read the rest of `${…}`."""
         length = LENGTH.match(self.text, self.at)
         if length:
             self.at = length.end()
             return Parameter(length[1], "length", (), is_quoted)
-        found = BRACED.match(self.text, self.at)
-        if not found:
+        match = BRACED.match(self.text, self.at)
+        if not match:
             raise SyntaxFault("syntax error: bad substitution", self.at >= len(self.text))
-        self.at = found.end()
+        self.at = match.end()
         if self.text.startswith("[", self.at):
             end = self.text.find("]}", self.at)
             if end < 0:
                 raise SyntaxFault("syntax error: bad substitution")
-            within = self.inner(self.text[self.at + 1 : end])
+            reader = self.inner(self.text[self.at + 1 : end])
             self.at = end + 2
-            return Parameter(found[0], "[", within.quoted(""), is_quoted)
+            return Parameter(match[0], "[", reader.quoted(""), is_quoted)
         operator = OPERATOR.match(self.text, self.at)
         if operator:
             self.at = operator.end()
         word = self.within_braces(is_quoted)
         if word and not operator:
             raise SyntaxFault("syntax error: bad substitution")
-        return Parameter(found[0], operator[0] if operator else "", word, is_quoted)
+        return Parameter(match[0], operator[0] if operator else "", word, is_quoted)
 
     def within_braces(self, is_quoted: bool) -> Word:
         """Read the word of an operator up to the closing brace."""
@@ -248,7 +248,7 @@ class WordReader:
                 raise SyntaxFault('syntax error: missing "}"', True)
             character = self.text[self.at]
             if character in "$`":
-                parts.append(self.dollar(is_quoted))
+                parts.append(self.read_expansion(is_quoted))
                 continue
             self.at += 1
             if character == '"':
@@ -278,7 +278,7 @@ class WordReader:
                 self.at += 2
                 return tuple(parts)
             if character in "$`":
-                parts.append(self.dollar(True))
+                parts.append(self.read_expansion(True))
                 continue
             level += (character == "(") - (character == ")")
             if character != '"':

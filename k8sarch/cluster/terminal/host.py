@@ -34,7 +34,7 @@ HOME = "/root"
 LOCALHOSTS = ("localhost", LOCALHOST, "::1")
 IPV4 = re.compile(r"(\d{1,3}\.){3}\d{1,3}")
 REQUEST_COST = 200
-KEPT_MAX = 1_048_576  # bytes of the variables and functions that last from line to line
+SHELL_STATE_MAX = 1_048_576  # bytes of the variables and functions that last from line to line
 PIPE_MAX = 1_048_576
 PROGRAMS = TOOLS["debian"] - {"apt", "apt-get", "getent", "perl"}
 
@@ -100,9 +100,11 @@ class Host:
         verb = next((verb for verb in self.terminal.running if request.port in verb.ports), None)
         if verb is None:
             return None
-        asked = LocalRequest(request, Later(), self.terminal, self.script.resume, self.terminal.world.now)
-        self.terminal.after(0, verb.serve, asked)
-        return asked.reply
+        local_request = LocalRequest(
+            request, Later(), self.terminal, self.script.resume, self.terminal.world.now
+        )
+        self.terminal.after(0, verb.serve, local_request)
+        return local_request.reply
 
     def ask_pod(self, sender: Component, request: HttpRequest) -> HttpResponse:
         """Send a request to the pod to which an address leads from the machine of `sender`."""
@@ -110,13 +112,13 @@ class Host:
         if not IPV4.fullmatch(host):
             return HttpResponse(error=UNKNOWN_HOST)
         trace = follow(sender, self.ip, host, request.port)._replace(at=sender.now)
-        reached = connection_of(trace)
-        reply = HttpResponse(error=reached.error, took=ms(1))
-        if not reached.error:
-            programs = world.machines[machine_of(reached.ip)].component("containers", Containers).programs
+        connection = connection_of(trace)
+        reply = HttpResponse(error=connection.error, took=ms(1))
+        if not connection.error:
+            programs = world.machines[machine_of(connection.ip)].component("containers", Containers).programs
             reply = programs.respond(
-                reached.ip,
-                reached.port,
+                connection.ip,
+                connection.port,
                 trace.seen_as or self.ip,
                 request.path,
                 request.named or host,
@@ -125,7 +127,7 @@ class Host:
                 request.headers,
             )
             delay = world.links.request_delay(sender.machine.name, trace.node)
-            delay += world.links.request_delay(trace.node, machine_of(reached.ip))
+            delay += world.links.request_delay(trace.node, machine_of(connection.ip))
             reply = reply._replace(took=reply.took + delay)
             trace = (reply.onward or with_reply(trace, reply))._replace(balancer=trace.balancer)
         if sender is self.terminal:
@@ -147,9 +149,9 @@ def login_shell(hostname: str) -> Task:
     return shell
 
 
-def keep_shell(shell: Task, ended: Task) -> None:
+def save_shell_state(shell: Task, ended: Task) -> None:
     """Keep the variables and the current directory of a line that has ended, unless they are too large."""
-    if ended.size_of_names({}) <= KEPT_MAX:
+    if ended.size_of_names({}) <= SHELL_STATE_MAX:
         for name in ("variables", "exported", "functions", "folder", "status", "background"):
             setattr(shell, name, getattr(ended, name))
 

@@ -27,7 +27,7 @@ from ..kernel.cost import charge
 from ..kernel.machine import Machine
 from ..kernel.proc import HOSTNAME, read_value
 from ..runtime.containers import Containers
-from ..runtime.surroundings import PUBLIC, ask_internet
+from ..runtime.surroundings import PUBLIC_NAME, ask_internet
 from ..shell.call import Later, Program
 from ..shell.commands.network import EMPTY, HttpRequest, HttpResponse
 from .host import LOCALHOSTS, PROGRAMS, REQUEST_COST, Host
@@ -77,11 +77,11 @@ class MachineHost(Host):
         host = host if host in world.machines else look_up_host(self.machine, host)
         if text := download(f"https://{request.host}{request.path}"):
             return HttpResponse(200, text)
-        if PUBLIC.search(host[:253]):
+        if PUBLIC_NAME.search(host[:253]):
             return ask_internet(request)
         is_local = host in LOCALHOSTS
-        if is_local and (forwarded := self.ask_local_port(request)):
-            return forwarded
+        if is_local and (forwarded_response := self.ask_local_port(request)):
+            return forwarded_response
         if host == BALANCER.partition("/")[0] and host in world.machines:
             return self.ask_balancer(request)._replace(address=host)
         if (host, port) == (API_ADDRESS, HTTPS_PORT):

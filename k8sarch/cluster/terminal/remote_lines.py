@@ -28,9 +28,9 @@ CHANGES_ETCD = re.compile(
 SSH = re.compile(r"ssh (?:-[nqtT] )*[^-\s]\S* (?:-M?S \w+ )?(.+)", re.DOTALL)
 IN_SESSION = re.compile(r"ssh (\S+) -S \w+ (.+)", re.DOTALL)
 PREFIXES = re.compile(r"((sudo|watch( -n ?\d+)?|if|then|else|do|while|until|!|\w+=\S*)( |$))*")
-DISCARDED = re.compile(r"[\d&]?>(&\d| ?/dev/null)")
+HARMLESS_REDIRECTION = re.compile(r"[\d&]?>(&\d| ?/dev/null)")
 OPERATORS = "();|&\n"
-EXAMINED_MAX = 1_000  # characters
+SCRIPT_LENGTH_MAX = 1_000  # characters
 
 
 def leaves_machines_unchanged(line: str, kubectl_reads: Callable[[str], bool]) -> bool:
@@ -41,12 +41,16 @@ def leaves_machines_unchanged(line: str, kubectl_reads: Callable[[str], bool]) -
         return True
     try:
         for command in filter(REMOTE.search, split_commands(line)):
-            found = SSH.fullmatch(command)
-            if found is None or ">" in DISCARDED.sub("", found[1]):
+            match = SSH.fullmatch(command)
+            if match is None or ">" in HARMLESS_REDIRECTION.sub("", match[1]):
                 return False
-            for each in split_commands(found[1]):
-                is_reading = kubectl_reads(each) if each.startswith("kubectl ") else READING.match(each)
-                if not is_reading or "$(" in each or "`" in each:
+            for remote_command in split_commands(match[1]):
+                is_reading = (
+                    kubectl_reads(remote_command)
+                    if remote_command.startswith("kubectl ")
+                    else READING.match(remote_command)
+                )
+                if not is_reading or "$(" in remote_command or "`" in remote_command:
                     return False
     except ValueError:
         return False
@@ -55,9 +59,9 @@ def leaves_machines_unchanged(line: str, kubectl_reads: Callable[[str], bool]) -
 
 def split_commands(script: str) -> list[str]:
     """Return the commands of a script, without quotes and PREFIXES. Raises ValueError."""
-    if len(script) > EXAMINED_MAX:
+    if len(script) > SCRIPT_LENGTH_MAX:
         raise ValueError("too long")
-    words = shlex.shlex(DISCARDED.sub("", script), posix=True, punctuation_chars=OPERATORS)
+    words = shlex.shlex(HARMLESS_REDIRECTION.sub("", script), posix=True, punctuation_chars=OPERATORS)
     words.whitespace, words.whitespace_split, words.commenters = " \t", True, ""
     groups = groupby(words, lambda word: bool(word.strip(OPERATORS)))
     commands = (PREFIXES.sub("", " ".join(group), count=1) for is_command, group in groups if is_command)

@@ -31,7 +31,7 @@ from ..kernel.machine import Machine
 from ..kubectl.local_port import LOCALHOST
 from ..kubectl.printers import PRINTED_MAX
 from ..runtime.programs import KILLED
-from ..runtime.surroundings import PUBLIC, ask_internet
+from ..runtime.surroundings import PUBLIC_NAME, ask_internet
 from ..shell.call import Call, Later, Program
 from ..shell.code import Compiled
 from ..shell.commands.control import CONTROL
@@ -43,7 +43,7 @@ from ..shell.parser import parse
 from ..shell.task import Pipe, Task
 from ..shell.tasks import TOO_EXPENSIVE, Tasks
 from ..shell.words import SyntaxFault
-from .host import HOME, LOCALHOSTS, PIPE_MAX, REQUEST_COST, Host, keep_shell, login_shell
+from .host import HOME, LOCALHOSTS, PIPE_MAX, REQUEST_COST, Host, login_shell, save_shell_state
 from .session import Login, Session
 from .tools import EVERYWHERE
 from .typed import PROGRAMS
@@ -56,7 +56,7 @@ SCRIPTS_MAX = 8  # that run at the same time
 LASTS_MAX = minutes(60)
 BURST = 300_000  # the credit of a line; enough to search the longest list of kubectl without waiting
 MEMORY_MAX = 24 * 1_048_576  # bytes that all running lines hold in variables, pipes and code
-PROCESSES = 1_000  # the numbers that each line has for its processes
+PIDS_PER_LINE = 1_000  # the numbers that each line has for its processes
 OWN_PROGRAMS = Programs()
 
 
@@ -115,7 +115,7 @@ class Workstation(Host):
             return HttpResponse(200, text)
         if request.host in LOCALHOSTS:
             return self.ask_local_port(request) or HttpResponse(error=REFUSED, address=LOCALHOST)
-        if request.path != "/" and PUBLIC.search(request.host[:253]):
+        if request.path != "/" and PUBLIC_NAME.search(request.host[:253]):
             return ask_internet(request)
         return self.ask_pod(self.terminal, request)
 
@@ -124,15 +124,15 @@ class Shell:
     """The state that lasts from line to line: files, variables and the current directory."""
 
     def __init__(self) -> None:
-        own = Volume()
-        own.contents = {HOME.strip("/"): None, "tmp": None}
-        self.files = Files(own, [], Space())
+        volume = Volume()
+        volume.contents = {HOME.strip("/"): None, "tmp": None}
+        self.files = Files(volume, [], Space())
         self.processor = Processor()
         self.task = login_shell(Workstation.hostname)
         self.task.options = "i"
         self.logins: dict[str, Login] = {}  # the shells on other machines
         self.jobs: dict[int, int] = {}  # job in the background → its process
-        self.processes = PROCESSES  # the number of the last process, as far as lines have theirs
+        self.processes = PIDS_PER_LINE  # the number of the last process, as far as lines have theirs
 
     def keep_files(self, files: tuple[tuple[str, str], ...]) -> None:
         """Write files into the current directory, until the disk is full."""
@@ -159,7 +159,7 @@ class Script:
         credit = Credit(shell.processor, terminal.world.now, BURST)
         self.tasks = Tasks(Workstation(self), shell.files, credit, PIPE_MAX)
         self.tasks.count = shell.processes
-        shell.processes += PROCESSES
+        shell.processes += PIDS_PER_LINE
         self.sessions: list[Session] = []  # its commands on other machines
         self.directory: str | None = None  # see TerminalPrinted
         self.root: Task | None = None  # the shell; None when only jobs in the background are left
@@ -199,7 +199,7 @@ class Script:
         self.terminal.drop(self)
         is_over = not self.tasks.tasks or len(self.text) > PRINTED_MAX or world.now >= self.ends
         if self.root is not None and (is_over or not self.has_process(str(self.root.number))):
-            keep_shell(self.shell.task, self.root)
+            save_shell_state(self.shell.task, self.root)
             self.root = None
         if is_over:
             self.end()

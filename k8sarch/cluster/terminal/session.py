@@ -10,7 +10,7 @@ from ..shell.call import Call, Outcome, Pause
 from ..shell.code import Compiled
 from ..shell.task import FileEnd, Pipe, Task
 from ..shell.tasks import Tasks
-from .host import PIPE_MAX, host_of, keep_shell, login_shell
+from .host import PIPE_MAX, host_of, login_shell, save_shell_state
 from .machine_host import MachineHost
 from .tools.log_files import FilesWithLogs
 from .tools.ssh import FAILED
@@ -34,8 +34,8 @@ class Session:
     def __init__(self, call: Call, machine: Machine, code: Compiled, name: str) -> None:
         self.call, self.script, self.machine, self.name = call, host_of(call).script, machine, name
         logins = self.script.shell.logins
-        known = logins.pop(name, None)
-        self.login: Login = known or Login(login_shell(machine.name), machine.runs["systemd"])
+        existing_login = logins.pop(name, None)
+        self.login: Login = existing_login or Login(login_shell(machine.name), machine.runs["systemd"])
         if name:
             logins[name], self.script.directory = self.login, self.login.shell.folder
             if len(logins) > LOGINS_MAX:
@@ -44,8 +44,10 @@ class Session:
             MachineHost(self.script, machine), FilesWithLogs(machine), call.tasks.credit, PIPE_MAX
         )
         self.tasks.count = FIRST_PROCESS
-        self.relays = {place: Pipe() for place in (1, 2) if isinstance(call.task.sinks[place], FileEnd)}
-        sinks = [self.relays.get(place, sink) for place, sink in enumerate(call.task.sinks)]
+        self.relays = {
+            descriptor: Pipe() for descriptor in (1, 2) if isinstance(call.task.sinks[descriptor], FileEnd)
+        }
+        sinks = [self.relays.get(descriptor, sink) for descriptor, sink in enumerate(call.task.sinks)]
         self.root = self.tasks.start_shell(self.login.shell, code, sinks)
         self.is_broken = False
 
@@ -78,7 +80,7 @@ class Session:
         if self.tasks.tasks:
             return Pause(KEEP_ALIVE, self)
         if self.name:
-            keep_shell(self.login.shell, self.root)
+            save_shell_state(self.login.shell, self.root)
             self.script.directory = "" if self.is_broken else self.login.shell.folder
         if self.is_broken:
             self.script.shell.logins.pop(self.name, None)

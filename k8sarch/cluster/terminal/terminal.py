@@ -11,7 +11,7 @@ hour, and one that needs too much work is refused.
 from hashlib import blake2b
 
 from ..apiserver.definitions import kinds_defined_in
-from ..apiserver.discovery import rank
+from ..apiserver.discovery import version_sort_key
 from ..client.client import Client
 from ..client.dialing import DIAL, certificate_error, resolve
 from ..client.kubeconfig import Kubeconfig
@@ -36,9 +36,9 @@ from ..shell.task import Task
 from .remote_lines import leaves_machines_unchanged, split_session_line
 from .script import SCRIPTS_MAX, Script, Shell
 from .tools.kubectl import Run
-from .typed import kubectl_in, needs_shell
+from .typed import extract_kubectl_commands, needs_shell
 
-READING = (
+READ_ONLY_VERBS = (
     *("get", "describe", "explain", "logs", "top", "events", "wait"),
     *("auth can-i", "auth whoami", "rollout status", "rollout history", "apply view-last-applied"),
     *("version", "cluster-info", "api-resources", "api-versions"),
@@ -47,7 +47,7 @@ READING = (
 DIAL_TIMEOUT = seconds(30)  # the time-out of net.Dialer in client-go
 RUNNING_MAX = 64  # commands at the same time
 NO_PROCESS = "bash: fork: retry: Resource temporarily unavailable"
-JUDGED_MAX = 20_000
+READ_ONLY_CACHE_MAX = 20_000
 judged: dict[bytes, bool] = {}  # digest of a line → `changes_nothing`; the lines themselves can be long
 
 
@@ -56,7 +56,7 @@ def changes_nothing(line: str) -> bool:
     digest = blake2b(line.encode(errors="replace"), digest_size=16).digest()
     answer = judged.get(digest)
     if answer is None:
-        if len(judged) >= JUDGED_MAX:
+        if len(judged) >= READ_ONLY_CACHE_MAX:
             judged.clear()
         answer = judged[digest] = only_reads(line)
     return answer
@@ -64,8 +64,8 @@ def changes_nothing(line: str) -> bool:
 
 def only_reads(line: str) -> bool:
     if needs_shell(line) or not line.startswith("kubectl"):
-        inside = kubectl_in(split_session_line(line)[1])
-        return inside is not None and all(map(reads, inside)) and leaves_machines_unchanged(line, reads)
+        commands = extract_kubectl_commands(split_session_line(line)[1])
+        return commands is not None and all(map(reads, commands)) and leaves_machines_unchanged(line, reads)
     return reads(line)
 
 
@@ -77,7 +77,7 @@ def reads(line: str) -> bool:
         return True
     if arguments.verb == "kustomize" and "output" in arguments.flags:  # it writes a file
         return False
-    return arguments.verb in READING or arguments.path in READING
+    return arguments.verb in READ_ONLY_VERBS or arguments.path in READ_ONLY_VERBS
 
 
 class Terminal(Component):
@@ -141,8 +141,8 @@ class Terminal(Component):
         """Begin a command. `run`: its place in a script. Raises UsageError."""
         if len(self.running) >= RUNNING_MAX:
             raise UsageError(NO_PROCESS)
-        defined = kinds_defined_in(self.world)  # a name without a version means the first of these
-        DISCOVERED.set(tuple(sorted(defined, key=lambda kind: rank(kind.api_version))))
+        custom_kinds = kinds_defined_in(self.world)  # a name without a version means the first of these
+        DISCOVERED.set(tuple(sorted(custom_kinds, key=lambda kind: version_sort_key(kind.api_version))))
         is_raw = arguments.flags.get("raw") and arguments.verb != "config"
         verb = (Raw if is_raw else VERBS[arguments.verb])(self, arguments)
         self.begun += 1
@@ -155,8 +155,8 @@ class Terminal(Component):
                 raise UsageError(TOO_LARGE) from None
             for text in arguments.notices:
                 verb.notice(text)
-            if isinstance(own := getattr(verb, "client", None), CommandClient):
-                own.error = self.connect(run, own.config)
+            if isinstance(verb_client := getattr(verb, "client", None), CommandClient):
+                verb_client.error = self.connect(run, verb_client.config)
             self.running.append(verb)
             self.after(DIAL_TIMEOUT, self.dial_timed_out, verb.number, ())
             try:
@@ -207,8 +207,8 @@ class Terminal(Component):
             verb.run.write(texts)
             verb.printed, verb.shown, verb.size = [], 0, 0  # in a script, a watch can print without end
             return
-        wrote = TerminalWrote(verb.arguments.line, joined(texts)[:PRINTED_MAX])
-        self.record(wrote, merge(verb.because, self.world.because))
+        fact = TerminalWrote(verb.arguments.line, joined(texts)[:PRINTED_MAX])
+        self.record(fact, merge(verb.because, self.world.because))
         if verb.size > PRINTED_MAX:
             self.interrupt(verb.arguments.line)
 

@@ -11,7 +11,7 @@ from .consequences import caused
 from .context import UnknownReference, records_of
 from .records import Records
 from .references import OF_MAX, named_by
-from .text import as_lines, in_brief
+from .text import as_lines, format_brief
 
 __all__ = [
     "OF_MAX",
@@ -20,7 +20,7 @@ __all__ = [
     "because",
     "caused",
     "chain",
-    "in_brief",
+    "format_brief",
     "named_by",
     "as_lines",
     "records_of",

@@ -3,7 +3,7 @@
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.facts import CommandGiven
 
-from ..knowledge import UNTIL
+from ..knowledge import HIDDEN_MESSAGE
 from ..replies import RecordedExplanation
 from .chain import chain
 from .context import Answer, Context, UnknownReference
@@ -23,9 +23,9 @@ def because(cluster: Cluster, of: str, records: Records | None = None) -> Record
     kept_from = context.records.kept_from()
     missing = None
     if not links:
-        missing = answer.missing or not_kept(context, answer, kept_from)
+        missing = answer.missing or explain_missing_chain(context, answer, kept_from)
     elif any(number in context.records.hidden for number in causes_of(context, links[-1]["number"])):
-        missing = UNTIL
+        missing = HIDDEN_MESSAGE
     elif is_truncated(context, links[-1]["number"]) and kept_from is not None:
         missing = f"What is behind this is no longer kept: the record begins at {seconds_of(kept_from)}."
     last = links[-1] if links else None
@@ -52,7 +52,7 @@ def because(cluster: Cluster, of: str, records: Records | None = None) -> Record
     }
 
 
-def not_kept(context: Context, answer: Answer, kept_from: int | None) -> str:
+def explain_missing_chain(context: Context, answer: Answer, kept_from: int | None) -> str:
     """Return why there is no chain, if the answer itself does not say so."""
     if answer.number and kept_from is not None:
         return f"What made it so is no longer kept: the record begins at {seconds_of(kept_from)}."

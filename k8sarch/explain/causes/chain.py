@@ -26,7 +26,7 @@ from k8sarch.cluster.runtime import facts as runtime
 from k8sarch.cluster.scheduler.facts import PodScheduledTo
 
 from ..replies import ChainLink, ChangeSummary
-from .evidence import evidence_of
+from .evidence import collect_evidence
 from .records import Records
 from .sentences import describe, detail
 
@@ -80,25 +80,25 @@ def chain(records: Records, number: int, most: int = LINKS_MAX) -> list[ChainLin
     links: list[ChainLink] = []
     change, child = records.find(number), None
     while change is not None and len(links) < most:
-        plan = plan_of(records, change)
+        plan = find_decision(records, change)
         last = plan or change
-        follow = records.followed(last)
-        others = [parent for parent in records.parents(last) if parent is not follow]
+        cause = records.followed(last)
+        others = [parent for parent in records.parents(last) if parent is not cause]
         if plan is not None:
             others += [
                 parent for parent in records.parents(change) if parent is not plan and parent not in others
             ]
         links.append(link(records, change, plan, child, others, asked=not links))
-        child, change = last, follow
+        child, change = last, cause
     return links
 
 
-def plan_of(records: Records, change: Change) -> Change | None:
+def find_decision(records: Records, change: Change) -> Change | None:
     """Return the decision that a write carries out, if the chain follows it."""
     if not has_fact(change, ObjectStored):
         return None
-    follow = records.followed(change)
-    return follow if follow is not None and isinstance(follow.fact, DECISIONS) else None
+    cause = records.followed(change)
+    return cause if cause is not None and isinstance(cause.fact, DECISIONS) else None
 
 
 def link(
@@ -110,23 +110,23 @@ def link(
     asked: bool,
 ) -> ChainLink:
     """Return one link of the chain."""
-    sign = glyph(change)
+    symbol = glyph(change)
     return {
         "number": change.number,
         "at": change.at,
         "message": describe(records, change, plan, child),
         "detail": detail(records, change, plan, child),
-        "glyph": "asked" if asked and sign != "you" else sign,
+        "glyph": "asked" if asked and symbol != "you" else symbol,
         "fact": type(change.fact).__name__,
         "decided": None if plan is None else {"number": plan.number, "at": plan.at},
-        "beside": [brief(records, other) for other in others],
-        "evidence": evidence_of(records, change, plan),
+        "beside": [summarize_change(records, other) for other in others],
+        "evidence": collect_evidence(records, change, plan),
     }
 
 
-def brief(records: Records, change: Change) -> ChangeSummary:
+def summarize_change(records: Records, change: Change) -> ChangeSummary:
     """Return a change as a short line, for changes beside a link and for nodes of a tree."""
-    plan = plan_of(records, change)
+    plan = find_decision(records, change)
     return {
         "number": change.number,
         "at": change.at,

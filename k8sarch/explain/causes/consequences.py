@@ -23,10 +23,10 @@ from k8sarch.cluster.scheduler.facts import PodScheduledTo, PodUnschedulable
 
 from ..replies import ConsequenceNode, Consequences
 from ..scope import Scope
-from .chain import DECISIONS, brief, plan_of
+from .chain import DECISIONS, find_decision, summarize_change
 from .context import records_of
 from .records import Records
-from .sentences import siblings
+from .sentences import find_sibling_rules
 from .words import counted
 
 DEPTH_MAX = 14
@@ -57,7 +57,7 @@ def caused(cluster: Cluster, of: str, records: Records | None = None) -> Consequ
             else "There is no such change.",
         }
     below = descendants(records, root)
-    sizes = sizes_of(records, below, root)
+    sizes = count_descendants(records, below, root)
     total = len(below)
     return {
         "kind": "caused",
@@ -65,8 +65,8 @@ def caused(cluster: Cluster, of: str, records: Records | None = None) -> Consequ
         "title": "What did this cause?",
         "message": f"{counted(total, 'change')} so far." if total else "Nothing so far.",
         "total": total,
-        "counts": counts_of(below),
-        "tree": tree_of(records, Scope(cluster.spec.shown_system_pods), root, sizes, [NODES_MAX], 0),
+        "counts": count_by_kind(below),
+        "tree": build_tree(records, Scope(cluster.spec.shown_system_pods), root, sizes, [NODES_MAX], 0),
         "missing": None,
     }
 
@@ -74,15 +74,15 @@ def caused(cluster: Cluster, of: str, records: Records | None = None) -> Consequ
 def descendants(records: Records, root: Change) -> list[Change]:
     """Return all consequences of a change, in the order of their numbers."""
     children = records.consequences()
-    found, waiting = [], list(children.get(root.number, ()))
-    while waiting:
-        number = waiting.pop()
-        found.append(number)
-        waiting.extend(children.get(number, ()))
-    return [records.changes[number] for number in sorted(found)]
+    numbers, pending = [], list(children.get(root.number, ()))
+    while pending:
+        number = pending.pop()
+        numbers.append(number)
+        pending.extend(children.get(number, ()))
+    return [records.changes[number] for number in sorted(numbers)]
 
 
-def sizes_of(records: Records, below: list[Change], root: Change) -> dict[int, int]:
+def count_descendants(records: Records, below: list[Change], root: Change) -> dict[int, int]:
     """Map the number of each change to the count of its consequences. Causes always have lower numbers."""
     children = records.consequences()
     sizes: dict[int, int] = {}
@@ -124,30 +124,30 @@ KINDS: dict[type[Fact], str] = {
 }
 
 
-def counts_of(below: list[Change]) -> list[tuple[str, int]]:
+def count_by_kind(below: list[Change]) -> list[tuple[str, int]]:
     """Return how many changes there are of each kind, the most frequent first."""
     return Counter(map(kind_of, below)).most_common()
 
 
-def tree_of(
+def build_tree(
     records: Records, scope: Scope, change: Change, sizes: dict[int, int], room: list[int], depth: int
 ) -> ConsequenceNode:
     """Return a node with its consequences, as far as there is room. Many leaves of one kind become a group;
     routine ones always do."""
-    node: ConsequenceNode = {**brief(records, change), "children": [], "groups": [], "more": 0}
+    node: ConsequenceNode = {**summarize_change(records, change), "children": [], "groups": [], "more": 0}
     children = shown_children(records, change)
     if depth and not scope.omits(change.fact):  # side effects on system pods are only counted
-        shown = [each for each in children if sizes[each.number] or not scope.omits(each.fact)]
+        shown = [child for child in children if sizes[child.number] or not scope.omits(child.fact)]
         node["more"] = len(children) - len(shown)
-        children = sorted(shown, key=lambda each: scope.omits(each.fact))
+        children = sorted(shown, key=lambda child: scope.omits(child.fact))
     leaves: dict[str, list[Change]] = {}
     for child in children:
         if not sizes[child.number]:
             leaves.setdefault(kind_of(child), []).append(child)
     folded = {
-        kind: found for kind, found in leaves.items() if len(found) > LEAVES_MAX or found[0].fact.routine
+        kind: group for kind, group in leaves.items() if len(group) > LEAVES_MAX or group[0].fact.routine
     }
-    node["groups"] = [(kind, len(found), found[0].at, found[-1].at) for kind, found in folded.items()]
+    node["groups"] = [(kind, len(group), group[0].at, group[-1].at) for kind, group in folded.items()]
     for child in children:
         if not sizes[child.number] and kind_of(child) in folded:
             continue
@@ -155,7 +155,7 @@ def tree_of(
             node["more"] += 1 + sizes[child.number]
         else:
             room[0] -= 1
-            node["children"].append(tree_of(records, scope, child, sizes, room, depth + 1))
+            node["children"].append(build_tree(records, scope, child, sizes, room, depth + 1))
     return node
 
 
@@ -163,19 +163,19 @@ def shown_children(records: Records, change: Change) -> list[Change]:
     """Return the direct consequences as they are shown. A decision is replaced by the writes that carry it
     out, and the same new rule on several nodes appears once."""
     below = records.consequences()
-    found: list[Change] = []
-    ruled: set[int] = set()
+    children: list[Change] = []
+    covered_rules: set[int] = set()
     for number in below.get(change.number, ()):
         child = records.changes[number]
-        done = [records.changes[each] for each in below.get(number, ())]
+        writes = [records.changes[write_number] for write_number in below.get(number, ())]
         if (
             isinstance(child.fact, DECISIONS)
-            and done
-            and all(plan_of(records, each) is child for each in done)
+            and writes
+            and all(find_decision(records, write) is child for write in writes)
         ):
-            found += done
-        elif number not in ruled:
-            found.append(child)
+            children += writes
+        elif number not in covered_rules:
+            children.append(child)
             if has_fact(child, RulesSynced):
-                ruled.update(other.number for other in siblings(records, child))
-    return found
+                covered_rules.update(other.number for other in find_sibling_rules(records, child))
+    return children

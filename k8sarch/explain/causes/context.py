@@ -35,17 +35,17 @@ class Answer:
 
 # The records of the last journal, because a page asks many times between two changes. This cache belongs to
 # the process and does not influence answers.
-LAST: list[tuple[tuple[object, ...], Records]] = []
+RECORDS_CACHE: list[tuple[tuple[object, ...], Records]] = []
 
 
 def records_of(journal: Journal, hides: bool = False) -> Records:
     """Return the changes that a journal has now."""
-    named = journal.digest, journal.count, len(journal.kept), next(iter(journal.kept), 0), hides
-    for known, records in LAST:
-        if known == named:
+    cache_key = journal.digest, journal.count, len(journal.kept), next(iter(journal.kept), 0), hides
+    for cached_key, records in RECORDS_CACHE:
+        if cached_key == cache_key:
             return records
     records = Records(dict(journal.kept), journal.count, hides)
-    LAST[:] = [(named, records)]
+    RECORDS_CACHE[:] = [(cache_key, records)]
     return records
 
 
@@ -64,15 +64,15 @@ class Context:
         """Map plural → key → document, from the etcd member that has applied the most."""
         stored = self.view.stored()
         keys = list(stored)  # sorted, so those of one kind follow each other
-        found: dict[str, dict[str, Document]] = {}
+        by_plural: dict[str, dict[str, Document]] = {}
         for plural, kind in BY_PLURAL.items():
             folder = FOLDERS[plural]
-            found[plural] = documents = {}
+            by_plural[plural] = documents = {}
             for key in keys[bisect_left(keys, folder) : bisect_left(keys, f"{folder}\U0010ffff")]:
                 metadata = stored[key]["metadata"]
                 name = f"{metadata['namespace']}/{metadata['name']}" if kind.namespaced else metadata["name"]
                 documents[name] = stored[key]
-        return found
+        return by_plural
 
     def object(self, resource: str, key: str) -> Document | None:
         return self.stored.get(resource, {}).get(key)

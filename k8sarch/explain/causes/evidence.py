@@ -40,12 +40,16 @@ def table(
     return {"kind": kind, "title": title, "head": head, "rows": rows, "notes": notes or [], "mark": mark}
 
 
-def evidence_of(records: Records, change: Change, plan: Change | None = None) -> list[EvidenceTable]:
+def collect_evidence(records: Records, change: Change, plan: Change | None = None) -> list[EvidenceTable]:
     """Return the tables for a link, the most important first."""
-    tables = evidence_of(records, plan) if plan is not None else []
+    tables = collect_evidence(records, plan) if plan is not None else []
     if has_fact(change, ObjectStored):
-        changed = diff(records, change)
-        tables += [*([changed] if changed else []), *request(change), *round_(records, change)]
+        changed_fields = diff(records, change)
+        tables += [
+            *([changed_fields] if changed_fields else []),
+            *request(change),
+            *raft_round_tables(records, change),
+        ]
     elif has_fact(change, PodScheduledTo):
         tables += scores(change.fact)
     elif has_fact(change, PodUnschedulable):
@@ -65,7 +69,7 @@ def evidence_of(records: Records, change: Change, plan: Change | None = None) ->
 def scores(fact: PodScheduledTo) -> list[EvidenceTable]:
     """Return a table of nodes and plugins, with each score times its weight, and a table of the refused
     nodes."""
-    rows, found = [], []
+    rows, tables = [], []
     plugins = [(name, weight) for name, _, weight in fact.scores[0][2]] if fact.scores else []
     for name, total, parts in fact.scores:
         cells = {plugin: f"{score} × {weight}" for plugin, score, weight in parts}
@@ -80,7 +84,7 @@ def scores(fact: PodScheduledTo) -> list[EvidenceTable]:
                 "Simplified: ImageLocality, which scores upstream, gives no points here.",
             ]
         )
-        found.append(
+        tables.append(
             table(
                 "scores",
                 f"The nodes that could take {fact.pod}",
@@ -91,8 +95,8 @@ def scores(fact: PodScheduledTo) -> list[EvidenceTable]:
             )
         )
     if fact.refusals:
-        found.append(refusals(fact.refusals, "The nodes that could not"))
-    return found
+        tables.append(refusals(fact.refusals, "The nodes that could not"))
+    return tables
 
 
 def refusals(verdicts: Iterable[Iterable[str]], title: str) -> EvidenceTable:
@@ -130,11 +134,15 @@ def request(change: Write) -> list[EvidenceTable]:
     fact = change.fact
     if not fact.request:
         return []
-    client, server, verb, resource, asked, agent = fact.request
+    client, server, verb, resource, requested_at, agent = fact.request
     plural, _, part = resource.partition("/")
-    asked_as = verb if verb in ("create", "delete") else "update"
+    operation = verb if verb in ("create", "delete") else "update"
     mutating, validating = (
-        [name for name in plugin_names(phase, asked_as, plural, part or None) if name not in fact.plugins_off]
+        [
+            name
+            for name in plugin_names(phase, operation, plural, part or None)
+            if name not in fact.plugins_off
+        ]
         for phase in ("admit", "validate")
     )
     is_new = verb == "create" and not part
@@ -154,13 +162,13 @@ def request(change: Write) -> list[EvidenceTable]:
     }
     rows = [[stage, descriptions[stage]] for stage in STAGES]
     notes = [
-        f"Taken by {program(server)} at {seconds_of(asked)}; seen stored at {seconds_of(change.at)}, "
-        f"{(change.at - asked) / 1000:.1f} ms later."
+        f"Taken by {program(server)} at {seconds_of(requested_at)}; seen stored at {seconds_of(change.at)}, "
+        f"{(change.at - requested_at) / 1000:.1f} ms later."
     ]
     return [table("request", "The stages of the request", ["stage", "outcome"], rows, notes)]
 
 
-def round_(records: Records, change: Write) -> list[EvidenceTable]:
+def raft_round_tables(records: Records, change: Write) -> list[EvidenceTable]:
     """Return the log entry, and the members that had it when it was committed."""
     fact = change.fact
     if not fact.round:
@@ -185,7 +193,7 @@ def round_(records: Records, change: Write) -> list[EvidenceTable]:
 def votes(records: Records, change: Change[LeaderElected]) -> EvidenceTable:
     """Return who voted for a leader, and when."""
     fact = change.fact
-    given = {
+    voted_at = {
         other.fact.member: other.at
         for other in records.of_fact(VoteGranted)
         if other.fact.term == fact.term and other.fact.candidate == fact.member
@@ -194,32 +202,32 @@ def votes(records: Records, change: Change[LeaderElected]) -> EvidenceTable:
         [
             voter.partition("/")[0],
             "itself" if voter == fact.member else "yes",
-            seconds_of(given[voter]) if voter in given else "",
+            seconds_of(voted_at[voter]) if voter in voted_at else "",
         ]
         for voter in fact.voters
     ]
-    late = [member for member in sorted(given) if member not in fact.voters]
+    late = [member for member in sorted(voted_at) if member not in fact.voters]
     rows += [
-        [member.partition("/")[0], "yes, after the majority", seconds_of(given[member])] for member in late
+        [member.partition("/")[0], "yes, after the majority", seconds_of(voted_at[member])] for member in late
     ]
-    need = fact.members // 2 + 1
+    quorum = fact.members // 2 + 1
     return table(
         "votes",
         f"The election of term {fact.term}",
         ["member", "vote", "given at"],
         rows,
-        [f"{need} of {fact.members} are a majority; {fact.votes} had said yes at {seconds_of(change.at)}."],
+        [f"{quorum} of {fact.members} are a majority; {fact.votes} had said yes at {seconds_of(change.at)}."],
     )
 
 
 def refused(change: Change[RequestRefused]) -> EvidenceTable:
     """Return the stages that a refused write has passed, and the one that refused it."""
     fact = change.fact
-    ended, _, plugin = fact.stage.partition(": ")
-    ended = refusing_stage(plugin) if plugin else ended
+    last_stage, _, plugin = fact.stage.partition(": ")
+    last_stage = refusing_stage(plugin) if plugin else last_stage
     rows = []
     for stage in STAGES:
-        if stage == ended:
+        if stage == last_stage:
             by = f"{plugin}: " if plugin else ""
             rows.append([stage, f"refused, {fact.code} {fact.reason or 'InternalError'}: {by}{fact.message}"])
             break
@@ -251,12 +259,12 @@ def diff(records: Records, change: Write) -> EvidenceTable | None:
     if before is None:
         return None
     try:
-        found = list(differences(before.fact.document, fact.document))
+        changes = list(differences(before.fact.document, fact.document))
     except TooExpensive:  # the chain matters more
         return None
-    found.sort(key=lambda entry: (entry[0].endswith("Time"), "[Ready]" not in entry[0]))
-    rows = [[path, shown(old), shown(new)] for path, old, new in found[:DIFFERENCES_MAX]]
-    more = len(found) - len(rows)
+    changes.sort(key=lambda entry: (entry[0].endswith("Time"), "[Ready]" not in entry[0]))
+    rows = [[path, shown(old), shown(new)] for path, old, new in changes[:DIFFERENCES_MAX]]
+    more = len(changes) - len(rows)
     return (
         table(
             "diff",

@@ -16,10 +16,10 @@ from .evidence import refusals, table
 from .records import Write
 from .sentences import endpoints_of
 from .stops import why_stopped
-from .waiting import absent, because_of_absence, waits
+from .waiting import absent, last_stop_number, waits
 from .words import capital, counted, listed, program, seconds_of
 
-OURS = "default-scheduler"
+DEFAULT_SCHEDULER = "default-scheduler"
 
 
 def unschedulable(context: Context, key: str, document: Document | None) -> Answer:
@@ -30,9 +30,9 @@ def unschedulable(context: Context, key: str, document: Document | None) -> Answ
     if node:
         return Answer(f"Why does {key} have no node?", missing=f"It has one: {node}.")
     answer = Answer(f"Why is {key} Pending?")
-    created = context.records.versions_of("pods", key)
-    answer.number = created[0].number if created else 0
-    name = document["spec"].get("schedulerName", OURS)
+    versions = context.records.versions_of("pods", key)
+    answer.number = versions[0].number if versions else 0
+    name = document["spec"].get("schedulerName", DEFAULT_SCHEDULER)
     gates = [gate.get("name", "") for gate in document["spec"].get("schedulingGates") or ()]
     if gates:
         answer.message = (
@@ -40,13 +40,13 @@ def unschedulable(context: Context, key: str, document: Document | None) -> Answ
             "are removed."
         )
         return answer
-    if name != OURS:
+    if name != DEFAULT_SCHEDULER:
         answer.message = f"It asks for the scheduler {name}, and no scheduler of that name runs."
         return answer
-    leaders = [each for each in context.view.processes("scheduler") if each.election.leads]
-    able = [each for each in leaders if context.is_running(each.address)]
-    if not able and not context.records.hides:
-        return without_scheduler(context, key, answer)
+    leaders = [scheduler for scheduler in context.view.processes("scheduler") if scheduler.election.leads]
+    active = [scheduler for scheduler in leaders if context.is_running(scheduler.address)]
+    if not active and not context.records.hides:
+        return explain_no_scheduler(context, key, answer)
     verdict = last_verdict(context, key)
     if verdict is not None:
         answer.number, fact = verdict.number, verdict.fact
@@ -56,7 +56,7 @@ def unschedulable(context: Context, key: str, document: Document | None) -> Answ
         else:
             answer.message = f"The scheduler chose {fact.node}, and the binding is not stored yet."
     if not context.records.hides:
-        answer.message = f"{answer.message} {place_in_queue(context, able[0], key)}".strip()
+        answer.message = f"{answer.message} {describe_queue_position(context, active[0], key)}".strip()
     answer.waits = waits(context, (key,))
     return answer
 
@@ -68,21 +68,25 @@ def last_verdict(
     return context.records.last(PodUnschedulable, PodScheduledTo, BindingFailed, pod=key)
 
 
-def without_scheduler(context: Context, key: str, answer: Answer) -> Answer:
+def explain_no_scheduler(context: Context, key: str, answer: Answer) -> Answer:
     """Explain that no scheduler works: which are missing, and what the cluster believes about them."""
     answer.absent = absent(context, ("scheduler",))
-    answer.number = because_of_absence(context, answer.absent) or answer.number
-    running = [each for each in context.view.processes("scheduler") if context.is_running(each.address)]
+    answer.number = last_stop_number(context, answer.absent) or answer.number
+    running = [
+        scheduler
+        for scheduler in context.view.processes("scheduler")
+        if context.is_running(scheduler.address)
+    ]
     if not running:
-        last = max(answer.absent, key=lambda each: each["number"], default=None)
+        last = max(answer.absent, key=lambda entry: entry["number"], default=None)
         reason = why_stopped(context, last["process"]) if last else ""
         answer.message = f"No scheduler runs, so nobody looks for a node. {reason}".strip()
     else:
-        names, runs = listed([program(each.address) for each in running]), "runs and does"
+        names, runs = listed([program(scheduler.address) for scheduler in running]), "runs and does"
         answer.message = (
             f"No scheduler leads: {names} {runs if len(running) == 1 else 'run and do'} not hold the lease. "
             "A scheduler can take it when nobody has renewed it for "
-            f"{running[0].election.held_for // 1_000_000} s, even if it led before its restart."
+            f"{running[0].election.lease_validity // 1_000_000} s, even if it led before its restart."
         )
         lost = context.records.last(LeadershipLost, lease="kube-scheduler")
         if lost is not None and not answer.absent:
@@ -91,14 +95,14 @@ def without_scheduler(context: Context, key: str, answer: Answer) -> Answer:
     return answer
 
 
-def place_in_queue(context: Context, scheduler: Scheduler, key: str) -> str:
+def describe_queue_position(context: Context, scheduler: Scheduler, key: str) -> str:
     """Describe the position of a pod in the scheduler's queue."""
     queue = scheduler.queue
-    place, pod = queue.states.get(key), queue.pods.get(key)
+    state, pod = queue.states.get(key), queue.pods.get(key)
     now = context.cluster.now
     if not scheduler.is_ready():
         return f"{capital(program(scheduler.address))} leads and has not read everything yet."
-    match place:
+    match state:
         case "unschedulable" if pod:
             return (
                 "It waits for five minutes, or for a change that could satisfy one of these plugins: "
@@ -113,31 +117,31 @@ def place_in_queue(context: Context, scheduler: Scheduler, key: str) -> str:
     return "The scheduler has not seen it yet."
 
 
-def missing_endpoint(context: Context, service: str, pod: str) -> Answer:
+def explain_missing_endpoint(context: Context, service: str, pod: str) -> Answer:
     """Explain why a Service does not list a pod, or sends it no traffic."""
     title = f"Why is {pod} not an endpoint of Service {service.rpartition('/')[2]}?"
-    document, found = context.object("services", service), context.object("pods", pod)
-    slices = [each for each in context.records.of_fact(ObjectStored) if is_slice_of(each, service)]
-    named = [each for each in slices if pod in endpoints_of(each.fact.document)]
+    document, pod_document = context.object("services", service), context.object("pods", pod)
+    slices = [change for change in context.records.of_fact(ObjectStored) if is_slice_of(change, service)]
+    with_pod = [change for change in slices if pod in endpoints_of(change.fact.document)]
     answer = Answer(title)
     if document is None:
         answer.missing = f"There is no Service {service}."
         return answer
-    if found is not None and not named:
-        return why_never_listed(context, document, service, found, pod, answer)
-    if not named:
+    if pod_document is not None and not with_pod:
+        return why_never_listed(context, document, service, pod_document, pod, answer)
+    if not with_pod:
         answer.missing = f"Nothing is recorded about a pod {pod} behind {service}."
         return answer
     last = slices[-1]
-    now = endpoints_of(last.fact.document)
-    answer.tables.append(by_node(context, service, pod))
-    if now.get(pod):
+    readiness = endpoints_of(last.fact.document)
+    answer.tables.append(node_rules_table(context, service, pod))
+    if readiness.get(pod):
         answer.message, answer.title = (
             "It is one: the slice says that it is ready.",
             f"Is {pod} an endpoint of {service}?",
         )
         answer.number = start_of_readiness(slices, pod, True)
-    elif pod in now:
+    elif pod in readiness:
         answer.message = (
             "The slice names it and says that it is not ready; "
             "a kube-proxy that has received this sends it no traffic."
@@ -145,7 +149,7 @@ def missing_endpoint(context: Context, service: str, pod: str) -> Answer:
         answer.number = start_of_readiness(slices, pod, False)
     else:
         answer.message = "The slice no longer names it."
-        answer.number = next(each.number for each in slices if each.number > named[-1].number)
+        answer.number = next(change.number for change in slices if change.number > with_pod[-1].number)
     return answer
 
 
@@ -196,11 +200,11 @@ def why_never_listed(
     else:
         answer.absent = absent(context, ("controller-manager",))
         answer.message = "It matches and has an address; the EndpointSlice controller has not added it yet."
-        answer.number = because_of_absence(context, answer.absent)
+        answer.number = last_stop_number(context, answer.absent)
     return answer
 
 
-def by_node(context: Context, service: str, pod: str) -> EvidenceTable:
+def node_rules_table(context: Context, service: str, pod: str) -> EvidenceTable:
     """Return what the rules of each node say about a pod."""
     document = context.object("pods", pod)
     ip = Pod(document).ip if document is not None else ""
@@ -209,13 +213,13 @@ def by_node(context: Context, service: str, pod: str) -> EvidenceTable:
         if context.view.scope.omits_node(dataplane.machine.name):
             continue
         rule = dataplane.rules.get(service)
-        so = (
+        status = (
             "no rule"
             if rule is None
             else "named"
-            if any(each.pod == pod or (ip and each.ip == ip) for each in rule.endpoints)
+            if any(endpoint.pod == pod or (ip and endpoint.ip == ip) for endpoint in rule.endpoints)
             else "not named"
         )
         change = context.records.find(rule.change) if rule is not None else None
-        rows.append([dataplane.machine.name, so, seconds_of(change.at) if change is not None else ""])
+        rows.append([dataplane.machine.name, status, seconds_of(change.at) if change is not None else ""])
     return table("rules", "The rules of each node", ["node", pod, "written at"], rows)

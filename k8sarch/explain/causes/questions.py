@@ -41,12 +41,12 @@ from ..scope import component_of
 from .context import Answer, Context, UnknownReference
 from .evidence import table
 from .fields import MISSING, parts_of, shown, value_at
-from .missing import missing_endpoint, unschedulable
+from .missing import explain_missing_endpoint, unschedulable
 from .records import Write
 from .requests import request_answer
 from .sentences import new_readiness
 from .stops import last_obstacle, why_stopped
-from .waiting import LEASES, absent, because_of_absence, first_wait, waits
+from .waiting import LEASES, absent, describe_first_timer, last_stop_number, waits
 from .words import capital, program, seconds_of
 
 LEADER_FACTS = (LeaderElected, LeaderFollowed, LeaderSteppedDown, LeaderLost)
@@ -123,7 +123,7 @@ def starting(context: Context, key: str, node: str, phase: str, number: int) -> 
         first = answer.absent[0]
         answer.message = f"{capital(program(first['process']))} has to act next, and {first['so']}."
     elif answer.waits:
-        answer.message = first_wait(answer.waits, context.cluster.now)
+        answer.message = describe_first_timer(answer.waits, context.cluster.now)
     return answer
 
 
@@ -144,7 +144,7 @@ def newest_about(context: Context, key: str) -> int:
 def ending(context: Context, key: str, node: str) -> Answer:
     """Explain why a pod that is marked for deletion still exists."""
     versions = context.records.versions_of("pods", key)
-    marked = [each for each in versions if each.fact.find(MarkedForDeletion)]
+    marked = [version for version in versions if version.fact.find(MarkedForDeletion)]
     answer = Answer(f"Why is {key} being deleted?", context.change(marked[-1] if marked else None))
     if node:
         answer.absent = absent(context, ("kubelet",), (node,))
@@ -166,7 +166,7 @@ def gone(context: Context, resource: str, key: str) -> Answer:
     last = versions[-1]
     if last.fact.verb != "deleted":
         return Answer(f"Why is {key} gone?", last.number)
-    marked = [each for each in versions if each.fact.find(MarkedForDeletion)]
+    marked = [version for version in versions if version.fact.find(MarkedForDeletion)]
     answer = Answer(f"Why is {key} gone?", last.number)
     if marked:
         answer.message = (
@@ -188,14 +188,16 @@ def node(context: Context, name: str) -> Answer:
         f"Why does the cluster believe {name} is Ready={ready}?",
         context.change(significant_version(context, "nodes", name)),
     )
-    lost = absent(context, ("kubelet",), (name,))
-    if lost and ready == "True":
-        answer.message = f"This belief is wrong: {lost[0]['so']}. Its last heartbeat is not old enough yet."
+    absences = absent(context, ("kubelet",), (name,))
+    if absences and ready == "True":
+        answer.message = (
+            f"This belief is wrong: {absences[0]['so']}. Its last heartbeat is not old enough yet."
+        )
         answer.waits = waits(context, (name,))
-        answer.absent = lost
-        answer.number = because_of_absence(context, lost) or answer.number
-    elif lost:
-        answer.absent, answer.message = lost, why_stopped(context, lost[0]["process"])
+        answer.absent = absences
+        answer.number = last_stop_number(context, absences) or answer.number
+    elif absences:
+        answer.absent, answer.message = absences, why_stopped(context, absences[0]["process"])
     return answer
 
 
@@ -233,7 +235,7 @@ def component(context: Context, address: str) -> Answer:
         answer.title, answer.number = f"Why does {title} not run?", last_obstacle(context, address)
         answer.message = why_stopped(context, address)
     answer.absent = absent(context, (process,), (name,))
-    answer.waits = [each for each in waits(context) if each["owner"] == address]
+    answer.waits = [timer for timer in waits(context) if timer["owner"] == address]
     return answer
 
 
@@ -243,12 +245,12 @@ def last_of_program(context: Context, address: str, machine_name: str, process: 
         return context.records.last(*LEADER_FACTS, member=address)
     if process in LEASES:
         return context.records.last(*LEASE_FACTS, leader=address)
-    found = []
+    changes = []
     for kind, field in PROGRAM_FACTS.get(process, ()):
         wanted: dict[str, Any] = {field: machine_name if field == "node" else address}
-        found.append(context.records.last(kind, **wanted))
+        changes.append(context.records.last(kind, **wanted))
     return max(
-        (change for change in found if change is not None), key=lambda change: change.number, default=None
+        (change for change in changes if change is not None), key=lambda change: change.number, default=None
     )
 
 
@@ -263,12 +265,14 @@ def leader(context: Context, of: str) -> Answer:
             else "Why does nobody lead etcd?"
         )
         answer = Answer(title, context.change(election))
-        leads = context.view.etcd_leader()
-        if fact is None or (leads is not None and leads == fact.member.partition("/")[0]):
+        current_leader = context.view.etcd_leader()
+        if fact is None or (current_leader is not None and current_leader == fact.member.partition("/")[0]):
             return answer
         lost = context.records.last(LeaderSteppedDown, LeaderLost)
         answer = Answer(
-            "Why does nobody lead etcd?" if leads is None else f"Why does etcd on {leads} lead?",
+            "Why does nobody lead etcd?"
+            if current_leader is None
+            else f"Why does etcd on {current_leader} lead?",
             context.change(lost),
         )
     elif of in ("kube-scheduler", "kube-controller-manager"):
@@ -310,7 +314,7 @@ def service(context: Context, key: str) -> Answer:
         for version in versions
         if service_of(version) == key
     ]
-    change = max(slices, key=lambda each: each.number, default=None)
+    change = max(slices, key=lambda version: version.number, default=None)
     if context.object("services", key) is None:
         return gone(context, "services", key)
     return Answer(
@@ -340,9 +344,9 @@ def change_answer(context: Context, text: str) -> Answer:
 
 def object_answer(context: Context, resource: str, key: str) -> Answer:
     """Explain the state of an object, or why it is gone."""
-    special = {"pods": pod, "nodes": node, "services": service}.get(resource)
-    if special is not None:
-        return special(context, key)
+    explain = {"pods": pod, "nodes": node, "services": service}.get(resource)
+    if explain is not None:
+        return explain(context, key)
     document = context.object(resource, key)
     if document is None:
         return gone(context, resource, key)
@@ -360,30 +364,30 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
         raise UnknownReference(str(error)) from error
     kind = BY_PLURAL[resource].kind
     all_versions = context.records.versions_of(resource, key)
-    alive: list[Write] = []
+    versions: list[Write] = []
     for version in all_versions:
-        alive = [] if version.fact.verb == "created" else alive
-        alive.append(version)
-    if not alive or not parts:
+        versions = [] if version.fact.verb == "created" else versions
+        versions.append(version)
+    if not versions or not parts:
         return Answer(
             f"Why is {path} of {kind} {key} what it is?",
-            missing=f"No revision of {kind} {key} is kept." if not alive else "No field was named.",
+            missing=f"No revision of {kind} {key} is kept." if not versions else "No field was named.",
         )
-    now = value_at(alive[-1].fact.document, parts)
-    setter = alive[-1]
-    for version in reversed(alive[:-1]):
-        if value_at(version.fact.document, parts) != now:
+    current = value_at(versions[-1].fact.document, parts)
+    setter = versions[-1]
+    for version in reversed(versions[:-1]):
+        if value_at(version.fact.document, parts) != current:
             break
         setter = version
-    value = shown(now)
+    value = shown(current)
     title = (
         f"Why is {path} of {kind} {key} {value}?"
-        if now is not MISSING
+        if current is not MISSING
         else f"Why does {kind} {key} have no {path}?"
     )
     answer = Answer(title, setter.number)
     fact = setter.fact
-    if setter is alive[0] and fact.verb != "created":
+    if setter is versions[0] and fact.verb != "created":
         answer.message = (
             f"It had this value already in rev {fact.revision} at {seconds_of(setter.at)}, the oldest that "
             "is kept."
@@ -391,15 +395,17 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
         answer.number = 0
         answer.missing = "The revision that set it is too old and no longer in the record."
         return answer
-    before = alive[alive.index(setter) - 1] if setter is not alive[0] else None
-    was = value_at(before.fact.document, parts) if before is not None else MISSING
-    answer.message = f"Rev {fact.revision} set it at {seconds_of(setter.at)}; before it was {shown(was)}."
+    before = versions[versions.index(setter) - 1] if setter is not versions[0] else None
+    previous = value_at(before.fact.document, parts) if before is not None else MISSING
+    answer.message = (
+        f"Rev {fact.revision} set it at {seconds_of(setter.at)}; before it was {shown(previous)}."
+    )
     if before is None:
         answer.message = (
             f"It has had this value since the object was created: rev {fact.revision} at "
             f"{seconds_of(setter.at)}."
         )
-    answer.tables.append(table("diff", f"The field {path}", ["rev", "at", "value"], history(alive, parts)))
+    answer.tables.append(table("diff", f"The field {path}", ["rev", "at", "value"], history(versions, parts)))
     return answer
 
 
@@ -435,21 +441,19 @@ def waiting_answer(context: Context, of: str) -> Answer:
             machines = (key,)
         case "components":
             machines, programs = (key.partition("/")[0],), (key.partition("/")[2],)
-    found = waits(context, about)
-    lost = absent(context, programs, machines)
+    timers = waits(context, about)
+    absences = absent(context, programs, machines)
     answer = Answer(
         f"Why has nothing happened yet to {key}?" if key else "Why has nothing happened yet?",
-        because_of_absence(context, lost),
+        last_stop_number(context, absences),
     )
-    answer.waits, answer.absent = found, lost
+    answer.waits, answer.absent = timers, absences
     if not answer.number:
-        answer.number = next((each["number"] for each in found if each["yours"]), 0)
-    if found:
-        answer.message = first_wait(found, context.cluster.now)
-    elif lost:
-        answer.message = (
-            f"No timer runs for it. {capital(program(lost[0]['process']))} is missing: {lost[0]['so']}."
-        )
+        answer.number = next((timer["number"] for timer in timers if timer["yours"]), 0)
+    if timers:
+        answer.message = describe_first_timer(timers, context.cluster.now)
+    elif absences:
+        answer.message = f"No timer runs for it. {capital(program(absences[0]['process']))} is missing: {absences[0]['so']}."
     else:
         answer.message = "No timer runs for it, and every process that could act is there: nothing is due."
     return answer
@@ -461,7 +465,7 @@ __all__ = [
     "field_answer",
     "leader",
     "machine",
-    "missing_endpoint",
+    "explain_missing_endpoint",
     "node",
     "object_answer",
     "pod",

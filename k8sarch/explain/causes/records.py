@@ -9,7 +9,7 @@ from k8sarch.cluster.kernel.clock import Instant
 from k8sarch.cluster.kernel.facts import CommandGiven
 from k8sarch.cluster.kernel.journal import Change, F, Fact, has_fact
 
-from ..knowledge import hidden_among
+from ..knowledge import find_hidden
 
 Write = Change[ObjectStored]
 
@@ -23,7 +23,7 @@ class Records:
 
     def __init__(self, changes: Mapping[int, Change], count: int = 0, hides: bool = False) -> None:
         self.hides = hides
-        self.hidden = hidden_among(changes) if hides else set()
+        self.hidden = find_hidden(changes) if hides else set()
         self.changes = (
             {number: change for number, change in changes.items() if number not in self.hidden}
             if hides
@@ -111,27 +111,27 @@ class Records:
     def followed(self, change: Change) -> Change | None:
         """Return the cause that a chain follows: the first that leads back to a command, else the first."""
         parents = self.parents(change)
-        return next(filter(self.leads_to_act, parents), parents[0] if parents else None)
+        return next(filter(self.leads_to_command, parents), parents[0] if parents else None)
 
-    def leads_to_act(self, change: Change) -> bool:
+    def leads_to_command(self, change: Change) -> bool:
         """Whether a command is among the direct and indirect causes of `change`."""
-        known = self.leading
-        waiting = [change]
-        while waiting:
-            here = waiting[-1]
-            if here.number not in known:
-                if has_fact(here, CommandGiven):
-                    known[here.number] = True
+        cache = self.leading
+        stack = [change]
+        while stack:
+            current = stack[-1]
+            if current.number not in cache:
+                if has_fact(current, CommandGiven):
+                    cache[current.number] = True
                 else:
-                    parents = self.parents(here)
-                    unknown = [parent for parent in parents if parent.number not in known]
-                    if unknown and not any(known.get(parent.number) for parent in parents):
+                    parents = self.parents(current)
+                    unknown = [parent for parent in parents if parent.number not in cache]
+                    if unknown and not any(cache.get(parent.number) for parent in parents):
                         # causes are older than their consequences, so there are no cycles
-                        waiting.append(unknown[0])
+                        stack.append(unknown[0])
                         continue
-                    known[here.number] = any(known.get(parent.number) for parent in parents)
-            waiting.pop()
-        return known[change.number]
+                    cache[current.number] = any(cache.get(parent.number) for parent in parents)
+            stack.pop()
+        return cache[change.number]
 
     def consequences(self) -> dict[int, list[int]]:
         """Map the number of each change to the changes whose chain follows it (see `followed`)."""

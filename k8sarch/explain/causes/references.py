@@ -16,10 +16,10 @@ waiting  waiting/REFERENCE          why nothing has happened yet, at all or to o
 from k8sarch.cluster.api.resources import BY_PLURAL, RESOURCES
 from k8sarch.cluster.cluster import Cluster
 
-from ..knowledge import UNTIL
+from ..knowledge import HIDDEN_MESSAGE
 from . import questions
 from .context import Answer, Context, UnknownReference
-from .missing import missing_endpoint, unschedulable
+from .missing import explain_missing_endpoint, unschedulable
 from .requests import request_answer
 
 OF_MAX = 400
@@ -48,7 +48,7 @@ def answer_question(context: Context, of: str) -> Answer:
     if context.records.hides and table == "machines":
         table = "nodes"  # what the cluster knows of a machine
     elif context.records.hides and table in STATES:
-        return Answer(f"What about {rest or 'this'}?", missing=UNTIL)
+        return Answer(f"What about {rest or 'this'}?", missing=HIDDEN_MESSAGE)
     match table:
         case "pods" | "services" | "nodes":
             return questions.object_answer(context, table, rest)
@@ -99,7 +99,7 @@ def missing(context: Context, text: str) -> Answer:
     if what == "schedule" and len(parts) == 2:
         return unschedulable(context, rest, context.object("pods", rest))
     if what == "endpoint" and len(parts) == 3:
-        return missing_endpoint(context, f"{parts[0]}/{parts[1]}", f"{parts[0]}/{parts[2]}")
+        return explain_missing_endpoint(context, f"{parts[0]}/{parts[1]}", f"{parts[0]}/{parts[2]}")
     if what == "object":
         resource, key, _ = resource_and_key(rest)
         return (

@@ -39,7 +39,7 @@ def failed(context: Context, change: Change[RequestFailed]) -> Answer:
         answer.message = f"It failed on its way from {source} to {target}: {fact.why}."
         return answer
     service = f"shop/{target}"
-    rule = rules_of(context, fact.by, service, change.number)
+    rule = find_rules(context, fact.by, service, change.number)
     rows = [
         ["leg", f"{source} to {target}"],
         ["by the rules of", fact.by],
@@ -72,13 +72,13 @@ def why_still_named(
     context: Context, fact: RequestFailed, service: str, change: Change, rule: Change[RulesSynced] | None
 ) -> str:
     """Explain why the rules still contained an endpoint that did not answer."""
-    ended = context.records.find(change.because[0]) if change.because else None
-    dropped = dropped_at(context, fact.by, service, fact.at_pod, change.number)
+    cause = context.records.find(change.because[0]) if change.because else None
+    dropped = find_drop_from_rules(context, fact.by, service, fact.at_pod, change.number)
     words = []
     if rule is not None:
         words.append(f"They were written at {seconds_of(rule.at)}")
-    if ended is not None and rule is not None and ended.number > rule.number:
-        words.append(f"what ended it came later, at {seconds_of(ended.at)}")
+    if cause is not None and rule is not None and cause.number > rule.number:
+        words.append(f"what ended it came later, at {seconds_of(cause.at)}")
     if dropped is not None:
         words.append(
             f"they dropped it at {seconds_of(dropped.at)}, {seconds_of(dropped.at - change.at)} after this "
@@ -89,7 +89,7 @@ def why_still_named(
     return f"{', '.join(words)}." if words else ""
 
 
-def dropped_at(context: Context, node: str, service: str, pod: str, number: int) -> Change | None:
+def find_drop_from_rules(context: Context, node: str, service: str, pod: str, number: int) -> Change | None:
     """Return the next rules of a node that do not contain the pod."""
     for change in context.records.of_fact(RulesSynced):
         fact = change.fact
@@ -106,21 +106,21 @@ def dropped_at(context: Context, node: str, service: str, pod: str, number: int)
 def answered(context: Context, change: Change[RequestAnswered]) -> Answer:
     """Explain a successful request: each hop with the rules that chose its endpoint."""
     fact = change.fact
-    rows, node, asker = [], fact.entry, "users"
+    rows, node, caller = [], fact.entry, "users"
     for pod in fact.path:
         app = app_of(context, pod)
-        rule = rules_of(context, node, f"shop/{app}", change.number)
-        named = len(rule.fact.endpoints) if rule is not None else 0
+        rule = find_rules(context, node, f"shop/{app}", change.number)
+        endpoint_count = len(rule.fact.endpoints) if rule is not None else 0
         rows.append(
             [
-                f"{asker} to {app}",
+                f"{caller} to {app}",
                 node,
-                f"1 of {named}" if named else "",
+                f"1 of {endpoint_count}" if endpoint_count else "",
                 pod,
                 seconds_of(rule.at) if rule is not None else "",
             ]
         )
-        node, asker = node_of(context, pod), app
+        node, caller = node_of(context, pod), app
     answer = Answer(
         f"Why did request {fact.request} come through?",
         change.number,
@@ -133,12 +133,12 @@ def answered(context: Context, change: Change[RequestAnswered]) -> Answer:
             "request", "Its way in", ["leg", "by the rules of", "chose", "endpoint", "rules written at"], rows
         )
     )
-    first = rules_of(context, fact.entry, "shop/web", change.number)
+    first = find_rules(context, fact.entry, "shop/web", change.number)
     answer.number = first.number if first is not None else change.number
     return answer
 
 
-def rules_of(context: Context, node: str, service: str, number: int) -> Change[RulesSynced] | None:
+def find_rules(context: Context, node: str, service: str, number: int) -> Change[RulesSynced] | None:
     """Return the node's rules for a Service that applied at the change `number`."""
     change = context.records.last(RulesSynced, RulesRemoved, before=number, node=node, service=service)
     return change if change is not None and has_fact(change, RulesSynced) else None
@@ -146,11 +146,11 @@ def rules_of(context: Context, node: str, service: str, number: int) -> Change[R
 
 def document_of(context: Context, pod: str) -> Document:
     """Return the current or last document of a pod."""
-    found = context.object("pods", pod)
-    if found is None:
+    document = context.object("pods", pod)
+    if document is None:
         versions = context.records.versions_of("pods", pod)
-        found = versions[-1].fact.document if versions else None
-    return found or {"metadata": {}, "spec": {}}
+        document = versions[-1].fact.document if versions else None
+    return document or {"metadata": {}, "spec": {}}
 
 
 def app_of(context: Context, pod: str) -> str:

@@ -50,8 +50,8 @@ from .words import (
 )
 
 SILENCES = (NodeSilent, LeaderLost, LeadershipAcquired, LeadershipLost, EntryLeft, RequestFailed)
-SAID_BY_THE_VERB = ((), (Created(),), (MarkedForDeletion(),), (Removed(),))
-BEST_BY = {
+IMPLIED_TRANSITIONS = ((), (Created(),), (MarkedForDeletion(),), (Removed(),))
+ADVANTAGE_BY_PLUGIN = {
     "NodeResourcesFit": "most room",
     "NodeResourcesBalancedAllocation": "the most even use of cpu and memory",
     "PodTopologySpread": "the best spread",
@@ -76,7 +76,7 @@ def describe(
         case MachineWentDown(machine=name), LeaderLost() | ElectionStarted():
             return f"etcd on {name} stopped: the machine lost its power"
         case PodScheduledTo() as choice, _:
-            return f"The scheduler chose {choice.node} for {choice.pod}: {best_by(choice)}"
+            return f"The scheduler chose {choice.node} for {choice.pod}: {explain_node_choice(choice)}"
     return change.fact.describe()
 
 
@@ -86,7 +86,7 @@ def detail(records: Records, change: Change, plan: Change | None = None, child: 
     if isinstance(fact, ObjectStored):
         parts = [f"rev {fact.revision}"]
         if plan is not None and has_fact(plan, PodScheduledTo):
-            parts.append(best_by(plan.fact))
+            parts.append(explain_node_choice(plan.fact))
         elif writer := author_of(fact):
             parts.append(writer)
         return ", ".join(parts)
@@ -99,13 +99,13 @@ def detail(records: Records, change: Change, plan: Change | None = None, child: 
         case PlanMade():
             return program(fact.by)
         case PodScheduledTo():
-            return f"{best_by(fact)}; attempt {fact.attempt}"
+            return f"{explain_node_choice(fact)}; attempt {fact.attempt}"
         case PodUnschedulable():
             return f"{program(fact.by)}, attempt {fact.attempt}"
         case RulesSynced() if has_fact(change, RulesSynced):
             service = fact.service.rpartition("/")[2]
             count = len(set(fact.endpoints))
-            whose = "their" if siblings(records, change)[1:] else "its"
+            whose = "their" if find_sibling_rules(records, change)[1:] else "its"
             return f"{whose} rules name {counted(count, service + ' pod')} now"
         case LeaderElected():
             return f"votes of {machine_names([voter.partition('/')[0] for voter in fact.voters])}"
@@ -124,38 +124,38 @@ def describe_write(records: Records, change: Write, plan: Change | None) -> str:
     fact = change.fact
     if fact.by == ETCDCTL and not fact.request:
         return f"etcdctl deleted {fact.document['kind']} {fact.key} in etcd, without the API server"
-    special = OBJECTS.get(fact.resource)
-    if special is not None:
-        text = special(records, change, fact, plan)
+    describer = WRITE_DESCRIBERS.get(fact.resource)
+    if describer is not None:
+        text = describer(records, change, fact, plan)
         if text:
             return text
     kind = fact.document["kind"]
-    did = {"created": "created", "deleted": "removed"}.get(fact.verb, "changed")
+    verb = {"created": "created", "deleted": "removed"}.get(fact.verb, "changed")
     if fact.verb == "updated" and fact.find(MarkedForDeletion):
-        did = "deleted"
-    about = "" if fact.transitions in SAID_BY_THE_VERB else f": {fact.what}"
-    return f"{capital(author_of(fact).partition(' on ')[0] or 'somebody')} {did} {kind} {fact.key}{about}"
+        verb = "deleted"
+    about = "" if fact.transitions in IMPLIED_TRANSITIONS else f": {fact.what}"
+    return f"{capital(author_of(fact).partition(' on ')[0] or 'somebody')} {verb} {kind} {fact.key}{about}"
 
 
 def describe_pod_write(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a pod."""
     key, writer = fact.key, capital(author_of(fact).partition(" on ")[0])
     decision = plan.fact if plan and isinstance(plan.fact, PlanMade) else None
-    need = next((row for row in decision.compared if row[0] == "pods"), None) if decision else None
+    pod_counts = next((row for row in decision.compared if row[0] == "pods"), None) if decision else None
     if fact.verb == "created":
-        return f"{writer} created {key}{f', because it had {need[2]} of {need[1]}' if need else ''}"
+        return f"{writer} created {key}{f', because it had {pod_counts[2]} of {pod_counts[1]}' if pod_counts else ''}"
     if fact.verb == "deleted":
         return f"{capital(author_of(fact)) or 'Somebody'} removed pod {key} for good"
     if fact.find(MarkedForDeletion):
         if decision and decision.controller == "taint-eviction":
-            ended = records.last(EvictionScheduled, pod=key)
-            over = (
-                f"{ended.fact.wait // 1_000_000} s of toleration ended"
-                if ended
+            eviction = records.last(EvictionScheduled, pod=key)
+            reason = (
+                f"{eviction.fact.wait // 1_000_000} s of toleration ended"
+                if eviction
                 else "it does not tolerate the taint"
             )
-            return f"Taint eviction deleted {key}: {over}"
-        return f"{writer} deleted {key}{f', because it had {need[2]} and wants {need[1]}' if need else ''}"
+            return f"Taint eviction deleted {key}: {reason}"
+        return f"{writer} deleted {key}{f', because it had {pod_counts[2]} and wants {pod_counts[1]}' if pod_counts else ''}"
     is_by_kubelet, reporter = fact.by.startswith("system:node:"), capital(author(fact.by))
     match fact.transitions:
         case [Bound(node_name)]:
@@ -219,17 +219,17 @@ def describe_slice_write(records: Records, change: Write, fact: ObjectStored, pl
     if fact.verb == "deleted":
         return f"The slice of Service {service} was removed"
     before = records.version_before(change)
-    now, was = endpoints_of(fact.document), endpoints_of(before.fact.document) if before else {}
+    current, previous = endpoints_of(fact.document), endpoints_of(before.fact.document) if before else {}
     if fact.verb == "updated" and before is None:
         return f"The slice of Service {service} says: {fact.what}"
     parts = []
     for ready, word in ((True, "ready true"), (False, "ready false")):
-        pods = [key for key, value in now.items() if value is ready and was.get(key) is not ready]
+        pods = [key for key, value in current.items() if value is ready and previous.get(key) is not ready]
         if pods:
             parts.append(f"{listed(pods)}: {word}")
-    left = [key for key in was if key not in now]
-    if left:
-        parts.append(f"{listed(left)} no longer listed")
+    removed = [key for key in previous if key not in current]
+    if removed:
+        parts.append(f"{listed(removed)} no longer listed")
     return (
         f"The slice of Service {service} says {', '.join(parts)}"
         if parts
@@ -258,7 +258,7 @@ def describe_lease_write(records: Records, change: Write, fact: ObjectStored, pl
     return f"The lease {fact.name} was {fact.what}"
 
 
-OBJECTS: dict[str, Callable[..., str]] = {
+WRITE_DESCRIBERS: dict[str, Callable[..., str]] = {
     "pods": describe_pod_write,
     "nodes": describe_node_write,
     "endpointslices": describe_slice_write,
@@ -283,7 +283,7 @@ def last_sign_of_life(records: Records, change: Change, child: Change) -> str:
     return ""
 
 
-def best_by(fact: PodScheduledTo) -> str:
+def explain_node_choice(fact: PodScheduledTo) -> str:
     """Explain why the chosen node won, from the table of scores."""
     count = len(fact.scores)
     if count < 2:
@@ -303,12 +303,12 @@ def best_by(fact: PodScheduledTo) -> str:
         )
         return f"chosen at random, because {same} have the same score"
     second = {name: score * weight for name, score, weight in others[0][2]}
-    leads = [(score * weight - second.get(name, 0), name) for name, score, weight in chosen[2]]
-    by = max(leads)[1] if leads else ""
-    return f"{BEST_BY.get(by, f'the highest score of {by}')} among the {count} nodes that passed"
+    margins = [(score * weight - second.get(name, 0), name) for name, score, weight in chosen[2]]
+    plugin = max(margins)[1] if margins else ""
+    return f"{ADVANTAGE_BY_PLUGIN.get(plugin, f'the highest score of {plugin}')} among the {count} nodes that passed"
 
 
-def siblings(records: Records, change: Change[RulesSynced]) -> list[Change[RulesSynced]]:
+def find_sibling_rules(records: Records, change: Change[RulesSynced]) -> list[Change[RulesSynced]]:
     """Return the same new rule on all nodes of that role that have it because of the same change, in the
     order of their numbers."""
     fact = change.fact
@@ -325,8 +325,8 @@ def siblings(records: Records, change: Change[RulesSynced]) -> list[Change[Rules
 
 def pod_at(records: Records, ip: str, number: int) -> str:
     """Return the pod that had an address before the change `number`; the address if unknown."""
-    made = records.last(SandboxCreated, before=number + 1, ip=ip)
-    return ip if made is None else made.fact.pod
+    creation = records.last(SandboxCreated, before=number + 1, ip=ip)
+    return ip if creation is None else creation.fact.pod
 
 
 def describe_rules(records: Records, change: Change[RulesSynced]) -> str:
@@ -336,7 +336,9 @@ def describe_rules(records: Records, change: Change[RulesSynced]) -> str:
     earlier = records.last(RulesSynced, before=change.number, node=fact.node, service=fact.service)
     before: tuple[str, ...] | None = None if earlier is None else earlier.fact.endpoints
     nodes = machine_names(
-        [sibling.fact.node for sibling in siblings(records, change)] if change.because else [fact.node]
+        [sibling.fact.node for sibling in find_sibling_rules(records, change)]
+        if change.because
+        else [fact.node]
     )
     if before is None:
         return f"kube-proxy on {nodes} wrote rules for {fact.service}"

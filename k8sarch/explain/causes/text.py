@@ -13,9 +13,9 @@ def as_lines(answer: Explanation, evidence: bool = True) -> list[str]:
     if answer["message"]:
         lines.append(f"  {answer['message']}")
     for table in answer["tables"]:
-        lines += ["", *in_columns(table, "  ")]
-    for each in answer["absent"]:
-        lines.append(f"  {each['process']}: {each['so']}; believed: {each['believed']}")
+        lines += ["", *format_table(table, "  ")]
+    for absence in answer["absent"]:
+        lines.append(f"  {absence['process']}: {absence['so']}; believed: {absence['believed']}")
     for wait in answer["waits"]:
         lines.append(f"  {wait['owner']}, {wait['timer']}: ends at {seconds_of(wait['due'])}. {wait['then']}")
     if answer["links"]:
@@ -29,16 +29,16 @@ def as_lines(answer: Explanation, evidence: bool = True) -> list[str]:
         lines += [f"{'':13}beside: {other['message']}, {seconds_of(other['at'])}" for other in link["beside"]]
         if evidence:
             for table in link["evidence"]:
-                lines += in_columns(table, " " * 15)
+                lines += format_table(table, " " * 15)
     if answer["missing"]:
         lines.append(f"  {answer['missing']}")
     return lines
 
 
-def in_columns(table: EvidenceTable, margin: str) -> list[str]:
+def format_table(table: EvidenceTable, margin: str) -> list[str]:
     """Return a table as lines with aligned columns, below its title."""
     rows = [table["head"], *table["rows"]] if table["rows"] else []
-    cells = [[clipped(cell) for cell in row] for row in rows]
+    cells = [[truncate(cell) for cell in row] for row in rows]
     widths = [max(len(row[index]) for row in cells) for index in range(len(table["head"]))] if cells else []
     lines = [f"{margin}{table['title']}"]
     for index, row in enumerate(cells):
@@ -48,12 +48,12 @@ def in_columns(table: EvidenceTable, margin: str) -> list[str]:
     return lines + [f"{margin}  {note}" for note in table["notes"]]
 
 
-def clipped(cell: str) -> str:
+def truncate(cell: str) -> str:
     """Shorten a long cell."""
     return cell if len(cell) <= CELL_MAX else cell[: CELL_MAX - 1] + "…"
 
 
-def in_brief(answer: Explanation) -> list[str]:
+def format_brief(answer: Explanation) -> list[str]:
     """Return the lines of an answer for a story: without change numbers and tables."""
     lines = [answer["message"]] if answer["message"] else []
     for link in answer["links"]:

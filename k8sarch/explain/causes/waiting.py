@@ -6,7 +6,7 @@ from k8sarch.cluster.api.resources.lease import holder_address
 from k8sarch.cluster.kernel.component import FROZEN
 
 from ..replies import AbsentProcess, RunningTimer
-from ..timers import ROUTINE, WAIT, Timer, timers_of
+from ..timers import ROUTINE, WAIT, Timer, list_timers
 from .context import Context
 from .stops import last_obstacle
 from .words import capital, program, seconds_of, sentence_of
@@ -21,18 +21,18 @@ def waits(context: Context, about: tuple[str, ...] = ()) -> list[RunningTimer]:
     timers that concern one of these things."""
     if context.records.hides:
         return []
-    found = [wait(context, timer) for timer in timers_of(context.cluster) if timer.then and timer.owner]
+    timers = [wait(context, timer) for timer in list_timers(context.cluster) if timer.then and timer.owner]
     if about:
-        found = [each for each in found if any(names(each, word) for word in about)]
-    found.sort(
-        key=lambda each: (not each["yours"], each["routine"], each["due"], each["owner"], each["timer"])
+        timers = [entry for entry in timers if any(names(entry, word) for word in about)]
+    timers.sort(
+        key=lambda entry: (not entry["yours"], entry["routine"], entry["due"], entry["owner"], entry["timer"])
     )
-    return found[:WAITS_MAX]
+    return timers[:WAITS_MAX]
 
 
 def wait(context: Context, timer: Timer) -> RunningTimer:
     """Return one timer as plain data."""
-    change = next((found for found in map(context.records.find, timer.because) if found is not None), None)
+    change = next((cause for cause in map(context.records.find, timer.because) if cause is not None), None)
     component = context.world.process(timer.owner)
     is_frozen = component is not None and component.alive == FROZEN
     then = sentence_of(timer.then)
@@ -45,7 +45,7 @@ def wait(context: Context, timer: Timer) -> RunningTimer:
         "then": f"{then} But {program(timer.owner)} is frozen." if is_frozen else then,
         "number": 0 if change is None else change.number,
         "yours": timer.is_touched
-        or (timer.kind == WAIT and change is not None and context.records.leads_to_act(change)),
+        or (timer.kind == WAIT and change is not None and context.records.leads_to_command(change)),
         "routine": timer.kind == ROUTINE,
     }
 
@@ -57,13 +57,15 @@ def names(wait: RunningTimer, word: str) -> bool:
     index = text.find(word)
     while index >= 0:
         end = index + len(word)
-        if (index == 0 or not is_part(text[index - 1])) and (end == len(text) or not is_part(text[end])):
+        if (index == 0 or not is_name_character(text[index - 1])) and (
+            end == len(text) or not is_name_character(text[end])
+        ):
             return True
         index = text.find(word, index + 1)
     return False
 
 
-def is_part(letter: str) -> bool:
+def is_name_character(letter: str) -> bool:
     """Whether a letter can be part of a name."""
     return letter.isalnum() or letter == "-"
 
@@ -73,9 +75,9 @@ def absent(
 ) -> list[AbsentProcess]:
     """Return the processes that are missing or unreachable.
     `programs` and `machines` limit the search if they are not empty."""
-    found: list[AbsentProcess] = []
+    absences: list[AbsentProcess] = []
     if context.records.hides:
-        return found
+        return absences
     for machine in context.world.machines.values():
         if machines and machine.name not in machines:
             continue
@@ -85,20 +87,20 @@ def absent(
             is_omitted = not programs and context.view.scope.omits_process(f"{machine.name}/{name}")
             if is_omitted and context.world.is_down(machine.name):
                 continue
-            so = state_of(context, machine.name, name)
-            if so:
+            problem = state_of(context, machine.name, name)
+            if problem:
                 number = last_obstacle(context, f"{machine.name}/{name}")
                 change = context.records.find(number)
-                found.append(
+                absences.append(
                     {
                         "process": f"{machine.name}/{name}",
-                        "so": so,
+                        "so": problem,
                         "believed": believed(context, machine.name, name),
                         "since": None if change is None else change.at,
                         "number": number,
                     }
                 )
-    return found
+    return absences
 
 
 def state_of(context: Context, machine: str, name: str) -> str:
@@ -117,10 +119,10 @@ def state_of(context: Context, machine: str, name: str) -> str:
 def believed(context: Context, machine: str, name: str) -> str:
     """Return what the cluster believes about a process, from the stored objects."""
     if name in LEASES:
-        held = context.object("leases", f"kube-system/{LEASES[name]}")
-        holder = "" if held is None else holder_address(held)
+        lease = context.object("leases", f"kube-system/{LEASES[name]}")
+        holder = "" if lease is None else holder_address(lease)
         if holder == f"{machine}/{name}":
-            renewed = held["spec"].get("renewTime", "") if held else ""
+            renewed = lease["spec"].get("renewTime", "") if lease else ""
             return f"holds the lease {LEASES[name]}, renewed {renewed}"
         return (
             f"the lease {LEASES[name]} is held by {holder}"
@@ -134,12 +136,12 @@ def believed(context: Context, machine: str, name: str) -> str:
     return "nothing is stored about it"
 
 
-def because_of_absence(context: Context, missing: list[AbsentProcess]) -> int:
+def last_stop_number(context: Context, missing: list[AbsentProcess]) -> int:
     """Return the newest change that stopped one of these processes."""
-    return max((each["number"] for each in missing), default=0)
+    return max((entry["number"] for entry in missing), default=0)
 
 
-def first_wait(found: list[RunningTimer], now: int) -> str:
+def describe_first_timer(found: list[RunningTimer], now: int) -> str:
     """Describe the first timer in a sentence."""
     first = found[0]
     who = capital(program(first["owner"])) if first["owner"] else "The cluster"

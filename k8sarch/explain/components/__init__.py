@@ -6,7 +6,7 @@
 from k8sarch.cluster.cluster import Cluster
 
 from . import message_bytes, sequence
-from .message_bytes import bytes_of
+from .message_bytes import build_bytes_view
 from .messages import KINDS, Message, numbered
 from .reference import UnknownPlace, address_of
 from .sequence import between
@@ -20,4 +20,13 @@ def check(cluster: Cluster, of: str, lifelines: tuple[str, ...] = ()) -> None:
         sequence.chosen(cluster, of, [])
 
 
-__all__ = ["KINDS", "Message", "UnknownPlace", "address_of", "between", "bytes_of", "check", "numbered"]
+__all__ = [
+    "KINDS",
+    "Message",
+    "UnknownPlace",
+    "address_of",
+    "between",
+    "build_bytes_view",
+    "check",
+    "numbered",
+]

@@ -52,10 +52,10 @@ def about(command: Command | None) -> dict[str, str]:
         name = called(operation.key)
         full = f"Delete {operation.key}{' and what follows' if operation.end else ''}{condition(request)}."
         return {"what": f"delete {name}", "full": full, "verb": "delete", "key": operation.key}
-    verb = "create" if any(each.value == 0 for each in request.compares) else "update"
+    verb = "create" if any(compare.value == 0 for compare in request.compares) else "update"
     writer = writer_of(operation.value) or "etcdctl"
     return {
-        "what": put_words(operation.key, operation.value, verb),
+        "what": describe_put(operation.key, operation.value, verb),
         "full": f"Put {operation.key}{condition(request)}; written by {writer}.",
         "verb": verb,
         "key": operation.key,
@@ -65,9 +65,9 @@ def about(command: Command | None) -> dict[str, str]:
 def main_operation(request: Txn) -> Any:
     """Return the operation on the object itself, without the other operations of a transaction."""
     operations: list[Put | Delete | Get] = list(request.success)
-    writing = [each for each in operations if not isinstance(each, Get)] or operations
-    objects = [each for each in writing if parse_key(each.key) is not None]
-    return (objects or writing)[0]
+    writes = [operation for operation in operations if not isinstance(operation, Get)] or operations
+    objects = [operation for operation in writes if parse_key(operation.key) is not None]
+    return (objects or writes)[0]
 
 
 def condition(request: Txn) -> str:
@@ -80,10 +80,10 @@ def condition(request: Txn) -> str:
 
 def called(key: str) -> str:
     """Return a short name for a key: "/registry/leases/kube-node-lease/worker-1" → "lease worker-1"."""
-    place = parse_key(key)
-    if place is None:
+    parsed_key = parse_key(key)
+    if parsed_key is None:
         return key.removeprefix(ROOT)
-    plural, name = place
+    plural, name = parsed_key
     short = BY_PLURAL[plural].kind.lower() if plural in BY_PLURAL else plural
     if plural == "leases":
         return lease_name(name)
@@ -101,12 +101,12 @@ def lease_name(name: str) -> str:
     return f"lease {lease}" if namespace == "kube-node-lease" else "leader lease"
 
 
-def put_words(key: str, value: Any, verb: str) -> str:
+def describe_put(key: str, value: Any, verb: str) -> str:
     """Describe the purpose of a write, which depends on its author."""
-    place = parse_key(key)
-    if place is None or not isinstance(value, dict):
+    parsed_key = parse_key(key)
+    if parsed_key is None or not isinstance(value, dict):
         return f"{verb} {called(key)}"
-    plural, writer = place[0], writer_of(value)
+    plural, writer = parsed_key[0], writer_of(value)
     if plural == "leases":
         return called(key)
     if plural == "events":
@@ -114,7 +114,7 @@ def put_words(key: str, value: Any, verb: str) -> str:
     if value.get("metadata", {}).get("deletionTimestamp"):
         return f"end {called(key)}"
     if verb == "create":
-        return f"create {place[1] if plural == 'pods' else place[1].rpartition('/')[2]}"
+        return f"create {parsed_key[1] if plural == 'pods' else parsed_key[1].rpartition('/')[2]}"
     if plural == "pods":
         if writer == "system:kube-scheduler":
             return f"bind {called(key)}"
@@ -122,7 +122,7 @@ def put_words(key: str, value: Any, verb: str) -> str:
     return called(key)
 
 
-def request_words(request: Range | Txn | Compact) -> str:
+def describe_request(request: Range | Txn | Compact) -> str:
     """Describe a client's request to etcd: "put lease worker-1", "read pod shop/web-x"."""
     if isinstance(request, Range):
         return f"{called(request.key)}{' and what follows' if request.end else ''}"

@@ -24,7 +24,7 @@ MACHINE_MESSAGES = {
 
 def marks(cluster: Cluster, since: Instant, lifelines: tuple[str, ...]) -> list[SequenceMark]:
     """Return the marks on these lifelines since `since`, oldest first."""
-    found = []
+    marks = []
     journal = cluster.world.journal
     for change in journal.backwards():
         if change.at < since:
@@ -34,8 +34,8 @@ def marks(cluster: Cluster, since: Instant, lifelines: tuple[str, ...]) -> list[
         for line in lifelines:
             mark = mark_of(journal, change, line)
             if mark is not None:
-                found.append(mark)
-    return found[::-1]
+                marks.append(mark)
+    return marks[::-1]
 
 
 def mark_of(journal: Journal, change: Change, line: str) -> SequenceMark | None:
@@ -46,14 +46,14 @@ def mark_of(journal: Journal, change: Change, line: str) -> SequenceMark | None:
     if message is not None:
         if getattr(fact, "machine", "") != machine or getattr(fact, "process", program) != program:
             return None
-        you = is_act(journal, change)
+        by_user = is_commanded(journal, change)
         return {
             "at": change.at,
             "on": line,
-            "message": message[0 if you else 1],
+            "message": message[0 if by_user else 1],
             "change": change.number,
-            "you": you,
-            "kind": "act" if you else "fault",
+            "you": by_user,
+            "kind": "act" if by_user else "fault",
         }
     if getattr(fact, "member", "") != line:
         return None
@@ -92,7 +92,7 @@ def member_message(fact: Fact) -> tuple[str, str]:
     return "", ""
 
 
-def is_act(journal: Journal, change: Change) -> bool:
+def is_commanded(journal: Journal, change: Change) -> bool:
     """Whether a command caused the change directly."""
-    behind = journal.find(change.because[0]) if change.because else None
-    return behind is not None and isinstance(behind.fact, kernel.CommandGiven)
+    cause = journal.find(change.because[0]) if change.because else None
+    return cause is not None and isinstance(cause.fact, kernel.CommandGiven)

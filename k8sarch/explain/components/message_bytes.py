@@ -73,34 +73,34 @@ METHODS = {
 }
 
 
-def bytes_of(cluster: Cluster, of: str, messages: list[Message]) -> BytesView | AbsentView:
+def build_bytes_view(cluster: Cluster, of: str, messages: list[Message]) -> BytesView | AbsentView:
     """Return the view of the message "message/ID", or of the last message of a component. Raises
     UnknownPlace."""
-    found = found_in(cluster, of, messages)
-    if found is None:
+    message = find_message(cluster, of, messages)
+    if message is None:
         why = (
             "This message is no longer kept."
             if of.startswith(REFERENCE)
             else "No message has passed here yet."
         )
         return {"title": "Bytes", "absent": why}
-    text, fields = written(lines_of(found.content))
-    previous_id, next_id = find_neighbours(found, messages)
-    shown = text.encode()[:BYTES_MAX].decode(errors="ignore")
+    text, fields = written(lines_of(message.content))
+    previous_id, next_id = find_neighbours(message, messages)
+    excerpt = text.encode()[:BYTES_MAX].decode(errors="ignore")
     return {
-        "title": wire.describe(found.content),
+        "title": wire.describe(message.content),
         "facts": [
-            ("From", found.sender, ""),
-            ("To", found.to, ""),
+            ("From", message.sender, ""),
+            ("To", message.to, ""),
             ("Bytes", str(len(text.encode())), "as JSON"),
         ],
-        "row": row(found),
+        "row": row(message),
         "previous": previous_id,
         "next": next_id,
-        "text": shown,
+        "text": excerpt,
         "size": len(text.encode()),
         "fields": fields[:FIELDS_MAX],
-        "upstream": UPSTREAM[family(found)],
+        "upstream": UPSTREAM[family(message)],
     }
 
 
@@ -108,33 +108,37 @@ def find_neighbours(message: Message, messages: list[Message]) -> tuple[str, str
     """Return the IDs of the previous and the next message between the same two programs; "" if there is
     none."""
     ends = {message.sender, message.to}
-    same = [each.id for each in messages if {each.sender, each.to} == ends]
-    index = same.index(message.id)
-    previous_id = same[index - 1] if index else ""
-    next_id = same[index + 1] if index + 1 < len(same) else ""
+    ids = [message.id for message in messages if {message.sender, message.to} == ends]
+    index = ids.index(message.id)
+    previous_id = ids[index - 1] if index else ""
+    next_id = ids[index + 1] if index + 1 < len(ids) else ""
     return previous_id, next_id
 
 
-def found_in(cluster: Cluster, of: str, messages: list[Message]) -> Message | None:
+def find_message(cluster: Cluster, of: str, messages: list[Message]) -> Message | None:
     """Return the message that a reference names, or None."""
     if of.startswith(REFERENCE):
         name = of.removeprefix(REFERENCE)
         sent = name.partition(":")[0]
         if not (sent.isascii() and sent.isdigit() and len(sent) < 18):
             raise UnknownPlace(f"{of[:80]!r} names no message.")
-        return next((each for each in messages if each.sent == int(sent) and each.id == name), None)
+        return next(
+            (message for message in messages if message.sent == int(sent) and message.id == name), None
+        )
     lines = chosen(cluster, of, messages)
-    place = of.removeprefix("components/")
-    own = [each for each in messages if each.sender in lines and each.to in lines]
-    own = [each for each in own if place not in lines or place in (each.sender, each.to)]
-    return own[-1] if own else None
+    address = of.removeprefix("components/")
+    candidates = [message for message in messages if message.sender in lines and message.to in lines]
+    candidates = [
+        message for message in candidates if address not in lines or address in (message.sender, message.to)
+    ]
+    return candidates[-1] if candidates else None
 
 
 def family(message: Message) -> str:
     """Return the key of UPSTREAM for a message."""
-    otherwise = FAMILIES.get(type(message.content))
-    if otherwise:
-        return otherwise
+    known_family = FAMILIES.get(type(message.content))
+    if known_family:
+        return known_family
     kind = kind_of(message.content)
     if kind in ("raft", "traffic"):
         return kind
@@ -174,9 +178,9 @@ def plain(value: Any) -> Any:
         fields = {name: plain(getattr(value, name)) for name in value.__match_args__ if name != "because"}
         return {"kind": type(value).__name__, **fields}
     if isinstance(value, list | tuple):
-        return [plain(each) for each in value]
+        return [plain(item) for item in value]
     if isinstance(value, dict):
-        return {str(name): plain(each) for name, each in value.items()}
+        return {str(name): plain(item) for name, item in value.items()}
     return value if value is None or isinstance(value, str | int | float | bool) else str(value)
 
 
@@ -209,18 +213,18 @@ def written(lines: list[Any]) -> tuple[str, list[BytesField]]:
             fields.append(field)
         if isinstance(value, dict):
             put("{")
-            for place, key in enumerate(value):
-                put("," if place else "")
-                begins = length
+            for index, key in enumerate(value):
+                put("," if index else "")
+                start = length
                 put(orjson.dumps(str(key)).decode() + ":")
-                write(value[key], str(key), depth + 1, begins)
+                write(value[key], str(key), depth + 1, start)
             put("}")
         elif isinstance(value, list | tuple):
             put("[")
-            for place, each in enumerate(value):
-                if place:
+            for index, item in enumerate(value):
+                if index:
                     put(",")
-                write(each, f"[{place}]", depth + 1, length)
+                write(item, f"[{index}]", depth + 1, length)
             put("]")
         else:
             text = orjson.dumps(value).decode()

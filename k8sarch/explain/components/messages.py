@@ -18,7 +18,7 @@ from k8sarch.cluster.kernel.world import WireRecord
 from k8sarch.cluster.runtime import messages as runtime
 
 from ..replies import SequenceMessage
-from .entry_words import about, called, request_words
+from .entry_words import about, called, describe_request
 
 KINDS = ("raft", "request", "response", "watch", "probe", "traffic")
 BETWEEN_WORDS = re.compile(r"(?<=[a-z])(?=[A-Z])")
@@ -46,14 +46,14 @@ class Message(NamedTuple):
 def numbered(wire: Iterable[WireRecord], counts: dict[tuple[int, str, str], int]) -> list[Message]:
     """Convert entries of the world's `wire` to messages with numbers. `counts` is passed from call to
     call."""
-    found = []
+    messages = []
     for entry in wire:
         sent, arrives, sender, to, content, outcome, because = entry
         key = (sent, sender, to)
         number = counts.get(key, 0)
         counts[key] = number + 1
-        found.append(Message(sent, arrives, sender, to, content, outcome, because, number))
-    return found
+        messages.append(Message(sent, arrives, sender, to, content, outcome, because, number))
+    return messages
 
 
 def row(message: Message) -> SequenceMessage:
@@ -75,10 +75,10 @@ def kind_of(content: object) -> str:
     kind = KIND_OF.get(type(content))
     if kind is not None:
         return kind
-    return "response" if type(content).__name__.endswith(ANSWERS) else "request"
+    return "response" if type(content).__name__.endswith(RESPONSE_SUFFIXES) else "request"
 
 
-ANSWERS = (
+RESPONSE_SUFFIXES = (
     *("Reply", "Response", "Answer", "Running", "Exited", "Gone", "Present", "Layers", "Ready", "List"),
     *("Refused", "Opened", "Closed", "Backend"),
 )
@@ -113,11 +113,11 @@ KIND_OF: dict[type, str] = {
 
 def describe(content: object) -> str:
     """Describe a message in a line."""
-    speaker = DESCRIBERS.get(type(content))
-    return speaker(content) if speaker is not None else plainly(content)
+    describer = DESCRIBERS.get(type(content))
+    return describer(content) if describer is not None else describe_generic(content)
 
 
-def plainly(content: Any) -> str:
+def describe_generic(content: Any) -> str:
     """Return the name of a message in words, with its first text field: "stop container, pod shop/web-x"."""
     name = BETWEEN_WORDS.sub(" ", type(content).__name__).lower()
     for field in getattr(content, "__match_args__", ()):
@@ -137,7 +137,7 @@ def append(message: etcd.AppendEntries) -> str:
     return f"MsgApp {first.index} to {last.index}, {after}"
 
 
-def append_reply(message: etcd.AppendReply) -> str:
+def describe_append_reply(message: etcd.AppendReply) -> str:
     if message.accepted:
         return f"MsgAppResp: has all up to {message.index}"
     return f"MsgAppResp: refused, entry {message.index} is not the leader's; try after {message.hint_index}"
@@ -163,7 +163,7 @@ def response(message: api.Response) -> str:
     return f"{message.code}{f', rev {version}' if version else ''}"
 
 
-def watch_events(message: api.WatchEvents) -> str:
+def describe_watch_events(message: api.WatchEvents) -> str:
     kind, document, _ = message.events[-1]
     if kind == "ERROR":
         return f"ERROR {document.get('reason', '')}"
@@ -173,7 +173,7 @@ def watch_events(message: api.WatchEvents) -> str:
     return summary if len(message.events) == 1 else f"{len(message.events)} events, last {summary}"
 
 
-def etcd_events(message: etcd.WatchResponse) -> str:
+def describe_etcd_events(message: etcd.WatchResponse) -> str:
     if not message.events:
         return f"progress: nothing up to rev {message.revision} is missing"
     event = message.events[0]
@@ -200,26 +200,26 @@ DESCRIBERS: dict[type, Callable[[Any], str]] = {
     etcd.Heartbeat: lambda message: f"MsgHeartbeat, term {message.term}",
     etcd.HeartbeatReply: lambda message: f"MsgHeartbeatResp, term {message.term}",
     etcd.AppendEntries: append,
-    etcd.AppendReply: append_reply,
+    etcd.AppendReply: describe_append_reply,
     etcd.InstallSnapshot: lambda message: f"MsgSnap, everything up to {message.snapshot.index}",
     etcd.Forward: lambda message: f"MsgProp {about(message.command)['what']}",
     etcd.ReadIndexRequest: lambda message: "MsgReadIndex: up to where may I read?",
     etcd.ReadIndexReply: lambda message: f"MsgReadIndexResp: up to {message.index}",
-    etcd.Range: lambda message: f"Range {request_words(message)}",
+    etcd.Range: lambda message: f"Range {describe_request(message)}",
     etcd.RangeReply: lambda message: (
         f"{message.count} key{'' if message.count == 1 else 's'}, rev {message.revision}"
     ),
-    etcd.Txn: lambda message: f"Txn {request_words(message)}",
+    etcd.Txn: lambda message: f"Txn {describe_request(message)}",
     etcd.TxnReply: lambda message: (
         f"done, rev {message.revision}" if message.succeeded else "not done: its condition does not hold"
     ),
-    etcd.WatchResponse: etcd_events,
+    etcd.WatchResponse: describe_etcd_events,
     etcd.WatchCreated: lambda message: f"watch {message.watch_id} begins, rev {message.revision}",
     etcd.WatchCancelled: lambda message: f"watch {message.watch_id} ends: {message.why}",
     etcd.Refused: lambda message: message.why,
     api.Request: request,
     api.Response: response,
-    api.WatchEvents: watch_events,
+    api.WatchEvents: describe_watch_events,
     api.Ping: lambda message: "PING",
     api.Pong: lambda message: "PING, acknowledged",
     api.ReadyCheck: lambda message: "GET /readyz",

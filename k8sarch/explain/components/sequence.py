@@ -29,35 +29,39 @@ def between(
     """Return the view of the messages between the lifelines `lines`, or the default ones for `of`. `kinds`
     limits the messages if it is not empty. Raises UnknownPlace."""
     lines = lines or chosen(cluster, of, messages)
-    found = among(messages, lines)
-    counts = Counter(wire.kind_of(each.content) for each in found)
-    kept = [each for each in found if not kinds or wire.kind_of(each.content) in kinds]
-    since = min([cluster.now - WINDOW, *(message.sent for message in kept[-ROWS_MAX:])])
-    here = of.removeprefix("components/")
+    exchanged = among(messages, lines)
+    counts = Counter(wire.kind_of(message.content) for message in exchanged)
+    selected = [message for message in exchanged if not kinds or wire.kind_of(message.content) in kinds]
+    since = min([cluster.now - WINDOW, *(message.sent for message in selected[-ROWS_MAX:])])
+    subject = of.removeprefix("components/")
     return {
         "title": "Messages",
         "facts": [
-            ("Kept", f"{len(found)} messages", ""),
-            ("First", f"at {min([each.sent for each in found], default=cluster.now) / 1e6:.1f} s", ""),
+            ("Kept", f"{len(exchanged)} messages", ""),
+            (
+                "First",
+                f"at {min([message.sent for message in exchanged], default=cluster.now) / 1e6:.1f} s",
+                "",
+            ),
         ],
         "choices": choices(cluster),
         "kinds": {kind: counts.get(kind, 0) for kind in wire.KINDS},
-        "lifelines": [describe_lifeline(line, is_subject=line == here) for line in lines],
-        "rows": list_rows(cluster, lines, kept, since),
+        "lifelines": [describe_lifeline(line, is_subject=line == subject) for line in lines],
+        "rows": list_rows(cluster, lines, selected, since),
         "bands": bands(cluster, since, lines),
         "since": since,
     }
 
 
-def busiest(messages: list[Message]) -> tuple[str, ...]:
+def busiest_programs(messages: list[Message]) -> tuple[str, ...]:
     """Return the programs that sent or received the most messages, in order."""
-    counts = Counter([line for each in messages for line in (each.sender, each.to)])
+    counts = Counter([line for message in messages for line in (message.sender, message.to)])
     return tuple(sorted(sorted(counts, key=lambda line: (-counts[line], line))[:LINES_MAX]))
 
 
 def among(messages: list[Message], lines: tuple[str, ...]) -> list[Message]:
     """Return the messages with both ends among the lifelines."""
-    return [each for each in messages if each.sender in lines and each.to in lines]
+    return [message for message in messages if message.sender in lines and message.to in lines]
 
 
 def members_in_order(cluster: Cluster, address: str) -> tuple[str, ...]:
@@ -81,7 +85,7 @@ def members_in_order(cluster: Cluster, address: str) -> tuple[str, ...]:
 
 def peers_of(address: str, messages: list[Message]) -> tuple[str, ...]:
     """Return the programs that a program talked to most, starting with those on its own machine."""
-    counts = Counter(each.to if each.sender == address else each.sender for each in messages)
+    counts = Counter(message.to if message.sender == address else message.sender for message in messages)
     machine = address.partition("/")[0]
     best = sorted(counts, key=lambda peer: (-counts[peer], peer))[:PEERS_MAX]
     return tuple(sorted(best, key=lambda peer: (not peer.startswith(f"{machine}/"), peer)))
@@ -91,12 +95,14 @@ def chosen(cluster: Cluster, of: str, messages: list[Message]) -> tuple[str, ...
     """Return the default lifelines for a reference. Raises UnknownPlace."""
     if of.startswith("links/"):
         ends = ends_of(cluster, of)
-        return busiest([each for each in messages if touches(each.sender, each.to, ends)])
+        return busiest_programs(
+            [message for message in messages if touches(message.sender, message.to, ends)]
+        )
     address = address_of(cluster, of)
     if address.endswith("/etcd"):
         return members_in_order(cluster, address)
-    own = [each for each in messages if address in (each.sender, each.to)]
-    return (address, *peers_of(address, own))
+    own_messages = [message for message in messages if address in (message.sender, message.to)]
+    return (address, *peers_of(address, own_messages))
 
 
 def choices(cluster: Cluster) -> list[str]:
@@ -124,7 +130,7 @@ def describe_lifeline(address: str, *, is_subject: bool) -> Lifeline:
 
 def bands(cluster: Cluster, since: Instant, lines: tuple[str, ...]) -> list[SequenceBand]:
     """Return when each program led, and when its cable was cut."""
-    found: list[SequenceBand] = []
+    bands: list[SequenceBand] = []
     recent = []
     for change in cluster.world.journal.backwards():
         if change.at >= since:
@@ -142,20 +148,20 @@ def bands(cluster: Cluster, since: Instant, lines: tuple[str, ...]) -> list[Sequ
             if isinstance(fact, CableCut) and fact.machine == machine:
                 open_cut, had_cut = change.at, True
             elif isinstance(fact, CableJoined) and fact.machine == machine:
-                found.append({"on": line, "from": open_cut, "to": change.at, "kind": "cut", "term": 0})
+                bands.append({"on": line, "from": open_cut, "to": change.at, "kind": "cut", "term": 0})
                 open_cut, had_cut = change.at, False
             elif isinstance(fact, LeaderElected) and fact.member == line:
                 open_lead = (change.at, fact.term)
             elif isinstance(fact, LeaderSteppedDown) and fact.member == line:
-                begun = open_lead[0] if open_lead else since
-                found.append({"on": line, "from": begun, "to": change.at, "kind": "leads", "term": fact.term})
+                start = open_lead[0] if open_lead else since
+                bands.append({"on": line, "from": start, "to": change.at, "kind": "leads", "term": fact.term})
                 open_lead = None
         member = cluster.world.process_as(line, EtcdMember)
         if machine in cluster.world.links.cuts:
-            found.append(
+            bands.append(
                 {"on": line, "from": open_cut if had_cut else since, "to": None, "kind": "cut", "term": 0}
             )
         if line.endswith("/etcd") and member is not None and member.state.role == raft.LEADER:
-            begun = open_lead[0] if open_lead else since
-            found.append({"on": line, "from": begun, "to": None, "kind": "leads", "term": member.state.term})
-    return found
+            start = open_lead[0] if open_lead else since
+            bands.append({"on": line, "from": start, "to": None, "kind": "leads", "term": member.state.term})
+    return bands

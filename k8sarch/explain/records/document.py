@@ -23,12 +23,12 @@ def view(cluster: Cluster, of: str, before: int = 0) -> DocumentRecord | AbsentV
             "title": place.title,
             "absent": "No member of etcd runs, so nothing can be read at this instant.",
         }
-    found = store.get(place.key)
-    if found is None:
+    stored = store.get(place.key)
+    if stored is None:
         return {"title": place.title, "absent": f"{place.title} is not stored at this instant."}
     return {
         "title": place.title,
         "note": place.note,
-        "text": document_text([without(decode(found), MANAGED_FIELDS)], is_single=True, format="yaml"),
-        "revision": found.mod_revision,
+        "text": document_text([without(decode(stored), MANAGED_FIELDS)], is_single=True, format="yaml"),
+        "revision": stored.mod_revision,
     }

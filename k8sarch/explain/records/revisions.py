@@ -22,7 +22,7 @@ FIELDS_MAX = 40  # changed fields to show for one revision
 LETTERS_MAX = 400  # of one value
 
 
-class Written(NamedTuple):
+class ObjectRevision(NamedTuple):
     """One revision. `at` and `change` are None if the change is no longer kept."""
 
     revision: int
@@ -39,8 +39,11 @@ def view(cluster: Cluster, of: str, before: int = 0) -> RevisionsRecord | Absent
     if not isinstance(place, Place):
         return {"title": of, "absent": place}
     store = ClusterView(cluster).store()
-    known = {**from_changes(cluster, place), **({} if store is None else from_history(cluster, place, store))}
-    numbers = sorted(known)
+    by_number = {
+        **read_journal_revisions(cluster, place),
+        **({} if store is None else read_etcd_revisions(cluster, place, store)),
+    }
+    numbers = sorted(by_number)
     if not numbers:
         return {"title": place.title, "absent": f"No revision of {place.title} is kept at this instant."}
     shown = [number for number in numbers if not before or number < before][-WINDOW:]
@@ -48,8 +51,8 @@ def view(cluster: Cluster, of: str, before: int = 0) -> RevisionsRecord | Absent
     rows = []
     for number in reversed(shown):
         position = numbers.index(number)
-        earlier = known[numbers[position - 1]] if position else None
-        rows.append(row(known[number], earlier, number >= compacted))
+        earlier = by_number[numbers[position - 1]] if position else None
+        rows.append(row(by_number[number], earlier, number >= compacted))
     return {
         "title": place.title,
         "note": place.note,
@@ -60,9 +63,9 @@ def view(cluster: Cluster, of: str, before: int = 0) -> RevisionsRecord | Absent
     }
 
 
-def from_changes(cluster: Cluster, place: Place) -> dict[int, Written]:
+def read_journal_revisions(cluster: Cluster, place: Place) -> dict[int, ObjectRevision]:
     """Return the recorded revisions by number."""
-    found: dict[int, Written] = {}
+    revisions: dict[int, ObjectRevision] = {}
     plural, namespace, name = place.kind.plural, place.namespace, place.name
     for change in cluster.world.journal.recent():
         fact = change.fact
@@ -72,44 +75,46 @@ def from_changes(cluster: Cluster, place: Place) -> dict[int, Written]:
             and fact.resource == plural
             and fact.namespace == namespace
         ):
-            while found and next(reversed(found)) >= fact.revision:  # a restore has undone it
-                found.popitem()
-            found[fact.revision] = Written(
+            while revisions and next(reversed(revisions)) >= fact.revision:  # a restore has undone it
+                revisions.popitem()
+            revisions[fact.revision] = ObjectRevision(
                 fact.revision, fact.verb, fact.by, fact.document, change.at, change.number
             )
-    return found
+    return revisions
 
 
-def from_history(cluster: Cluster, place: Place, store: Store) -> dict[int, Written]:
+def read_etcd_revisions(cluster: Cluster, place: Place, store: Store) -> dict[int, ObjectRevision]:
     """Return the revisions that only etcd still has, by number."""
-    recorded = from_changes(cluster, place)
-    found = {}
+    recorded = read_journal_revisions(cluster, place)
+    revisions = {}
     for revision in store.history:
         for event in revision.events:
             if event.key_value.key == place.key and revision.number not in recorded:
                 verb = (
                     "deleted" if event.key_value.value is None else "updated" if event.previous else "created"
                 )
-                shown = (
+                key_value = (
                     event.previous if event.key_value.value is None and event.previous else event.key_value
                 )
-                found[revision.number] = Written(
+                revisions[revision.number] = ObjectRevision(
                     revision.number,
                     verb,
                     "" if event.key_value.value is None else writer_of(event.key_value.value),
-                    decode(shown, revision.number),
+                    decode(key_value, revision.number),
                     None,
                     None,
                 )
-    return found
+    return revisions
 
 
-def row(written: Written, earlier: Written | None, is_kept: bool) -> RevisionEntry:
+def row(written: ObjectRevision, earlier: ObjectRevision | None, is_kept: bool) -> RevisionEntry:
     """Return one revision as a row."""
     old = {} if earlier is None or earlier.verb == "deleted" else earlier.document
-    found = [] if written.verb == "deleted" else list(differences(old, written.document))
+    changed_fields = [] if written.verb == "deleted" else list(differences(old, written.document))
     # Nearly every write changes managedFields, so they are shown only if nothing else has changed.
-    found = [each for each in found if not each[0].startswith("metadata.managedFields")] or found
+    changed_fields = [
+        field for field in changed_fields if not field[0].startswith("metadata.managedFields")
+    ] or changed_fields
     return {
         "revision": written.revision,
         "verb": written.verb,
@@ -120,9 +125,9 @@ def row(written: Written, earlier: Written | None, is_kept: bool) -> RevisionEnt
         "whole": earlier is None and written.verb != "created",
         "fields": [
             (path, format_value(old_value), format_value(new_value))
-            for path, old_value, new_value in found[:FIELDS_MAX]
+            for path, old_value, new_value in changed_fields[:FIELDS_MAX]
         ],
-        "more": max(len(found) - FIELDS_MAX, 0),
+        "more": max(len(changed_fields) - FIELDS_MAX, 0),
     }
 
 

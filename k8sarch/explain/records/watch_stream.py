@@ -16,7 +16,7 @@ from k8sarch.cluster.scheduler.scheduler import Scheduler
 
 from ..components.reference import UnknownPlace
 from ..replies import AbsentView, WatchRecord, WatchStreamEvent
-from .watching import events_for, freshest
+from .watching import events_for, freshest_server
 
 WINDOW = 60
 CLIENTS = ("scheduler", "controller-manager", "kubelet", "kube-proxy")
@@ -24,7 +24,7 @@ CLIENTS = ("scheduler", "controller-manager", "kubelet", "kube-proxy")
 
 def view(cluster: Cluster, of: str, before: int = 0) -> WatchRecord | AbsentView:
     """Return the events of a watcher ("watchers/worker-2/kubelet/pods"), or of a component's first one."""
-    watchers = watchers_of(cluster)
+    watchers = list_watchers(cluster)
     if not watchers:
         return {"title": "Watch stream", "absent": "Nobody watches at this instant."}
     names = list(watchers)
@@ -45,14 +45,14 @@ def view(cluster: Cluster, of: str, before: int = 0) -> WatchRecord | AbsentView
     title = f"What {component.address} is told of {informer.resource}"
     selectors = ", ".join(f"{name} {value}" for name, value in informer.selection.items())
     selection = selectors or (f"namespace {informer.namespace}" if informer.namespace else "all")
-    server = freshest(cluster)
+    server = freshest_server(cluster)
     if server is None:
         reason = "No API server runs whose watch cache could be read."
         return {"title": title, "of": chosen, "choices": names, "selection": selection, "absent": reason}
     version = int(informer.version or 0)
     sent_events = events_for(server, informer)
-    sent_events = [each for each in sent_events if not before or each["revision"] < before]
-    recorded = stored_at(cluster, {each["revision"] for each in sent_events[-WINDOW:]})
+    sent_events = [event for event in sent_events if not before or event["revision"] < before]
+    recorded = find_write_times(cluster, {event["revision"] for event in sent_events[-WINDOW:]})
     events: list[WatchStreamEvent] = []
     for event in reversed(sent_events[-WINDOW:]):
         at, change = recorded.get(event["revision"], (None, None))
@@ -76,13 +76,13 @@ def view(cluster: Cluster, of: str, before: int = 0) -> WatchRecord | AbsentView
         "newest": server.cache.revision,
         "server": informer.client.server,
         "more": len(sent_events) > WINDOW,
-        "behind": sum(not each["seen"] for each in events),
+        "behind": sum(not event["seen"] for event in events),
     }
 
 
-def watchers_of(cluster: Cluster) -> dict[str, Any]:
+def list_watchers(cluster: Cluster) -> dict[str, Any]:
     """Return every informer of every running component by its reference, in the order of the machines."""
-    found: dict[str, Any] = {}
+    watchers: dict[str, Any] = {}
     for machine in cluster.world.machines.values():
         for process in CLIENTS:
             component = cast(
@@ -90,11 +90,11 @@ def watchers_of(cluster: Cluster) -> dict[str, Any]:
             )
             if component is not None:
                 for informer in component.client.informers:
-                    found.setdefault(f"watchers/{component.address}/{informer.resource}", informer)
-    return found
+                    watchers.setdefault(f"watchers/{component.address}/{informer.resource}", informer)
+    return watchers
 
 
-def stored_at(cluster: Cluster, revisions: set[int]) -> dict[int, tuple[int, int]]:
+def find_write_times(cluster: Cluster, revisions: set[int]) -> dict[int, tuple[int, int]]:
     """Return the instant and the change of each of these revisions that is still recorded."""
     return {
         change.fact.revision: (change.at, change.number)

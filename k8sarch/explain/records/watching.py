@@ -13,7 +13,7 @@ from k8sarch.cluster.cluster import Cluster
 from ..view import ClusterView
 
 
-def freshest(cluster: Cluster) -> APIServer | None:
+def freshest_server(cluster: Cluster) -> APIServer | None:
     """Return the most up-to-date API server; None if none has filled its cache."""
     servers = [server for server in ClusterView(cluster).processes("api-server") if server.cache.is_filled]
     return max(servers, key=lambda server: server.cache.revision, default=None)
@@ -27,17 +27,17 @@ def events_for(server: APIServer, informer: Informer) -> list[dict[str, Any]]:
         informer.namespace, parse_labels(labels) if labels else (), parse_fields(fields) if fields else ()
     )
     watcher = Watcher(informer.client.component.address, 0, kind, selection, 0, False, 0, {})
-    found = []
+    events = []
     for cached_event in server.cache.history.get(informer.resource, ()):
-        heard = watcher.event_for(cached_event)
-        if heard is not None:
-            metadata = heard[1]["metadata"]
+        event = watcher.event_for(cached_event)
+        if event is not None:
+            metadata = event[1]["metadata"]
             namespace = metadata.get("namespace")
-            found.append(
+            events.append(
                 {
                     "revision": cached_event.revision,
-                    "type": heard[0],
+                    "type": event[0],
                     "key": f"{namespace}/{metadata['name']}" if namespace else metadata["name"],
                 }
             )
-    return found
+    return events

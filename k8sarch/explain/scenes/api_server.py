@@ -21,7 +21,7 @@ from k8sarch.explain.view import ClusterView
 FOCUS = "api-server"
 GRANT = re.compile(r'allowed by (\w+) "([^"/]*)[^"]*" of (\w+) "([^"]*)"')
 SEARCH_COST_MAX = 5_000
-WORDS_MAX = 120  # characters of a rule
+TEXT_MAX = 120  # characters of a rule
 
 
 class RecentRequestRow(TypedDict):
@@ -155,11 +155,11 @@ def build_level_rows(cluster: Cluster, *, any_server: bool) -> dict[str, Priorit
     if server is None:
         return {}
     rows: dict[str, PriorityLevelRow] = {}
-    for place, (name, level) in enumerate(server.flow_control.levels.items()):
+    for position, (name, level) in enumerate(server.flow_control.levels.items()):
         tickets = [ticket for ticket in server.flow_control.tickets.values() if ticket.level is level]
-        users = Counter(ticket.user.name[:WORDS_MAX] for ticket in tickets)
+        users = Counter(ticket.user.name[:TEXT_MAX] for ticket in tickets)
         rows[name] = {
-            "place": place,
+            "place": position,
             "server": server.machine.name,
             "seats": None if level.is_exempt or level.nominal >= UNLIMITED else level.nominal,
             "used": level.used,
@@ -222,4 +222,4 @@ def build_access_row(cluster: Cluster, entry: Entry) -> AccessRow:
 
 
 def format_rule(rule: Document) -> str:
-    return f"{', '.join(rule.get('verbs') or ())}: {', '.join(rule.get('resources') or ())}"[:WORDS_MAX]
+    return f"{', '.join(rule.get('verbs') or ())}: {', '.join(rule.get('resources') or ())}"[:TEXT_MAX]

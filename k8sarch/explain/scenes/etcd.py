@@ -201,13 +201,13 @@ def add_logs(
     entries: dict[str, Entry] = {}
     for name, log in logs.items():
         # Compacted entries are in the member's snapshot, and are the same on all members.
-        held = [
+        log_entries = [
             (log if index > log.offset else newest).entry(index)
             for index in indexes
             if log.offset < index <= log.last_index
             or newest.offset < index <= min(log.offset, newest.last_index)
         ]
-        keyed = {f"{entry.index}/{entry.term}": entry for entry in held}
+        keyed = {f"{entry.index}/{entry.term}": entry for entry in log_entries}
         entries |= keyed
         rows[name] |= {
             "log": list(keyed),

@@ -20,14 +20,14 @@ from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.kernel.cost import TooExpensive, budget, unmetered
 from k8sarch.cluster.outside.users import Users
 from k8sarch.cluster.proxy.rules import endpoints_of, has_rules, services_of
-from k8sarch.cluster.runtime.containers import NAMES_KEPT, Containers
+from k8sarch.cluster.runtime.containers import DNS_TTL, Containers
 from k8sarch.explain.scenes import routes
 from k8sarch.explain.view import ClusterView
 
 ENDPOINTS_SHOWN = 4
 SERVICES_SHOWN = 12
-TYPED_SHOWN = seconds(15)  # how long a typed request takes precedence over a visitor's failed request
-TYPED_KEPT = seconds(60)
+TYPED_PRECEDENCE = seconds(15)  # how long a typed request takes precedence over a visitor's failed request
+TYPED_MAX_AGE = seconds(60)
 FAILURE_SHOWN = seconds(1)  # after its cause has gone
 POLICY_COST_MAX = 10_000
 NO_CLIENT = Trace()
@@ -154,9 +154,9 @@ class Network:
             if trace.node in self.nodes and is_in_focus(trace) and self.is_current(trace)
         ]
         if typed and typed.node in self.nodes and is_in_focus(typed):
-            is_outdated = bool(failed) and failed[-1].at > typed.at + TYPED_SHOWN
+            is_outdated = bool(failed) and failed[-1].at > typed.at + TYPED_PRECEDENCE
             is_last = self.world.traces.command == 0 or self.last_command_at() <= typed.at
-            if not is_outdated and is_last and now - typed.at < TYPED_KEPT:
+            if not is_outdated and is_last and now - typed.at < TYPED_MAX_AGE:
                 return "typed", typed
         if failed:
             # Always choose the same one of several failures, so that the picture does not flicker.
@@ -184,7 +184,7 @@ class Network:
                 client = Trace(client=pod, source=ip, name=name, node=host_of(ip))
                 lookup = client._replace(fault="no_dns")
                 if self.is_dns_silent(lookup):  # the program then uses its cached address
-                    if self.world.now - process.looked_up_at > NAMES_KEPT:
+                    if self.world.now - process.looked_up_at > DNS_TTL:
                         return lookup
                 else:
                     client = client._replace(tried=(f"{name}.{namespace}.svc.{DOMAIN}",))
@@ -219,12 +219,12 @@ class Network:
 
     def trace_example(self, service: str, node: str, client: Trace = NO_CLIENT) -> Trace:
         """Return a path to a Service. It prefers outdated rules, and an endpoint that does not answer."""
-        listed = self.listed_endpoints(service)
+        in_slices = self.listed_endpoints(service)
         running = [name for name in self.nodes if self.hides or self.kernel(name)] or self.nodes
-        outdated = [name for name in running if self.rule_endpoints(name, service) != listed]
-        remote = [name for name in running if any(host_of(endpoint.ip) != name for endpoint in listed)]
+        outdated = [name for name in running if self.rule_endpoints(name, service) != in_slices]
+        remote = [name for name in running if any(host_of(endpoint.ip) != name for endpoint in in_slices)]
         if not client.client and self.is_local(service):
-            remote = [name for name in running if any(host_of(endpoint.ip) == name for endpoint in listed)]
+            remote = [name for name in running if any(host_of(endpoint.ip) == name for endpoint in in_slices)]
         node = node or (outdated or remote or running)[0]
         paths = [
             client._replace(node=node, service=service, ip=endpoint.ip)
@@ -268,10 +268,10 @@ class Network:
         return bool(direction)
 
     def unready_count(self, service: str) -> int:
-        listed = sum(
+        total = sum(
             len(endpoint_slice.get("endpoints") or ()) for endpoint_slice in self.slices.get(service, ())
         )
-        return max(listed - len(self.listed_endpoints(service)), 0)
+        return max(total - len(self.listed_endpoints(service)), 0)
 
     def describe_unreached(self, trace: Trace) -> UnreachedService | None:
         """If a DNS lookup got no answer, return the Service that it named, with its ready pods."""
@@ -323,7 +323,7 @@ class Network:
             and not self.rule_endpoints(trace.node, DNS_SERVICE)
         ):
             service = DNS_SERVICE  # its empty rule is the cause
-        listed, rule = self.listed_endpoints(service), self.rule_endpoints(trace.node, service)
+        in_slices, rule = self.listed_endpoints(service), self.rule_endpoints(trace.node, service)
         if self.hides and fault in ("policy", "no_route", "no_pod"):
             fault = "no_answer"  # the client cannot tell them apart
         endpoints = tuple(dict.fromkeys((*trace.endpoints, *(() if origin == "typed" else rule))))
@@ -357,14 +357,14 @@ class Network:
             "ip": trace.ip,
             "target_port": self.target_port(trace),
             "rule": [
-                (endpoint.ip, endpoint.pod, host_of(endpoint.ip), endpoint in listed) for endpoint in shown
+                (endpoint.ip, endpoint.pod, host_of(endpoint.ip), endpoint in in_slices) for endpoint in shown
             ],
             "rule_size": len(endpoints),
-            "is_stale": self.kernel(trace.node) is not None and rule != listed,
+            "is_stale": self.kernel(trace.node) is not None and rule != in_slices,
             "is_assumed": self.hides,
             "slice": slices[0]["metadata"]["name"] if slices else "",
-            "ready": [(endpoint.ip, endpoint in rule) for endpoint in listed[:ENDPOINTS_SHOWN]],
-            "ready_count": len(listed),
+            "ready": [(endpoint.ip, endpoint in rule) for endpoint in in_slices[:ENDPOINTS_SHOWN]],
+            "ready_count": len(in_slices),
             "unready_count": self.unready_count(service),
             "policies": policies[:2],
             "is_egress": direction == "Egress",

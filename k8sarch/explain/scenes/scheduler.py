@@ -18,7 +18,7 @@ from k8sarch.explain.view import ClusterView
 
 PODS_MAX = 600
 DECISIONS_MAX = 6  # of waiting pods, and as many of placed ones
-CHANGES_SOUGHT = 2_000
+CHANGES_SCANNED = 2_000
 LISTED_MAX = 3  # taints and labels of a node, and rules of each kind
 TOLERATIONS_MAX = 50
 TEXT_MAX = 100
@@ -78,22 +78,22 @@ def build_tables(cluster: Cluster, focus: str, *, hides: bool, system: bool = Fa
     # Only * is special in a reference.
     pattern = focus.removeprefix("pods/").replace("[", "?")
     matching = {key: pod for key, pod in pods.items() if fnmatchcase(key, pattern)} or pods
-    decided = find_last_decisions(cluster.world.journal, matching)
+    last_decisions = find_last_decisions(cluster.world.journal, matching)
     role = cluster.rounds.role if cluster.rounds else None
     if isinstance(role, SchedulerRole) and cluster.rounds and cluster.rounds.turn():
-        decided.pop(role.first_key(), None)  # it is tried again
+        last_decisions.pop(role.first_key(), None)  # it is tried again
     if isinstance(role, SchedulerRole) and role.decision and role.key in pods:
-        decided = {role.key: role.decision} | {
-            key: change for key, change in decided.items() if key != role.key
+        last_decisions = {role.key: role.decision} | {
+            key: change for key, change in last_decisions.items() if key != role.key
         }
     waiting = [key for key, pod in matching.items() if not pod["spec"].get("nodeName")]
-    placed = [key for key in decided if pods[key]["spec"].get("nodeName")]
+    placed = [key for key in last_decisions if pods[key]["spec"].get("nodeName")]
     omitted_specs = [pod["spec"] for pod in view.omitted("pods")[:PODS_MAX] if not is_finished(pod)]
     decisions = {}
     for key in (*waiting[:DECISIONS_MAX], *placed[:DECISIONS_MAX]):
-        decisions[key] = build_decision_row(pods[key], decided.get(key))
+        decisions[key] = build_decision_row(pods[key], last_decisions.get(key))
         if not hides:
-            add_reasons(decisions[key], pods[key], decided.get(key), nodes)
+            add_reasons(decisions[key], pods[key], last_decisions.get(key), nodes)
     return {
         "nodes": {node.name: build_capacity_row(node, omitted_specs) for node in nodes},
         "requests": {key: build_requests_row(pod) for key, pod in pods.items()},
@@ -129,17 +129,17 @@ def format_taint(taint: Taint) -> str:
 def find_last_decisions(journal: Journal, pods: dict[str, Document]) -> dict[str, Change]:
     """Return the last decision about each of these pods found in the recent changes, newest first."""
     decisions = {}
-    sought = set(pods)
-    for number in islice(reversed(journal.decisions), CHANGES_SOUGHT):
+    remaining = set(pods)
+    for number in islice(reversed(journal.decisions), CHANGES_SCANNED):
         change = journal.kept[number]
         fact = change.fact
-        if isinstance(fact, PodScheduledTo | PodUnschedulable) and fact.pod in sought:
+        if isinstance(fact, PodScheduledTo | PodUnschedulable) and fact.pod in remaining:
             decisions[fact.pod] = change
-            sought.remove(fact.pod)
+            remaining.remove(fact.pod)
         elif type(fact) is ObjectStored and fact.verb == "created" and fact.resource == "pods":
             # Earlier decisions are about another pod of the same name.
-            sought.discard(f"{fact.namespace}/{fact.name}")
-        if not sought:
+            remaining.discard(f"{fact.namespace}/{fact.name}")
+        if not remaining:
             break
     return decisions
 
@@ -177,8 +177,8 @@ def add_reasons(row: DecisionRow, pod: Document, change: Change | None, nodes: l
                 "total": total,
                 "parts": [
                     (plugin, score * weight)
-                    for place, (plugin, score, weight) in enumerate(parts)
-                    if any(other[place][1] != score for _, _, other in scores)
+                    for index, (plugin, score, weight) in enumerate(parts)
+                    if any(other[index][1] != score for _, _, other in scores)
                 ],
             }
             for node, total, parts in scores

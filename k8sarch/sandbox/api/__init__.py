@@ -91,11 +91,11 @@ from k8sarch.sandbox.api.positions import (
     locate_lesson_sandbox,
     locate_sandbox,
 )
-from k8sarch.sandbox.engine.actions.copies import CannotSend, Sent
+from k8sarch.sandbox.engine.actions.copies import CannotSend, SentFork
 from k8sarch.sandbox.engine.actions.scheduled_faults import DONE, REFUSED, Outcome, TooLate
 from k8sarch.sandbox.engine.actions.undo import KEPT, UNDONE
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.jobs import tours
 from k8sarch.sandbox.engine.jobs.incidents import IncidentReport
 from k8sarch.sandbox.engine.jobs.pool import Job, JobError, JobFailed, ServerBusy, jobs

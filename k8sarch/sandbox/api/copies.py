@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from k8sarch.cluster import SpecError, Tape, release
 from k8sarch.sandbox.api.positions import Position
 from k8sarch.sandbox.engine.actions import copies
-from k8sarch.sandbox.engine.actions.copies import CannotSend, Sent
+from k8sarch.sandbox.engine.actions.copies import CannotSend, SentFork
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs.pool import Destination, Job, JobFailed, jobs
 from k8sarch.sandbox.protocol.requests import Go, RequestError, ToBranch
@@ -65,13 +65,13 @@ async def copy_tape(
     return job
 
 
-async def send_branch(*, copy: UUID, source: UUID, position: Position, name: str) -> Sent:
+async def send_branch(*, copy: UUID, source: UUID, position: Position, name: str) -> SentFork:
     """Send the commands that were given in a copy of `source`, made at `position`, back as a new branch of
     `source`. If that is not possible, they become a new sandbox of its owner, called `name`. Raises
     CannotSend, RequestError."""
     if refusal := await sync_to_async(store.find_export_refusal)(source):
         raise CannotSend(refusal)
-    fork = await copies.fork_of(host, copy, position.at)
+    fork = await copies.read_fork(host, copy, position.at)
     sent = await copies.send_branch(
         host, source=source, attempt=position.attempt, branch=position.branch, fork=fork, name=name
     )

@@ -52,7 +52,7 @@ async def collect_tape(sandbox_id: UUID) -> Tape | None:
             await sync_to_async(reload_elsewhere)([sandbox_id])
         elif not sandbox.stopped:
             sandbox.playback.pause(sandbox.now)
-            await host.saver.save_places([sandbox])
+            await host.saver.save_positions([sandbox])
         return await sync_to_async(store.load_shown_tape)(sandbox_id)
 
 

@@ -27,7 +27,7 @@ async def reserve_instant(sandbox_ids: list[UUID], at: int | None = None, *, lea
 
     Raises TooLate if a sandbox has passed `at`; with `leaves_out`, only if all have.
     """
-    ends = await sync_to_async(fault_rows.ends_of)(sandbox_ids)
+    ends = await sync_to_async(fault_rows.load_branch_ends)(sandbox_ids)
     return scheduled_faults.reserve(host, ends, at, leaves_out=leaves_out)
 
 
@@ -35,7 +35,7 @@ def measure_lesson_spread(owners: Sequence[str], lesson: str) -> tuple[int, int]
     """Return the earliest and the latest end of history (microseconds) among these people's clusters for a
     lesson. A cluster that does not exist yet counts as being at its beginning."""
     rows = SandboxRecord.objects.filter(owner__in=list(owners), kind=SandboxRecord.LESSON, lesson=lesson)
-    ends = scheduled_faults.ends_now(host, dict(rows.values_list("id", "position")))
+    ends = scheduled_faults.list_branch_ends(host, dict(rows.values_list("id", "position")))
     ends += [limits.WARM_UP] * (len(ends) < len(owners))
     return min(ends, default=limits.WARM_UP), max(ends, default=limits.WARM_UP)
 
@@ -75,7 +75,7 @@ async def undo_fault(sandbox_ids: list[UUID], *, name: str, at: int) -> None:
     """Undo the fault `name` that `schedule_fault` carried out at `at`: each sandbox continues from just
     before it, in a new branch. Returns at once. Listeners of `on_fault_outcome` get UNDONE or, with a reason,
     KEPT for each sandbox."""
-    undo.begin(host, sandbox_ids, name, at)
+    undo.start_undo(host, sandbox_ids, name, at)
 
 
 async def resume_faults(sandbox_ids: list[UUID]) -> None:

@@ -13,7 +13,7 @@ from k8sarch.sandbox.api.positions import Position, load_tape
 from k8sarch.sandbox.checks import Incident, Located, locate
 from k8sarch.sandbox.checks.incidents import baseline_length
 from k8sarch.sandbox.engine.core.frames import judge_task
-from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs import incidents, tours
@@ -101,7 +101,7 @@ def has_acted_in_lesson(owner: str, lesson: str) -> bool:
 def watch_task(
     sandbox_id: UUID,
     connection: Connection,
-    asked: Asked,
+    asked: TaskSpec,
     listener: Callable[[Verdict], Awaitable[None]],
 ) -> Verdict | None:
     """Judge the task of a lesson in a sandbox that `connection` has joined. Returns the verdict. `listener`

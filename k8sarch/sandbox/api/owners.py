@@ -81,9 +81,9 @@ def remove_unloaded(sandbox_ids: list[UUID]) -> None:
     store.delete_all(sandbox_ids)
 
 
-def remove_all_unloaded(of_owners: Iterable[str]) -> None:
+def remove_all_unloaded(owner_ids: Iterable[str]) -> None:
     """Remove all sandboxes and moments of these owners, none of which is in memory."""
-    owners.remove_all(of_owners)
+    owners.remove_all(owner_ids)
 
 
 def count_in_memory() -> int:
@@ -116,10 +116,10 @@ def remove_all(owner: str) -> None:
     _close_on_commit(owners.remove(owner))
 
 
-def recheck_watchers(owners_of: Iterable[str]) -> None:
+def recheck_watchers(owner_ids: Iterable[str]) -> None:
     """Check again who may watch these owners' sandboxes: closes the sockets of all watchers, which then
     reconnect."""
-    open_sockets.end([open_sockets.watching_name(owner) for owner in owners_of])
+    open_sockets.end([open_sockets.watching_name(owner) for owner in owner_ids])
 
 
 def _close_on_commit(sandbox_ids: list[UUID]) -> None:

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ByInstructor, CommandError, Tape, command_from, parse_spec
+from k8sarch.cluster import ByInstructor, CommandError, Tape, parse_command, parse_spec
 from k8sarch.sandbox.engine.core.frames import summarize_sandbox
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
@@ -141,7 +141,7 @@ def describe_command(line: str) -> str:
     """Describe a command on a tape without its subject, for example "cut the power of worker-2"."""
     try:
         return (
-            command_from(line)
+            parse_command(line)
             .describe()
             .removeprefix("You ")
             .removeprefix("The instructor ")

@@ -14,7 +14,7 @@ from k8sarch.cluster import (
     ProcessStarted,
     Say,
     TerminalPrinted,
-    command_from,
+    parse_command,
 )
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, todo, working
 from k8sarch.sandbox.checks.history import is_colleagues, is_own
@@ -34,10 +34,10 @@ def _accidents(evidence: Evidence) -> list[Change[CommandGiven]]:
 def accident_examined(evidence: Evidence, since: int, lines: Iterable[str], count: str = "1") -> PartState:
     """There was another accident, and then `count` of these commands were answered. `lines`: a pattern for
     each."""
-    begun = next((accident.at for accident in _accidents(evidence) if accident.at > since), evidence.at)
+    accident_at = next((accident.at for accident in _accidents(evidence) if accident.at > since), evidence.at)
     seen: set[str] = set()
     for change in evidence.of(TerminalPrinted):
-        if change.at > begun:
+        if change.at > accident_at:
             seen.update(line for line in lines if fnmatchcase(change.fact.line, line))
         if len(seen) >= int(count):
             return done(change.at, "You have looked at it.")
@@ -50,39 +50,39 @@ def cause_named(
     """The learner chose the cause of the last accident. `choices`: the sentences to choose from, with a
     pattern for the command of each. `renamed`: {former sentence: choice}, because stored tapes contain the
     sentence."""
-    right = right_cause(evidence, since, choices)
+    correct = find_correct_cause(evidence, since, choices)
     answers = [
         change
         for change in evidence.of(CommandGiven)
         if change.at >= since and change.fact.line.startswith("say ")
     ]
     for change in filter(is_own, answers):
-        said = cast(Say, command_from(change.fact.line)).text
-        if right and (renamed or {}).get(said, said) == right:
-            return done(change.at, f"{right}.")
+        answer = cast(Say, parse_command(change.fact.line)).text
+        if correct and (renamed or {}).get(answer, answer) == correct:
+            return done(change.at, f"{correct}.")
     return working(WRONG_CAUSE) if answers else todo("")
 
 
-def right_cause(evidence: Evidence, at: int, choices: Mapping[str, str]) -> str:
+def find_correct_cause(evidence: Evidence, at: int, choices: Mapping[str, str]) -> str:
     """Return the sentence among `choices` that is true of the last accident until the instant `at`, or ""."""
-    line = _line_of_last(evidence, at)
+    line = _last_accident_line(evidence, at)
     return next((message for message, pattern in choices.items() if fnmatchcase(line, pattern)), "")
 
 
-def _line_of_last(evidence: Evidence, at: int) -> str:
+def _last_accident_line(evidence: Evidence, at: int) -> str:
     """Return the command of the last accident until the instant `at`, or ""."""
     return next((accident.fact.line for accident in reversed(_accidents(evidence)) if accident.at <= at), "")
 
 
 def accident_repaired(evidence: Evidence, since: int) -> PartState:
     """The learner ended the last accident, from the menu or by starting the stopped process."""
-    repair = _line_of_last(evidence, since).replace("fault ", "heal ", 1)
-    tried = [
+    repair = _last_accident_line(evidence, since).replace("fault ", "heal ", 1)
+    attempts = [
         command
         for command in evidence.of(CommandGiven)
         if command.at >= since and is_own(command) and command.fact.line.startswith("heal ")
     ]
-    for change in tried:
+    for change in attempts:
         if change.fact.line == repair:
             return done(change.at, "It is repaired.")
     effects: list[Change[ProcessStarted | MachineWentDown]] = evidence.of(ProcessStarted, MachineWentDown)
@@ -93,4 +93,4 @@ def accident_repaired(evidence: Evidence, since: int) -> PartState:
             break
         if repair.endswith(f" process={effect.fact.process}"):
             return done(effect.at, "It is repaired.")
-    return working("That repair does not fit the cause.") if tried else todo("")
+    return working("That repair does not fit the cause.") if attempts else todo("")

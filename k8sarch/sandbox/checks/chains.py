@@ -23,7 +23,7 @@ EFFECTS_TRIED_MAX = 2_000
 PLACEHOLDERS = ("pod", "node")
 PLACEHOLDER = re.compile(r"\{([^}]*)\}")
 
-Called = Callable[[str], str]  # replaces the keys of pods in a text by their short names
+NameShortener = Callable[[str], str]  # replaces the keys of pods in a text by their short names
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,13 @@ class Explained:
 
 
 def question(
-    find: Find, evidence: Evidence, asked: Explained, called: Called, seed: str, start: int, after: int = 0
+    find: Find,
+    evidence: Evidence,
+    asked: Explained,
+    called: NameShortener,
+    seed: str,
+    start: int,
+    after: int = 0,
 ) -> list[dict[str, Any]] | None:
     """Return the cards in random order, which depends only on `seed`.
 
@@ -66,20 +72,23 @@ def question(
     def moment(link: Link) -> dict[str, int]:
         return {"at": link.at, "after": link.at - start}
 
-    words = _words_of(chain[asked.effect].change, called)
-    words |= {name: moment(link) for name, link in chain.items()}
+    values = _placeholder_values(chain[asked.effect].change, called)
+    values |= {name: moment(link) for name, link in chain.items()}
     links = _in_recorded_order(chain)
     cards: list[dict[str, Any]] = [
         {
             "message": link.message if name == "command" else called(link.message),
             "moment": moment(link),
             "place": place,
-            "needs": _needs(find, evidence, asked, links, place),
+            "needs": _find_prerequisites(find, evidence, asked, links, place),
         }
         for place, (name, link) in enumerate(links)
     ]
     cards += [
-        {"message": "".join(_filled(message, words)), "because": _filled(because, words)}
+        {
+            "message": "".join(_fill_placeholders(message, values)),
+            "because": _fill_placeholders(because, values),
+        }
         for message, because in asked.wrong
     ]
     order = sorted(range(len(cards)), key=lambda index: sha256(f"{seed}/{index}".encode()).digest())
@@ -99,14 +108,14 @@ def chains(
         yield _chain_to(find, evidence, effect, asked)
 
 
-def _chain_to(find: Find, evidence: Evidence, effect: Change, asked: Explained) -> dict[str, Link] | None:
+def _chain_to(find: Find, evidence: Evidence, effect: Change, explained: Explained) -> dict[str, Link] | None:
     """Find the links by name, in the order of the lesson. Each is searched among the causes of the next link
     first, then among those of later links, because two chains may meet in one effect."""
     links: dict[str, Link] = {}
     later: list[Causes] = []
-    for name in (asked.effect, *reversed(asked.links)):
-        places = reversed(later) if later else (Causes(find, evidence, effect),)
-        link = next(filter(None, map(asked.link(name), places)), None)
+    for name in (explained.effect, *reversed(explained.links)):
+        searches = reversed(later) if later else (Causes(find, evidence, effect),)
+        link = next(filter(None, map(explained.link(name), searches)), None)
         if link is None:
             return None
         links[name] = link
@@ -122,8 +131,8 @@ def _in_recorded_order(chain: dict[str, Link]) -> list[tuple[str, Link]]:
     return sorted(chain.items(), key=lambda entry: entry[1].at)
 
 
-def _needs(
-    find: Find, evidence: Evidence, asked: Explained, links: list[tuple[str, Link]], place: int
+def _find_prerequisites(
+    find: Find, evidence: Evidence, explained: Explained, links: list[tuple[str, Link]], place: int
 ) -> list[int]:
     """Return the indexes of the links that must come before the one at `place`: its causes, and all earlier
     ones if either is fixed."""
@@ -133,7 +142,9 @@ def _needs(
     def is_cause(name: str, earlier: Link) -> bool:
         if earlier.change.number in causes.by_number:
             return True
-        derived = asked.link(name)(causes)  # some links are not among the recorded causes, but found by them
+        derived = explained.link(name)(
+            causes
+        )  # some links are not among the recorded causes, but found by them
         return derived is not None and derived.change == earlier.change
 
     return [
@@ -146,20 +157,20 @@ def _needs(
 # Words
 
 
-def _words_of(effect: Change, called: Called) -> dict[str, Any]:
+def _placeholder_values(effect: Change, shorten_names: NameShortener) -> dict[str, Any]:
     """Return the values of the lesson's placeholders: the pod and the node of the effect."""
     if has_fact(effect, ObjectStored):
-        return {"pod": called(effect.fact.key), "node": effect.fact.node_name}
+        return {"pod": shorten_names(effect.fact.key), "node": effect.fact.node_name}
     fact = effect.fact
     pod = getattr(fact, "pod", "") or getattr(fact, "at_pod", "")
-    place = next(
+    address = next(
         (getattr(fact, name) for name in ("node", "by", "member", "leader") if hasattr(fact, name)),
         "",
     )
-    return {"pod": called(pod), "node": place.partition("/")[0]}
+    return {"pod": shorten_names(pod), "node": address.partition("/")[0]}
 
 
-def _filled(text: str, words: dict[str, Any]) -> list[Any]:
+def _fill_placeholders(text: str, values: dict[str, Any]) -> list[Any]:
     """Split the text at its placeholders and replace each by its value: a name or a moment."""
     pieces = PLACEHOLDER.split(text)
-    return [words[piece] if index % 2 else piece for index, piece in enumerate(pieces) if piece]
+    return [values[piece] if index % 2 else piece for index, piece in enumerate(pieces) if piece]

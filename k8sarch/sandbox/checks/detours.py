@@ -10,12 +10,12 @@ from bisect import bisect_right
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from k8sarch.cluster import RESOURCES, Change, CommandGiven, typed_in
+from k8sarch.cluster import RESOURCES, Change, CommandGiven, extract_typed_text
 from k8sarch.explain.script import PLACEHOLDER
 from k8sarch.sandbox.checks.evidence import Evidence
 from k8sarch.sandbox.checks.history import is_colleagues, is_inspection, is_own
 from k8sarch.sandbox.checks.rounds import is_move
-from k8sarch.sandbox.checks.status import quoted
+from k8sarch.sandbox.checks.status import quote_as_code
 
 COMPARED_MAX = 300  # characters of a command
 COMMANDS_MAX = 200  # the latest ones are compared
@@ -26,7 +26,7 @@ SYNONYMS = {"--namespace": "-n", "--filename": "-f"} | {
 }
 
 
-class Given(NamedTuple):
+class ComparedCommand(NamedTuple):
     """A command in a history. `part`: the index of the part that was open. `asked`: the lines of that part's
     answer that it matches. `changes`: whether it may have changed the cluster."""
 
@@ -43,55 +43,57 @@ class Given(NamedTuple):
     def matches(self, line: str) -> bool:
         """Whether this is the command of a line of an answer, whatever the spelling and the order of words.
         A placeholder stands for any words, and a manifest from the editor for any file."""
-        words, asked = self.words, words_of(PLACEHOLDER.sub("", line))
+        words, expected = self.words, words_of(PLACEHOLDER.sub("", line))
         if words == FROM_EDITOR:
-            return {"apply", "-f"} <= asked
-        return asked <= words if PLACEHOLDER.search(line) else asked == words
+            return {"apply", "-f"} <= expected
+        return expected <= words if PLACEHOLDER.search(line) else expected == words
 
     def told(self) -> str:
         """Return who did what, as a sentence without its full stop."""
         describes = self.change.fact.describes[:COMPARED_MAX]
         who, is_typed, typed = describes.partition(" typed: ")
-        return f"{who} typed {quoted(typed)}" if is_typed else describes.replace("`", "'")
+        return f"{who} typed {quote_as_code(typed)}" if is_typed else describes.replace("`", "'")
 
 
-def history(evidence: Evidence, answers: Sequence[Sequence[str]], ends: Sequence[int]) -> list[Given]:
+def history(
+    evidence: Evidence, answers: Sequence[Sequence[str]], ends: Sequence[int]
+) -> list[ComparedCommand]:
     """Return the commands since the learner's arrival, oldest first. `answers`: the commands of each part.
     `ends`: the instants at which the parts before the open one were done."""
-    found = []
+    commands = []
     for change in evidence.of(CommandGiven)[-COMMANDS_MAX:]:
         line = change.fact.line
         if change.at < evidence.arrival or is_colleagues(change) or line.startswith("open "):
             continue
         changes = change.number not in evidence.failed and not is_inspection(line)
-        given = Given(change, words_of(line), bisect_right(ends, change.at), frozenset(), changes)
+        command = ComparedCommand(change, words_of(line), bisect_right(ends, change.at), frozenset(), changes)
         # At the instant at which parts end, a command can belong to any of them, or to the next one.
         first = bisect_right(ends, change.at - 1)
-        for part in range(given.part, first - 1, -1):
-            if asked := frozenset(filter(given.matches, answers[part])):
-                given = given._replace(part=part, asked=asked)
+        for part in range(command.part, first - 1, -1):
+            if matched := frozenset(filter(command.matches, answers[part])):
+                command = command._replace(part=part, asked=matched)
                 break
-        found.append(given)
-    return found
+        commands.append(command)
+    return commands
 
 
-def suspect(detours: Sequence[Given]) -> Given | None:
+def find_suspect(detours: Sequence[ComparedCommand]) -> ComparedCommand | None:
     """Return the first detour during the latest part that had one. If going back to it does not help, the
     next suspect is an earlier one."""
-    return next((each for each in detours if each.part == detours[-1].part), None)
+    return next((detour for detour in detours if detour.part == detours[-1].part), None)
 
 
-def lasting_faults(detours: Sequence[Given]) -> list[Given]:
+def lasting_faults(detours: Sequence[ComparedCommand]) -> list[ComparedCommand]:
     """Return the learner's faults and repairs among `detours`, without pairs that cancel each other."""
-    found: dict[str, Given] = {}
-    for each in detours:
-        verb, _, fault = each.change.fact.line.partition(" ")
-        if verb in ("fault", "heal") and is_own(each.change) and found.pop(fault, None) is None:
-            found[fault] = each
-    return list(found.values())
+    by_fault: dict[str, ComparedCommand] = {}
+    for detour in detours:
+        verb, _, fault = detour.change.fact.line.partition(" ")
+        if verb in ("fault", "heal") and is_own(detour.change) and by_fault.pop(fault, None) is None:
+            by_fault[fault] = detour
+    return list(by_fault.values())
 
 
 def words_of(line: str) -> frozenset[str]:
     """Return the words of a command, each in one spelling."""
-    typed = DOCUMENTS.split((typed_in(line) or line)[:COMPARED_MAX])[0]
+    typed = DOCUMENTS.split((extract_typed_text(line) or line)[:COMPARED_MAX])[0]
     return frozenset(SYNONYMS.get(word, word) for word in re.findall(r"[^\s/=\"']+", typed))

@@ -147,8 +147,8 @@ class Evidence:
         """Drop the older half of the kind of changes that uses most memory, or is most frequent. So hours of
         failed requests replace each other, and not the fault that caused them."""
         largest = max(self.kinds.values(), key=lambda kind: (sum(change.size for change in kind), len(kind)))
-        gone = {change.number for change in largest[: len(largest) // 2 + 1]}
-        self.begin_again([change for change in self.changes if change.number not in gone])
+        dropped = {change.number for change in largest[: len(largest) // 2 + 1]}
+        self.begin_again([change for change in self.changes if change.number not in dropped])
 
     def begin_again(self, changes: Iterable[Change]) -> None:
         """Replace all changes."""

@@ -45,7 +45,7 @@ def ready_pods(second: Second, name: str, values: Any = ()) -> float:
 
 def value(second: Second, resource: str, name: str, path: str) -> float:
     """The sum of a whole number in these objects."""
-    texts = (value_at(path, each) for each in _documents(second, resource, name))
+    texts = (value_at(path, document) for document in _documents(second, resource, name))
     return sum(int(text) for text in texts if text.isdecimal())
 
 
@@ -69,22 +69,22 @@ def exited(second: Second, line: str, exit_code: str = "0", text: str = "*") -> 
 
 def memory(second: Second, name: str) -> float:
     """The memory that these pods have allocated, in MiB."""
-    return sum(each.memory for pod in _running(second, name) for each in pod) >> 20
+    return sum(process.memory for pod in _running_containers(second, name) for process in pod) >> 20
 
 
 def running_pods(second: Second, name: str) -> float:
     """The number of pods with a running container, whatever the API says."""
-    return sum(map(bool, _running(second, name)))
+    return sum(map(bool, _running_containers(second, name)))
 
 
 def serving_pods(second: Second, name: str) -> float:
     """The number of pods whose program has started and answers, whatever the API says."""
-    return sum(any(each.is_serving for each in pod) for pod in _running(second, name))
+    return sum(any(process.is_serving for process in pod) for pod in _running_containers(second, name))
 
 
 def shop_works(second: Second) -> float:
     """1 if a request went through web, api and db in this second, and none failed."""
-    facts = [each.fact for each in second.changes]
+    facts = [change.fact for change in second.changes]
     is_answered = any(isinstance(fact, RequestAnswered) and len(fact.path) == SHOP_HOPS for fact in facts)
     return int(is_answered and not any(isinstance(fact, RequestFailed) for fact in facts))
 
@@ -97,40 +97,44 @@ def cost(second: Second, machine: str = "0", pod: str = "0", name: str = "") -> 
 
 def machines(second: Second, name: str) -> float:
     """The number of machines with power."""
-    return sum(each.power and fnmatchcase(each.name, name) for each in second.view.world.machines.values())
+    return sum(
+        machine.power and fnmatchcase(machine.name, name) for machine in second.view.world.machines.values()
+    )
 
 
 def quorum(second: Second) -> float:
     """1 if etcd has a leader, and a majority of its members runs."""
     members = second.view.etcd_members()
-    return int(any(each.state.role == "leader" and len(members) >= each.state.quorum for each in members))
+    return int(
+        any(member.state.role == "leader" and len(members) >= member.state.quorum for member in members)
+    )
 
 
 def leaders(second: Second, program: str) -> float:
     """The number of schedulers or controller-managers that act as the leader."""
-    return sum(each.election.leads for each in second.view.processes(program))
+    return sum(component.election.leads for component in second.view.processes(program))
 
 
 def _documents(second: Second, resource: str, name: str, values: Any = ()) -> Iterator[Document]:
-    for each in second.view.objects(resource):
-        key = f"{each['metadata'].get('namespace', '')}/{each['metadata']['name']}".removeprefix("/")
+    for document in second.view.objects(resource):
+        key = f"{document['metadata'].get('namespace', '')}/{document['metadata']['name']}".removeprefix("/")
         if fnmatchcase(key, name) and all(
-            fnmatchcase(value_at(path, each), pattern) for path, pattern in dict(values).items()
+            fnmatchcase(value_at(path, document), pattern) for path, pattern in dict(values).items()
         ):
-            yield each
+            yield document
 
 
-def _running(second: Second, name: str) -> Iterator[list[Any]]:
+def _running_containers(second: Second, name: str) -> Iterator[list[Any]]:
     """Yield the running containers of each pod."""
     for containers in second.view.processes("containers"):
         for sandbox in containers.sandboxes.values():
             if fnmatchcase(sandbox.pod, name):
-                yield [each for each in sandbox.processes.values() if each.uses_memory]
+                yield [process for process in sandbox.processes.values() if process.uses_memory]
 
 
 GAUGES: dict[str, Callable[..., float]] = {
-    each.__name__: each
-    for each in (
+    gauge.__name__: gauge
+    for gauge in (
         objects,
         ready_pods,
         value,

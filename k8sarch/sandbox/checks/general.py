@@ -12,7 +12,7 @@ from k8sarch.cluster import Change, CommandGiven, Document, RequestFailed, Solve
 from k8sarch.explain.events import COMMAND_ENDED, Patterns, find_event, read_field
 from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, Write, done, todo, working
-from k8sarch.sandbox.checks.history import first_instant, learners_commands, plural, stored, wait_of
+from k8sarch.sandbox.checks.history import first_instant, hold_duration, learners_commands, plural, stored
 from k8sarch.sandbox.projection.commands import is_read_only
 
 
@@ -69,8 +69,8 @@ def object_has(
         else:
             matching_keys.discard(change.fact.key)
         history.append((change.at, len(matching_keys) >= int(count)))
-    span = wait_of(seconds) if seconds != "0" else 0
-    at = first_instant(_lasting(history, span, evidence.at), since)
+    span = hold_duration(seconds) if seconds != "0" else 0
+    at = first_instant(_require_duration(history, span, evidence.at), since)
     if at is not None:
         return done(at, f"{plural(int(count), resource.removesuffix('s'))} as asked.")
     documents = evidence.objects(resource, name)
@@ -81,7 +81,7 @@ def object_has(
         message = status.objects(evidence, resource, name)
     if span and present >= int(count):
         return working(f"{message} This has to last for {seconds} s.")
-    return _not_yet(evidence, since, _writes(evidence, resource, name), message)
+    return _unfinished_state(evidence, since, _writes(evidence, resource, name), message)
 
 
 def object_gone(evidence: Evidence, since: int, resource: str, name: str) -> PartState:
@@ -90,7 +90,7 @@ def object_gone(evidence: Evidence, since: int, resource: str, name: str) -> Par
         if change.fact.verb == "deleted" and change.at >= since:
             return done(change.at, f"{change.fact.key} is gone.")
     message = status.objects(evidence, resource, name)
-    return _not_yet(evidence, since, _writes(evidence, resource, name), message)
+    return _unfinished_state(evidence, since, _writes(evidence, resource, name), message)
 
 
 def printed(
@@ -111,8 +111,10 @@ def printed(
     if hits:
         return todo(f"Answers so far: {len(hits)} of {count}.")
     # A command that changes something was not an attempt to read it.
-    if tried := [answer for answer in answers if is_read_only(answer.fact.line)]:
-        return todo(f"The answer to {status.quoted(tried[-1].fact.line)} is not what this step looks for.")
+    if reads := [answer for answer in answers if is_read_only(answer.fact.line)]:
+        return todo(
+            f"The answer to {status.quote_as_code(reads[-1].fact.line)} is not what this step looks for."
+        )
     return todo("The terminal has not shown what this step looks for.")
 
 
@@ -121,11 +123,11 @@ def requests_answered(evidence: Evidence, since: int, seconds: str, within: str 
     count as failed."""
     slow = status.slow_answers(evidence, within) if within else []
     failed = sorted(change.at for change in [*evidence.of(RequestFailed), *slow] if change.at > since)
-    begun = since
+    start = since
     for at in [*failed, evidence.at]:
-        if at - begun >= wait_of(seconds):
-            return done(begun + wait_of(seconds), f"No request failed for {seconds} s.")
-        begun = at
+        if at - start >= hold_duration(seconds):
+            return done(start + hold_duration(seconds), f"No request failed for {seconds} s.")
+        start = at
     return todo(status.visitors(evidence, within))
 
 
@@ -141,20 +143,20 @@ def _writes(evidence: Evidence, resource: str, name: str) -> Iterator[Write]:
     return (change for change in stored(evidence, resource) if fnmatchcase(change.fact.key, name))
 
 
-def _lasting(history: list[tuple[int, bool]], span: int, now: int) -> Iterator[tuple[int, bool]]:
+def _require_duration(history: list[tuple[int, bool]], span: int, now: int) -> Iterator[tuple[int, bool]]:
     """Yield the same states, but let the condition hold only once it has held for `span`."""
-    begun: int | None = None
+    start: int | None = None
     for index, (at, holds) in enumerate(history):
         end = history[index + 1][0] if index + 1 < len(history) else now
-        begun = (at if begun is None else begun) if holds else None
-        if begun is None:
+        start = (at if start is None else start) if holds else None
+        if start is None:
             yield at, False
-        elif end - begun >= span:
-            yield begun + span, True
+        elif end - start >= span:
+            yield start + span, True
 
 
-def _not_yet(evidence: Evidence, since: int, writes: Iterable[Change], message: str) -> PartState:
+def _unfinished_state(evidence: Evidence, since: int, writes: Iterable[Change], message: str) -> PartState:
     """Return `working` if one of `writes` has followed a command of the learner, else `todo`."""
-    begun = next((change.at for change in learners_commands(evidence) if change.at >= since), None)
-    is_on_its_way = begun is not None and any(write.at >= begun for write in writes)
+    first_command_at = next((change.at for change in learners_commands(evidence) if change.at >= since), None)
+    is_on_its_way = first_command_at is not None and any(write.at >= first_command_at for write in writes)
     return working(message) if is_on_its_way else todo(message)

@@ -23,7 +23,7 @@ from k8sarch.sandbox.checks.evidence import DONE, Evidence
 from k8sarch.sandbox.checks.exercises import SETUP_BEGINS, Assessment, Criteria, Requirement
 from k8sarch.sandbox.checks.parts import Part
 from k8sarch.sandbox.checks.status import slow_answers
-from k8sarch.sandbox.projection.known import projection_for
+from k8sarch.sandbox.projection.known import create_projection
 from k8sarch.sandbox.projection.projection import Projection
 
 PROBE_TIMEOUT = seconds(90)
@@ -56,7 +56,7 @@ class HeadlessCluster:
     def create(cls, spec: ClusterSpec, scope: Scope = WHOLE_CLUSTER) -> "HeadlessCluster":
         """Return a new cluster at the instant 0."""
         cluster = Cluster(spec)
-        return cls(cluster, projection_for(cluster), scope=scope)
+        return cls(cluster, create_projection(cluster), scope=scope)
 
     @classmethod
     def prepare(cls, spec: Mapping[str, Any]) -> "HeadlessCluster":

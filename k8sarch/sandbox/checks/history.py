@@ -15,7 +15,7 @@ from k8sarch.cluster import (
     ProcessStopped,
     ProcessThawed,
     condition_status,
-    typed_in,
+    extract_typed_text,
 )
 from k8sarch.sandbox.checks.evidence import Evidence, Write
 from k8sarch.sandbox.projection.commands import is_read_only
@@ -46,7 +46,7 @@ def app_of(workload: str) -> str:
     return workload.rpartition("/")[2]
 
 
-def belongs(change: Write, workload: str) -> bool:
+def belongs_to(change: Write, workload: str) -> bool:
     """Whether the written pod belongs to the workload."""
     namespace, _, name = workload.partition("/")
     return change.fact.namespace == namespace and change.fact.name.startswith(f"{name}-")
@@ -66,7 +66,7 @@ def pods_deleted_by_hand(evidence: Evidence, workload: str = "") -> list[Write]:
     return [
         change
         for change in first.values()
-        if not change.fact.by.startswith("system:") and (not workload or belongs(change, workload))
+        if not change.fact.by.startswith("system:") and (not workload or belongs_to(change, workload))
     ]
 
 
@@ -135,12 +135,12 @@ def bindings(evidence: Evidence, workload: str) -> Iterator[Write]:
     seen: set[str] = set()
     for change in stored(evidence, "pods", "updated"):
         key = change.fact.key
-        if belongs(change, workload) and change.fact.document["spec"].get("nodeName") and key not in seen:
+        if belongs_to(change, workload) and change.fact.document["spec"].get("nodeName") and key not in seen:
             seen.add(key)
             yield change
 
 
-def listed(names: Iterable[str]) -> str:
+def join_names(names: Iterable[str]) -> str:
     """`a`, `a and b`, `a, b and c`."""
     *all_but_last, last = names
     return f"{', '.join(all_but_last)} and {last}" if all_but_last else last
@@ -165,7 +165,7 @@ def commands(evidence: Evidence) -> list[Change[CommandGiven]]:
 
 def is_inspection(line: str) -> bool:
     """Whether a command only reads, runs a program in a container, or copies a file from a machine."""
-    typed = typed_in(line)
+    typed = extract_typed_text(line)
     return is_read_only(line) or typed.startswith("kubectl exec ") or DOWNLOAD.fullmatch(typed) is not None
 
 
@@ -182,19 +182,19 @@ def is_colleagues(change: Change) -> bool:
 def is_learners(evidence: Evidence, at: int) -> bool:
     """Whether what happened at that instant counts as the learner's: the last command until then is theirs,
     or a fault for their whole class. A branch with other commands of an instructor is never judged."""
-    given = [change for change in commands(evidence) if change.at <= at]
-    return bool(given) and not is_colleagues(given[-1])
+    earlier = [change for change in commands(evidence) if change.at <= at]
+    return bool(earlier) and not is_colleagues(earlier[-1])
 
 
 def first_instant(states: Iterable[tuple[int, bool]], since: int) -> int | None:
     """Return the first instant from `since` on at which something was so, or None. `states`: (instant,
     whether it is so from then on), oldest first."""
-    begun: int | None = None
+    start: int | None = None
     for at, holds in states:
-        if begun is not None and at > since:
-            return max(begun, since)
-        begun = at if holds else None
-    return None if begun is None else max(begun, since)
+        if start is not None and at > since:
+            return max(start, since)
+        start = at if holds else None
+    return None if start is None else max(start, since)
 
 
 def counts(evidence: Evidence, workload: str) -> Iterator[tuple[int, int, int]]:
@@ -206,7 +206,7 @@ def counts(evidence: Evidence, workload: str) -> Iterator[tuple[int, int, int]]:
         document, is_gone = change.fact.document, change.fact.verb == "deleted"
         if change.fact.key == workload and change.fact.resource == "deployments":
             desired = 0 if is_gone else document["spec"].get("replicas", 1)
-        elif belongs(change, workload) and change.fact.resource == "pods":
+        elif belongs_to(change, workload) and change.fact.resource == "pods":
             is_gone = is_gone or "deletionTimestamp" in document["metadata"]
             if condition_status(document, "Ready") == "True" and not is_gone:
                 ready.add(change.fact.key)
@@ -217,7 +217,7 @@ def counts(evidence: Evidence, workload: str) -> Iterator[tuple[int, int, int]]:
         yield change.at, len(ready), desired
 
 
-def wait_of(seconds: str) -> int:
+def hold_duration(seconds: str) -> int:
     """Return how long something has to last, in microseconds. The clock stops that long after the learner's
     command, and what the command does begins some milliseconds later."""
     return int(seconds) * 1_000_000 - 50_000
@@ -230,7 +230,7 @@ def program(process: str) -> str:
 
 def restarted(evidence: Evidence, process: str, since: int, machine: str = "") -> int | None:
     """Return the instant, from `since` on, at which the process began to run again, or None."""
-    ends = [until for place, _, until in outages(evidence, process) if machine in ("", place)]
+    ends = [until for host, _, until in outages(evidence, process) if machine in ("", host)]
     if not ends or None in ends:
         return None
     last_end = max(filter(None, ends), default=0)

@@ -66,8 +66,8 @@ class Baseline:
 
     @classmethod
     def of(cls, evidence: Evidence) -> "Baseline":
-        ready = {workload: _ready(evidence, workload) for workload in evidence.now["workloads"]}
-        return cls(evidence.at, _failed(evidence), ready)
+        ready = {workload: _ready_counts(evidence, workload) for workload in evidence.now["workloads"]}
+        return cls(evidence.at, _count_failures(evidence), ready)
 
 
 def baseline_length(incident: Incident, taken: int) -> int:
@@ -78,38 +78,44 @@ def baseline_length(incident: Incident, taken: int) -> int:
     """
     allowed = incident.within * 1_000_000
     return next(
-        (each for each in (allowed // 6, allowed // 2, allowed) if each >= taken + 2 * SPAN), 2 * allowed
+        (length for length in (allowed // 6, allowed // 2, allowed) if length >= taken + 2 * SPAN),
+        2 * allowed,
     )
 
 
 def judge(incident: Incident, own: Evidence, baseline: Baseline) -> list[IncidentMark]:
     """Return the marks for a history."""
-    return [_evidence(incident, own), _harm(incident, own, baseline), _time(incident, own)]
+    return [_judge_evidence(incident, own), _judge_harm(incident, own, baseline), _judge_time(incident, own)]
 
 
-def _evidence(incident: Incident, own: Evidence) -> IncidentMark:
+def _judge_evidence(incident: Incident, evidence: Evidence) -> IncidentMark:
     """The decisive evidence was opened before the first change."""
-    first = next((change.at for change in _changes_by_learner(own)), own.at)
+    first = next((change.at for change in _changes_by_learner(evidence)), evidence.at)
     for instruction, part in incident.decisive:
-        state = part.state(own, own.arrival)
+        state = part.state(evidence, evidence.arrival)
         if state.name != DONE or state.at is None or state.at > first:
-            when = _since_message(own, first)
+            when = _since_message(evidence, first)
             message = f"Your first change came {when}. You had not done this yet: {instruction}"
             return IncidentMark(EVIDENCE, False, message)
-    message = f"You had seen the decisive evidence before your first change, {_since_message(own, first)}."
+    message = (
+        f"You had seen the decisive evidence before your first change, {_since_message(evidence, first)}."
+    )
     return IncidentMark(EVIDENCE, True, message)
 
 
-def _harm(incident: Incident, own: Evidence, baseline: Baseline) -> IncidentMark:
+def _judge_harm(incident: Incident, evidence: Evidence, baseline: Baseline) -> IncidentMark:
     """Until the incident was over, no request failed and no pod was lost through the learner's changes."""
-    end = min(_over_at(incident, own) or own.at, baseline.until)
-    request = _failed_more(own, baseline, end)
-    if request is not None:
-        when = _since_message(own, request)
+    end = min(_over_at(incident, evidence) or evidence.at, baseline.until)
+    failed_at = _find_excess_failure(evidence, baseline, end)
+    if failed_at is not None:
+        when = _since_message(evidence, failed_at)
         message = f"Requests failed {when}. Without your changes, they would have been answered."
         return IncidentMark(HARM, False, message)
     for workload, ready in baseline.ready.items():
-        fewest, usual = _fewest(_ready(own, workload), own.arrival, end), _fewest(ready, own.arrival, end)
+        fewest, usual = (
+            _fewest_ready(_ready_counts(evidence, workload), evidence.arrival, end),
+            _fewest_ready(ready, evidence.arrival, end),
+        )
         if fewest < usual and workload != incident.culprit:
             count = f"only {plural(fewest, 'ready pod')}" if fewest else "no ready pod"
             had = f"For a time, {app_of(workload)} had {count}."
@@ -119,45 +125,45 @@ def _harm(incident: Incident, own: Evidence, baseline: Baseline) -> IncidentMark
     return IncidentMark(HARM, True, message)
 
 
-def _failed(evidence: Evidence) -> Counter[int]:
+def _count_failures(evidence: Evidence) -> Counter[int]:
     """Count the failed requests by span."""
     return Counter(change.at // SPAN for change in evidence.of(RequestFailed))
 
 
-def _failed_more(own: Evidence, baseline: Baseline, end: int) -> int | None:
+def _find_excess_failure(evidence: Evidence, baseline: Baseline, end: int) -> int | None:
     """Return the instant of the first request that failed while far more failed than without the learner.
     The two histories send their requests at slightly different instants, so whole spans are compared."""
-    failed = _failed(own)
-    for change in own.of(RequestFailed):
+    failed = _count_failures(evidence)
+    for change in evidence.of(RequestFailed):
         span = change.at // SPAN
-        around = max(baseline.failed[each] for each in (span - 1, span, span + 1))
+        around = max(baseline.failed[nearby] for nearby in (span - 1, span, span + 1))
         if change.at <= end and failed[span] > 2 * around:
             return change.at
     return None
 
 
-def _ready(evidence: Evidence, workload: str) -> list[tuple[int, int]]:
+def _ready_counts(evidence: Evidence, workload: str) -> list[tuple[int, int]]:
     """Return (instant, ready pods) after each change of the Deployment and its pods."""
     return [(at, ready) for at, ready, _desired in counts(evidence, workload)]
 
 
-def _fewest(ready: list[tuple[int, int]], message: int, end: int) -> int:
-    """Return the smallest number of ready pods between the instants `message` and `end`."""
-    at_message = [count for at, count in ready if at <= message][-1:]
-    return min([*at_message, *(count for at, count in ready if message < at <= end)], default=0)
+def _fewest_ready(ready: list[tuple[int, int]], start: int, end: int) -> int:
+    """Return the smallest number of ready pods between the instants `start` and `end`."""
+    at_message = [count for at, count in ready if at <= start][-1:]
+    return min([*at_message, *(count for at, count in ready if start < at <= end)], default=0)
 
 
-def _time(incident: Incident, own: Evidence) -> IncidentMark:
+def _judge_time(incident: Incident, evidence: Evidence) -> IncidentMark:
     """The incident was over in time."""
-    at = _over_at(incident, own)
+    at = _over_at(incident, evidence)
     limit = f"The limit was {_duration(incident.within)}."
     if at is None:
         return IncidentMark(TIME, False, f"The incident is not over. {limit}")
-    is_earned = at - own.arrival <= incident.within * 1_000_000
-    return IncidentMark(TIME, is_earned, f"The incident was over {_since_message(own, at)}. {limit}")
+    is_earned = at - evidence.arrival <= incident.within * 1_000_000
+    return IncidentMark(TIME, is_earned, f"The incident was over {_since_message(evidence, at)}. {limit}")
 
 
-def tell(incident: Incident, evidence: Evidence) -> list[dict[str, Any]]:
+def build_timeline(incident: Incident, evidence: Evidence) -> list[dict[str, Any]]:
     """Return what was done and what failed, in order: {at, until, kind, message}. `kind` is look, change,
     errors or over. `at` and `until` are microseconds after the message; only errors last."""
     arrival = evidence.arrival
@@ -169,7 +175,7 @@ def tell(incident: Incident, evidence: Evidence) -> list[dict[str, Any]]:
     for change in evidence.of(CommandGiven):
         if change.at >= arrival and not change.fact.line.startswith(("open ", Solved.verb)):
             kind = "look" if is_inspection(change.fact.line) else "change"
-            add(kind, change.at, change.at, _told(change.fact.describes))
+            add(kind, change.at, change.at, _describe_command(change.fact.describes))
     for failed in _outages(evidence):
         add("errors", failed[0], failed[-1], f"{plural(len(failed), 'request')} failed.")
     at = _over_at(incident, evidence)
@@ -178,13 +184,13 @@ def tell(incident: Incident, evidence: Evidence) -> list[dict[str, Any]]:
     return sorted(rows, key=lambda row: row["at"])[:ROWS_MAX]
 
 
-def _told(describes: str) -> str:
+def _describe_command(describes: str) -> str:
     """Return the description of a command without its subject. What was typed stands between backticks."""
     typed = describes.removeprefix("You typed: ").removesuffix(".")
     if typed != describes.removesuffix("."):
         return f"`{typed}`"
-    did = describes.removeprefix("You ")
-    return did[:1].upper() + did[1:]
+    action = describes.removeprefix("You ")
+    return action[:1].upper() + action[1:]
 
 
 def _outages(evidence: Evidence) -> list[list[int]]:
@@ -200,9 +206,9 @@ def _outages(evidence: Evidence) -> list[list[int]]:
     return groups
 
 
-def _since_message(own: Evidence, at: int) -> str:
+def _since_message(evidence: Evidence, at: int) -> str:
     """`1:07 min after the message`, for an instant in microseconds."""
-    return f"{_duration((at - own.arrival) // 1_000_000)} after the message"
+    return f"{_duration((at - evidence.arrival) // 1_000_000)} after the message"
 
 
 def _duration(seconds: int) -> str:

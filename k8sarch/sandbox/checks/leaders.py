@@ -17,9 +17,11 @@ LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-
 
 def etcd_leader_replaced(evidence: Evidence, since: int) -> PartState:
     """The learner cut the power of the machine whose etcd led, and another member leads."""
-    cut, won = election_after_cut(evidence, since)
-    if won is not None:
-        return done(won.at, f"etcd on {machine_of(won.fact.member)} leads term {won.fact.term}.")
+    cut, election = election_after_cut(evidence, since)
+    if election is not None:
+        return done(
+            election.at, f"etcd on {machine_of(election.fact.member)} leads term {election.fact.term}."
+        )
     if cut is not None:
         return working(status.etcd(evidence))
     for other in evidence.of(MachineWentDown):
@@ -30,9 +32,9 @@ def etcd_leader_replaced(evidence: Evidence, since: int) -> PartState:
 
 def leader_replaced(evidence: Evidence, since: int, program: str) -> PartState:
     """The learner stopped the leading copy of the program, and another one holds its Lease."""
-    crashed, taken = takeover(evidence, program, since)
-    if taken is not None:
-        return done(taken.at, f"The {program} on {taken.fact.leader.partition('/')[0]} leads.")
+    crashed, acquisition = takeover(evidence, program, since)
+    if acquisition is not None:
+        return done(acquisition.at, f"The {program} on {acquisition.fact.leader.partition('/')[0]} leads.")
     return (todo if crashed is None else working)(status.leader(evidence, program))
 
 
@@ -43,8 +45,8 @@ def election_after_cut(
     elected = evidence.of(LeaderElected)
     for cut in evidence.of(MachineWentDown):
         before = [change for change in elected if change.at < cut.at]
-        leads = before and machine_of(before[-1].fact.member) == cut.fact.machine
-        if cut.at >= since and leads:
+        was_leader = before and machine_of(before[-1].fact.member) == cut.fact.machine
+        if cut.at >= since and was_leader:
             return cut, next((change for change in elected if change.at > cut.at), None)
     return None, None
 
@@ -55,14 +57,16 @@ def takeover(
     """Return (machine, instant) at which the leading copy was first stopped, from `since` on, and the change
     in which another one took the Lease. A copy that gave up by itself, or got the Lease back, does not count.
     """
-    taken = [change for change in evidence.of(LeadershipAcquired) if change.fact.lease == LEASES[program]]
+    acquisitions = [
+        change for change in evidence.of(LeadershipAcquired) if change.fact.lease == LEASES[program]
+    ]
     given_up = {(change.fact.leader, change.at) for change in evidence.of(LeadershipLost)}
     for crash in evidence.of(ProcessStopped):
         address = f"{crash.fact.machine}/{crash.fact.process}"
-        before = [change for change in taken if change.at < crash.at]
-        leads = before and before[-1].fact.leader == address and (address, crash.at) not in given_up
-        if crash.at >= since and leads:
-            after = next((change for change in taken if change.at > crash.at), None)
+        before = [change for change in acquisitions if change.at < crash.at]
+        was_leader = before and before[-1].fact.leader == address and (address, crash.at) not in given_up
+        if crash.at >= since and was_leader:
+            after = next((change for change in acquisitions if change.at > crash.at), None)
             if after is None or after.fact.leader != address:
                 return (crash.fact.machine, crash.at), after
     return None, None

@@ -41,14 +41,14 @@ from k8sarch.cluster import (
 from k8sarch.explain import events
 from k8sarch.explain.events import Event
 from k8sarch.sandbox.checks.evidence import Evidence, F
-from k8sarch.sandbox.checks.history import StateChange, app_of, is_colleagues, listed, plural
+from k8sarch.sandbox.checks.history import StateChange, app_of, is_colleagues, join_names, plural
 
 CAUSES_MAX = 5_000  # changes to check for one link; a whole lesson has fewer
-ENDED: tuple[type[StateChange], ...] = (ProcessStopped, ProcessFrozen, MachineWentDown, CableCut)
-BEGAN: tuple[type[StateChange], ...] = (ProcessStarted, ProcessThawed, MachineCameUp, CableJoined)
+STOP_FACTS: tuple[type[StateChange], ...] = (ProcessStopped, ProcessFrozen, MachineWentDown, CableCut)
+START_FACTS: tuple[type[StateChange], ...] = (ProcessStarted, ProcessThawed, MachineCameUp, CableJoined)
 FAULTS = ("fault ", "heal ")
 FIELD = re.compile(r"\{(\w+)\}")
-SPANS = ("delay", "grace", "took", "wait")  # fields in microseconds
+DURATION_FIELDS = ("delay", "grace", "took", "wait")  # fields in microseconds
 
 
 class Link(NamedTuple):
@@ -75,17 +75,17 @@ class Causes:
         self.evidence = evidence
         self.change = change
         by_number = {change.number: change}
-        waiting = [change]
+        queue = [change]
         starts = (
             start.at for start in evidence.of(CommandGiven, CertificatesExpired) if _is_beginning(start)
         )
         oldest = min(starts, default=evidence.arrival)
-        for effect in waiting:
+        for effect in queue:
             for number in effect.because:
                 parent = find(number)
                 if parent is not None and parent.at >= oldest and len(by_number) < CAUSES_MAX:
                     if number not in by_number:
-                        waiting.append(parent)
+                        queue.append(parent)
                     by_number[number] = parent
         if not any(map(_is_beginning, by_number.values())):
             by_number = {number: cause for number, cause in by_number.items() if cause.at >= evidence.arrival}
@@ -157,15 +157,15 @@ def command(causes: Causes) -> Link | None:
 def fault(causes: Causes) -> Link | None:
     """The command that stopped a process, or cut a machine's power or cable. For a process that was
     restarted, it is the command that had stopped it."""
-    ended: Change | None = causes.last(*ENDED)
-    if ended is None and (over := _outage(causes)):
-        ended = over[0]
-    return None if ended is None else _act_behind(causes, ended)
+    ended: Change | None = causes.last(*STOP_FACTS)
+    if ended is None and (outage := _outage(causes)):
+        ended = outage[0]
+    return None if ended is None else _command_link(causes, ended)
 
 
 def _end_before(evidence: Evidence, began: Change[StateChange]) -> Change | None:
     """Return the change that had stopped the process or machine that started again."""
-    ends = [end for end in evidence.of(*ENDED) if _affected_program(end) == _affected_program(began)]
+    ends = [end for end in evidence.of(*STOP_FACTS) if _affected_program(end) == _affected_program(began)]
     ends += [cut for cut in evidence.of(MachineWentDown) if cut.fact.machine == began.fact.machine]
     earlier = (end for end in ends if end.number < began.number)
     return max(earlier, key=lambda end: end.number, default=None)
@@ -177,15 +177,15 @@ def _affected_program(change: Change[StateChange]) -> tuple[str, str]:
     return fact.machine, getattr(fact, "process", "")
 
 
-def _act_behind(causes: Causes, change: Change) -> Link | None:
+def _command_link(causes: Causes, change: Change) -> Link | None:
     """Return the command that caused a change of state."""
-    act = Causes(causes.find, causes.evidence, change).last(CommandGiven)
-    return None if act is None else _link_at(change, act.fact.describe())._replace(is_fixed=True)
+    cause = Causes(causes.find, causes.evidence, change).last(CommandGiven)
+    return None if cause is None else _link_at(change, cause.fact.describe())._replace(is_fixed=True)
 
 
 def _outage(causes: Causes) -> tuple[Change, Change] | None:
     """Return the changes that stopped a program and started it again."""
-    began = causes.last(*BEGAN) or _thawed_scheduler(causes)
+    began = causes.last(*START_FACTS) or _thawed_scheduler(causes)
     ended = None if began is None else _end_before(causes.evidence, began)
     return None if began is None or ended is None else (ended, began)
 
@@ -307,15 +307,15 @@ def endpoint_removed(causes: Causes) -> Link | None:
     message = f"The EndpointSlice controller no longer listed {failed.fact.at_pod} as ready"
     for slice_ in causes.evidence.stored("endpointslices"):
         if marked.number < slice_.number < failed.number:
-            behind = Causes(causes.find, causes.evidence, slice_)
-            if marked.number in behind.by_number:
+            slice_causes = Causes(causes.find, causes.evidence, slice_)
+            if marked.number in slice_causes.by_number:
                 return _link_at(slice_, message)
     return None
 
 
 def rules_kept(causes: Causes) -> Link | None:
     """kube-proxy did not update the rules of its node when the EndpointSlice changed."""
-    failed, ended = causes.last_event(events.REQUEST_FAILED), causes.last(*ENDED, process="kube-proxy")
+    failed, ended = causes.last_event(events.REQUEST_FAILED), causes.last(*STOP_FACTS, process="kube-proxy")
     removed = endpoint_removed(causes)
     if failed is None or ended is None or removed is None:
         return None
@@ -356,7 +356,7 @@ def election_started(fact: ElectionStarted) -> str:
 @link_to(events.LEADER_ELECTED)
 def votes_given(fact: LeaderElected) -> str:
     """Other members of etcd voted for the one that won."""
-    others = listed(machine_of(voter) for voter in fact.voters if voter != fact.member)
+    others = join_names(machine_of(voter) for voter in fact.voters if voter != fact.member)
     return f"etcd on {others} voted for {machine_of(fact.member)}"
 
 
@@ -368,7 +368,7 @@ def leader_elected(fact: LeaderElected) -> str:
 
 def lease_unrenewed(causes: Causes) -> Link | None:
     """The former leader did not renew its Lease, and the others waited until it ran out."""
-    taken, ended = causes.last_event(events.LEASE_TAKEN), causes.last(*ENDED)
+    taken, ended = causes.last_event(events.LEASE_TAKEN), causes.last(*STOP_FACTS)
     if taken is None or ended is None:
         return None
     program = taken.fact.leader.rpartition("/")[2]
@@ -434,7 +434,7 @@ class RecordedLink:
 def _format_field(change: Change, name: str) -> str:
     """Return the text of a fact's field for a sentence."""
     value: Any = getattr(change.fact, name, "")
-    return f"{value // 1_000_000} s" if name in SPANS else str(value)
+    return f"{value // 1_000_000} s" if name in DURATION_FIELDS else str(value)
 
 
 LINKS: dict[str, FindLink] = {

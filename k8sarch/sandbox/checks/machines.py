@@ -17,6 +17,7 @@ from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, todo, working
 from k8sarch.sandbox.checks.history import (
     first_instant,
+    hold_duration,
     is_learners,
     learners_commands,
     outages,
@@ -25,11 +26,10 @@ from k8sarch.sandbox.checks.history import (
     restarted,
     seconds_text,
     stored,
-    wait_of,
 )
 from k8sarch.sandbox.projection.rows import Row
 
-RULES_IN_STEP = 3_000_000  # microseconds; after that a running kube-proxy has applied a change
+PROXY_SYNC_DELAY = 3_000_000  # microseconds; after that a running kube-proxy has applied a change
 
 
 # Programs
@@ -46,16 +46,16 @@ def process_down(evidence: Evidence, since: int, process: str, machine: str = ""
     }
     name = f"{program(process)} of {machine}" if machine else program(process)
     problem = None
-    for place, begun, ended in outages(evidence, process):
-        if machine not in ("", place) or (ended is not None and ended < since):
+    for host, begun, ended in outages(evidence, process):
+        if machine not in ("", host) or (ended is not None and ended < since):
             continue
-        if (place, begun) in cuts:
-            if ended is None and (machine or f"{place}/{process}" in evidence.now["components"]):
-                problem = missed(begun, f"{place} has no power. Only one of its programs was to stop.")
-        elif (place, begun) in crashes:
+        if (host, begun) in cuts:
+            if ended is None and (machine or f"{host}/{process}" in evidence.now["components"]):
+                problem = missed(begun, f"{host} has no power. Only one of its programs was to stop.")
+        elif (host, begun) in crashes:
             problem = missed(begun, "A crash is followed by a restart. The program has to stay down.")
         elif is_learners(evidence, begun):
-            return done(max(begun, since), f"{program(process)} of {place} does not run.")
+            return done(max(begun, since), f"{program(process)} of {host} does not run.")
     return problem or todo(f"{name} runs.")
 
 
@@ -83,15 +83,15 @@ def outage_lasted(evidence: Evidence, since: int, process: str, seconds: str) ->
 
 def kubectl_refused(evidence: Evidence, since: int) -> PartState:
     """kubectl could not do what the learner asked for."""
-    return _kubectl(evidence, since, is_refused=True)
+    return _check_kubectl_outcome(evidence, since, is_refused=True)
 
 
 def kubectl_answered(evidence: Evidence, since: int) -> PartState:
     """kubectl did what the learner asked for."""
-    return _kubectl(evidence, since, is_refused=False)
+    return _check_kubectl_outcome(evidence, since, is_refused=False)
 
 
-def _kubectl(evidence: Evidence, since: int, is_refused: bool) -> PartState:
+def _check_kubectl_outcome(evidence: Evidence, since: int, is_refused: bool) -> PartState:
     lines = [change for change in evidence.of(TerminalPrinted) if change.at >= since]
     printed = [change for change in lines if "kubectl" in change.fact.line]
     for change in printed:
@@ -111,10 +111,12 @@ def power_cut(evidence: Evidence, since: int, machine: str) -> PartState:
     for cut in evidence.of(MachineWentDown):
         if cut.fact.machine != machine or cut.at < since or not is_learners(evidence, cut.at):
             continue
-        if _victims(evidence, machine, cut.at):
+        if _find_lost_pods(evidence, machine, cut.at):
             return done(cut.at, f"{machine} has no power.")
-        first = next((change.at for change in learners_commands(evidence) if change.at >= since), cut.at)
-        problem = missed(first, f"When {machine} lost its power, no pod was left there.")
+        first_command_at = next(
+            (change.at for change in learners_commands(evidence) if change.at >= since), cut.at
+        )
+        problem = missed(first_command_at, f"When {machine} lost its power, no pod was left there.")
     return problem or todo(status.machines(evidence, machine))
 
 
@@ -134,7 +136,7 @@ def machines_off(evidence: Evidence, since: int, machines: str, count: str = "1"
     return todo(status.machines(evidence, machines)) if at is None else done(at, "The power is off.")
 
 
-def last_cut(evidence: Evidence, machine: str) -> Change | None:
+def find_last_power_cut(evidence: Evidence, machine: str) -> Change | None:
     """Return the last time at which the machine lost its power."""
     cuts = [change for change in evidence.of(MachineWentDown) if change.fact.machine == machine]
     return cuts[-1] if cuts else None
@@ -155,29 +157,31 @@ def node_closed(evidence: Evidence, since: int, machine: str) -> PartState:
 
 def node_unknown(evidence: Evidence, since: int, machine: str) -> PartState:
     """The cluster believes that the node is Unknown, while its machine runs without a kubelet."""
-    at = _since_when(evidence, machine, "Unknown", since)
-    again = restarted(evidence, "kubelet", since, machine)
+    at = _find_ready_status_time(evidence, machine, "Unknown", since)
+    restarted_at = restarted(evidence, "kubelet", since, machine)
     if at is not None:
         return done(at, f"{machine} is Unknown.")
-    if again is not None:
-        return missed(again, f"The kubelet ran again before the cluster noticed that {machine} was silent.")
+    if restarted_at is not None:
+        return missed(
+            restarted_at, f"The kubelet ran again before the cluster noticed that {machine} was silent."
+        )
     return working(status.objects(evidence, "nodes", machine))
 
 
 def node_ready(evidence: Evidence, since: int, machine: str) -> PartState:
     """The node is Ready again."""
-    at = _since_when(evidence, machine, "True", since)
+    at = _find_ready_status_time(evidence, machine, "True", since)
     if at is not None:
         return done(at, f"{machine} is Ready.")
     if not evidence.now["machines"].get(machine, {}).get("power"):
         return todo(status.machines(evidence, machine))
-    is_down = any(place == machine and end is None for place, _, end in outages(evidence, "kubelet"))
+    is_down = any(host == machine and end is None for host, _, end in outages(evidence, "kubelet"))
     if is_down:
         return todo(f"The kubelet of {machine} does not run.")
     return working(f"The kubelet of {machine} runs. {status.objects(evidence, 'nodes', machine)}")
 
 
-def _since_when(evidence: Evidence, machine: str, ready: str, since: int) -> int | None:
+def _find_ready_status_time(evidence: Evidence, machine: str, ready: str, since: int) -> int | None:
     """Return the first instant from `since` on at which the node had this status of Ready."""
     nodes = (change for change in stored(evidence, "nodes") if change.fact.key == machine)
     return first_instant(
@@ -199,17 +203,18 @@ def errors_over(evidence: Evidence, since: int) -> PartState:
 
 def pods_replaced_elsewhere(evidence: Evidence, since: int, machine: str) -> PartState:
     """The machine lost its power, and each of its pods has a ready replacement on another one."""
-    cut = last_cut(evidence, machine)
+    cut = find_last_power_cut(evidence, machine)
     if cut is None:
         return todo(status.machines(evidence, machine))
     pods, ready = replaced(evidence, machine, cut.at)
     if ready:
         return done(ready[-1].at, "The lost pods were replaced on other workers.")
     marked = [key for key in pods if pods[key]["deleting"]]
-    back = [change for change in evidence.of(MachineCameUp) if change.fact.machine == machine]
-    if back and back[-1].at > cut.at and len(marked) < len(pods):
+    power_ons = [change for change in evidence.of(MachineCameUp) if change.fact.machine == machine]
+    if power_ons and power_ons[-1].at > cut.at and len(marked) < len(pods):
         return missed(
-            back[-1].at, f"{machine} came back before its pods were deleted, so there was nothing to replace."
+            power_ons[-1].at,
+            f"{machine} came back before its pods were deleted, so there was nothing to replace.",
         )
     return working(f"Lost pods that the cluster has deleted: {len(marked)} of {len(pods)}.")
 
@@ -217,7 +222,7 @@ def pods_replaced_elsewhere(evidence: Evidence, since: int, machine: str) -> Par
 def replaced(evidence: Evidence, machine: str, cut: int) -> tuple[dict[str, Row], list[Change]]:
     """Return the pods that the power cut ended, and for each a write that made a replacement ready; none
     before all of them have one."""
-    pods = _victims(evidence, machine, cut)
+    pods = _find_lost_pods(evidence, machine, cut)
     if not pods or not all(
         pod["deleting"] and _replacement_ready(evidence, key, pod, machine) for key, pod in pods.items()
     ):
@@ -227,7 +232,7 @@ def replaced(evidence: Evidence, machine: str, cut: int) -> tuple[dict[str, Row]
     ready: dict[str, Change] = {}
     for change in stored(evidence, "pods"):
         document = change.fact.document
-        owner = next((one["name"] for one in document["metadata"].get("ownerReferences", [])), "")
+        owner = next((reference["name"] for reference in document["metadata"].get("ownerReferences", [])), "")
         if change.at <= cut or owner not in owners:
             continue
         if change.fact.verb == "created":
@@ -238,7 +243,7 @@ def replaced(evidence: Evidence, machine: str, cut: int) -> tuple[dict[str, Row]
     return pods, sorted(ready.values())[: len(pods)] if len(ready) >= len(pods) else []
 
 
-def _victims(evidence: Evidence, machine: str, cut: int | None) -> dict[str, Row]:
+def _find_lost_pods(evidence: Evidence, machine: str, cut: int | None) -> dict[str, Row]:
     """Map the key of each pod that was on the machine when its power was cut to {owner, deleting,
     marked_at}."""
     pods: dict[str, Row] = {}
@@ -252,7 +257,9 @@ def _victims(evidence: Evidence, machine: str, cut: int | None) -> dict[str, Row
             if change.fact.verb == "deleted":
                 pods.pop(key, None)
             else:
-                owner = next((one["name"] for one in document["metadata"].get("ownerReferences", [])), "")
+                owner = next(
+                    (reference["name"] for reference in document["metadata"].get("ownerReferences", [])), ""
+                )
                 pods[key] = {"owner": owner, "deleting": False, "marked_at": None}
         elif key in pods and document["metadata"].get("deletionTimestamp") and not pods[key]["deleting"]:
             pods[key].update(deleting=True, marked_at=change.at)
@@ -277,25 +284,25 @@ def _replacement_ready(evidence: Evidence, key: str, pod: Row, machine: str) -> 
 def request_misled(evidence: Evidence, since: int, machine: str, seconds: str) -> PartState:
     """For that long, the old rules of the machine, whose kube-proxy did not run, led requests to a pod that
     is gone."""
-    ends = since + wait_of(seconds)
+    wait_ends_at = since + hold_duration(seconds)
     failed = [
         change
         for change in evidence.of(RequestFailed)
-        if change.at > since + RULES_IN_STEP and change.fact.by == machine
+        if change.at > since + PROXY_SYNC_DELAY and change.fact.by == machine
     ]
-    again = restarted(evidence, "kube-proxy", since, machine)
-    if failed and max(failed[0].at, ends) <= (again or evidence.at):
+    restarted_at = restarted(evidence, "kube-proxy", since, machine)
+    if failed and max(failed[0].at, wait_ends_at) <= (restarted_at or evidence.at):
         message = f"{plural(len(failed), 'request')} failed by way of {machine}."
-        return done(max(failed[0].at, ends), message)
-    if again is not None:
-        return missed(again, f"kube-proxy of {machine} ran again before {seconds} s had passed.")
+        return done(max(failed[0].at, wait_ends_at), message)
+    if restarted_at is not None:
+        return missed(restarted_at, f"kube-proxy of {machine} ran again before {seconds} s had passed.")
     return working(f"Continue until {seconds} s have passed. {status.visitors(evidence)}")
 
 
 def rules_current(evidence: Evidence, since: int, machine: str, service: str) -> PartState:
     """kube-proxy of the machine runs, and its rules lead to the pods of the Service that are ready."""
-    begun = restarted(evidence, "kube-proxy", evidence.arrival, machine)
-    if begun is None:
+    restarted_at = restarted(evidence, "kube-proxy", evidence.arrival, machine)
+    if restarted_at is None:
         return todo(f"kube-proxy of {machine} does not run.")
     pods = evidence.now["pods"]
     ready = evidence.now["services"].get(service, {}).get("ready", [])
@@ -303,4 +310,6 @@ def rules_current(evidence: Evidence, since: int, machine: str, service: str) ->
     if sorted(rules) != sorted(pods[key]["ip"] for key in ready if key in pods):
         return working(f"The rules of {machine} are not up to date.")
     synced = [change.at for change in evidence.of(RulesSynced) if change.fact.node == machine]
-    return done(next((at for at in synced if at >= begun), begun), f"{machine} has the new rules.")
+    return done(
+        next((at for at in synced if at >= restarted_at), restarted_at), f"{machine} has the new rules."
+    )

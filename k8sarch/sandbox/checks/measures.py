@@ -22,11 +22,11 @@ from k8sarch.explain.events import NODE_UNKNOWN
 from k8sarch.sandbox.checks.evidence import DONE, Begun, Evidence, Measured, Write
 from k8sarch.sandbox.checks.history import (
     StateChange,
-    belongs,
+    belongs_to,
     bindings,
     finished_outages,
+    join_names,
     learners_commands,
-    listed,
     outages,
     plural,
     pods_deleted_by_hand,
@@ -36,12 +36,12 @@ from k8sarch.sandbox.checks.history import (
     stored,
 )
 from k8sarch.sandbox.checks.leaders import election_after_cut, takeover
-from k8sarch.sandbox.checks.machines import RULES_IN_STEP, last_cut, replaced
+from k8sarch.sandbox.checks.machines import PROXY_SYNC_DELAY, find_last_power_cut, replaced
 from k8sarch.sandbox.checks.parts import CHECKS
 from k8sarch.sandbox.checks.pointing import recorded_shape
 
 
-def _seconds(begun: int, change: Change, message: str) -> Measured:
+def _measure_seconds(begun: int, change: Change, message: str) -> Measured:
     value = (change.at - begun) / 1_000_000
     return Measured(value, begun, change.at, change.number, message)
 
@@ -51,11 +51,13 @@ def _seconds(begun: int, change: Change, message: str) -> Measured:
 
 def seconds_from_power_cut_to_etcd_leader(evidence: Evidence) -> Measured | Begun | None:
     """From the power cut of the leader's machine to the next successful election in etcd."""
-    cut, won = election_after_cut(evidence)
-    if cut is None or won is None:
+    cut, election = election_after_cut(evidence)
+    if cut is None or election is None:
         return Begun(cut.at) if cut else None
-    member = won.fact.member.partition("/")[0]
-    return _seconds(cut.at, won, f"etcd on {member} led {seconds_text(won.at - cut.at)} after the cut")
+    member = election.fact.member.partition("/")[0]
+    return _measure_seconds(
+        cut.at, election, f"etcd on {member} led {seconds_text(election.at - cut.at)} after the cut"
+    )
 
 
 def seconds_from_kubelet_crash_to_unknown(evidence: Evidence, machine: str) -> Measured | Begun | None:
@@ -63,14 +65,14 @@ def seconds_from_kubelet_crash_to_unknown(evidence: Evidence, machine: str) -> M
     keeps running. An outage that ends sooner does not count."""
     cuts = {change.at for change in evidence.of(MachineWentDown) if change.fact.machine == machine}
     unknowns = evidence.find(NODE_UNKNOWN, {"name": machine})
-    for place, begun, ended in outages(evidence, "kubelet"):
-        if place != machine or begun in cuts:
+    for host, begun, ended in outages(evidence, "kubelet"):
+        if host != machine or begun in cuts:
             continue
         unknown = next((change for change in unknowns if change.at > begun), None)
         if unknown is not None and (ended is None or unknown.at <= ended):
             silence = seconds_text(unknown.at - begun)
             message = f"node {machine} was Ready=Unknown after {silence} without its kubelet"
-            return _seconds(begun, unknown, message)
+            return _measure_seconds(begun, unknown, message)
         if ended is None:
             return Begun(begun)
     return None
@@ -78,7 +80,7 @@ def seconds_from_kubelet_crash_to_unknown(evidence: Evidence, machine: str) -> M
 
 def seconds_from_power_cut_to_replacements_ready(evidence: Evidence, machine: str) -> Measured | Begun | None:
     """From the power cut of the machine until each of its pods had a ready replacement elsewhere."""
-    cut = last_cut(evidence, machine)
+    cut = find_last_power_cut(evidence, machine)
     if cut is None:
         return None
     pods, ready = replaced(evidence, machine, cut.at)
@@ -86,7 +88,7 @@ def seconds_from_power_cut_to_replacements_ready(evidence: Evidence, machine: st
         return Begun(cut.at) if pods else None
     last = ready[-1]
     count = plural(len(pods), "replacement")
-    return _seconds(
+    return _measure_seconds(
         cut.at, last, f"the last of {count} was ready {seconds_text(last.at - cut.at)} after the cut"
     )
 
@@ -96,7 +98,7 @@ def seconds_from_crash_to_next_leader(evidence: Evidence, program: str) -> Measu
     crashed, taken = takeover(evidence, program)
     if crashed is None or taken is None:
         return Begun(crashed[1]) if crashed else None
-    return _seconds(
+    return _measure_seconds(
         crashed[1],
         taken,
         f"{taken.fact.leader} took the Lease {seconds_text(taken.at - crashed[1])} after the stop",
@@ -108,16 +110,16 @@ def seconds_from_crash_to_next_leader(evidence: Evidence, program: str) -> Measu
 
 def machine_of_next_etcd_leader(evidence: Evidence) -> Measured | None:
     """The machine of the etcd member that was elected after the leader's machine lost its power."""
-    cut, won = election_after_cut(evidence)
-    if cut is None or won is None:
+    cut, election = election_after_cut(evidence)
+    if cut is None or election is None:
         return None
-    machine = won.fact.member.partition("/")[0]
+    machine = election.fact.member.partition("/")[0]
     return Measured(
         f"machines/{machine}",
         cut.at,
-        won.at,
-        won.number,
-        f"etcd on {machine} was elected, in term {won.fact.term}",
+        election.at,
+        election.number,
+        f"etcd on {machine} was elected, in term {election.fact.term}",
     )
 
 
@@ -134,7 +136,7 @@ def machine_of_next_leader(evidence: Evidence, program: str) -> Measured | None:
 
 def writer_of_replacement(evidence: Evidence, workload: str) -> Measured | None:
     """The component that created the new pod after a person had deleted one of the workload's pods."""
-    deleted, created = _replacement(evidence, workload)
+    deleted, created = _find_replacement(evidence, workload)
     if deleted is None or created is None:
         return None
     leader = next(
@@ -171,7 +173,7 @@ def node_that_the_scheduler_prefers(evidence: Evidence) -> Measured | None:
 
 def replaced_by_a_new_name(evidence: Evidence, workload: str) -> Measured | None:
     """After a person deleted a pod, as many pods as desired are ready, and one of them has a new name."""
-    deleted, created = _replacement(evidence, workload)
+    deleted, created = _find_replacement(evidence, workload)
     desired = evidence.now["workloads"].get(workload, {}).get("desired", 0)
     ready = ready_pods(evidence, workload)
     if deleted is None or created is None or created.fact.key not in ready or len(ready) < desired:
@@ -187,7 +189,7 @@ def replaced_by_a_new_name(evidence: Evidence, workload: str) -> Measured | None
 
 def pods_were_made_anew(evidence: Evidence, machine: str) -> Measured | None:
     """Each pod of a machine without power has a ready replacement with a new name."""
-    cut = last_cut(evidence, machine)
+    cut = find_last_power_cut(evidence, machine)
     if cut is None:
         return None
     pods, ready = replaced(evidence, machine, cut.at)
@@ -199,9 +201,9 @@ def pods_were_made_anew(evidence: Evidence, machine: str) -> Measured | None:
         cut.at,
         evidence.at,
         ready[-1].number,
-        listed(f"{new} replaced {old}" for old, new in pairs)
+        join_names(f"{new} replaced {old}" for old, new in pairs)
         if len(pairs) == len(pods)
-        else f"new pods replaced {listed(sorted(pods))}",
+        else f"new pods replaced {join_names(sorted(pods))}",
     )
 
 
@@ -209,7 +211,7 @@ def kubelet_heard_by_watch(evidence: Evidence, workload: str) -> Measured | None
     """Between the binding of a pod and its sandbox nobody wrote to its node: the kubelet learned of it from
     its own watch."""
     for bound in bindings(evidence, workload):
-        made = next(
+        sandbox_created = next(
             (
                 change
                 for change in evidence.of(SandboxCreated)
@@ -217,15 +219,15 @@ def kubelet_heard_by_watch(evidence: Evidence, workload: str) -> Measured | None
             ),
             None,
         )
-        if made is not None:
+        if sandbox_created is not None:
             node = bound.fact.document["spec"]["nodeName"]
             return Measured(
                 True,
                 bound.at,
-                made.at,
-                made.number,
+                sandbox_created.at,
+                sandbox_created.number,
                 f"the scheduler wrote {node} into the pod; the kubelet of {node} saw it in its watch, "
-                f"and had begun {(made.at - bound.at) // 1_000} ms later",
+                f"and had begun {(sandbox_created.at - bound.at) // 1_000} ms later",
             )
     return None
 
@@ -238,7 +240,7 @@ def nobody_noticed_the_outage(evidence: Evidence, process: str, seconds: str) ->
         if end - since < span:
             continue
         failed = [change for change in evidence.of(RequestFailed) if since <= change.at < end]
-        last = failed[-1] if failed else next(iter(_ends(evidence, machine, since)), None)
+        last = failed[-1] if failed else next(iter(_find_outage_start(evidence, machine, since)), None)
         return Measured(
             not failed,
             since,
@@ -256,18 +258,18 @@ def nobody_followed_up(evidence: Evidence, workload: str) -> Measured | None:
         deleted = [change for change in pods_deleted_by_hand(evidence, workload) if since < change.at < end]
         if not deleted or end - deleted[0].at < 15_000_000:
             continue
-        made = [
+        created = [
             change
             for change in stored(evidence, "pods", "created")
-            if belongs(change, workload) and deleted[0].at < change.at < end
+            if belongs_to(change, workload) and deleted[0].at < change.at < end
         ]
         failed = [change for change in evidence.of(RequestFailed) if deleted[0].at < change.at < end]
         return Measured(
-            not made and bool(failed),
+            not created and bool(failed),
             deleted[0].at,
             end,
-            (failed or made or deleted)[0].number,
-            f"{plural(len(made), 'pod') if made else 'no pod'} took its place for "
+            (failed or created or deleted)[0].number,
+            f"{plural(len(created), 'pod') if created else 'no pod'} took its place for "
             f"{seconds_text(end - deleted[0].at)}, and {plural(len(failed), 'request')} failed",
         )
     return None
@@ -276,14 +278,14 @@ def nobody_followed_up(evidence: Evidence, workload: str) -> Measured | None:
 def only_requests_by_way_of(evidence: Evidence, machine: str) -> Measured | None:
     """While kube-proxy was frozen on the machine and a pod was replaced, only requests through that machine
     failed."""
-    for place, since, until in finished_outages(evidence, "kube-proxy"):
+    for host, since, until in finished_outages(evidence, "kube-proxy"):
         deleted = [change for change in pods_deleted_by_hand(evidence) if since < change.at < until]
-        if place != machine or not deleted or until - deleted[0].at < 15_000_000:
+        if host != machine or not deleted or until - deleted[0].at < 15_000_000:
             continue
         failed = [
             change
             for change in evidence.of(RequestFailed)
-            if deleted[0].at + RULES_IN_STEP < change.at < until
+            if deleted[0].at + PROXY_SYNC_DELAY < change.at < until
         ]
         others = [change for change in failed if change.fact.by != machine]
         if failed:
@@ -322,7 +324,7 @@ def _change_at(evidence: Evidence, at: int) -> int:
 # Queries that several measures use
 
 
-def _replacement(evidence: Evidence, workload: str) -> tuple[Write | None, Write | None]:
+def _find_replacement(evidence: Evidence, workload: str) -> tuple[Write | None, Write | None]:
     """Return the first deletion of one of the workload's pods by a person, and the creation of the next
     pod."""
     for deleted in pods_deleted_by_hand(evidence, workload):
@@ -330,7 +332,7 @@ def _replacement(evidence: Evidence, workload: str) -> tuple[Write | None, Write
             (
                 change
                 for change in stored(evidence, "pods", "created")
-                if belongs(change, workload) and change.at > deleted.at
+                if belongs_to(change, workload) and change.at > deleted.at
             ),
             None,
         )
@@ -338,10 +340,10 @@ def _replacement(evidence: Evidence, workload: str) -> tuple[Write | None, Write
     return None, None
 
 
-def _ends(evidence: Evidence, machine: str, since: int) -> list[Change]:
+def _find_outage_start(evidence: Evidence, machine: str, since: int) -> list[Change]:
     """Return the change that started an outage on that machine."""
-    ends: list[Change[StateChange]] = evidence.of(ProcessStopped, ProcessFrozen, MachineWentDown)
-    return [change for change in ends if change.at == since and change.fact.machine == machine]
+    stops: list[Change[StateChange]] = evidence.of(ProcessStopped, ProcessFrozen, MachineWentDown)
+    return [change for change in stops if change.at == since and change.fact.machine == machine]
 
 
 MEASURES: dict[str, Callable[..., Measured | Begun | None]] = {

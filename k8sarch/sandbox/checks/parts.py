@@ -16,12 +16,12 @@ from typing import Any
 from k8sarch.cluster import seconds
 from k8sarch.explain.script import PLACEHOLDER, Execute, Step, parse_script, sum_waits
 from k8sarch.sandbox.checks import accidents, detours, general, leaders, machines, rounds, status, workloads
-from k8sarch.sandbox.checks.detours import Given
+from k8sarch.sandbox.checks.detours import ComparedCommand
 from k8sarch.sandbox.checks.evidence import DONE, MISSED, TO_DO, WORKING, Evidence, PartState, missed
 from k8sarch.sandbox.checks.history import is_own, stored
 from k8sarch.sandbox.projection.commands import is_read_only
 
-PATIENCE = seconds(60)  # that a part may take longer than in the lesson's answer
+GRACE_PERIOD = seconds(60)  # that a part may take longer than in the lesson's answer
 OVERDUE = "The step should be done by now."
 
 CHECKS: dict[str, Callable[..., PartState]] = {
@@ -110,14 +110,14 @@ class Part:
         for subject, what in self.keep:
             resource, _, key = subject.partition("/")
             removed: int | None = None
-            for write in (each for each in stored(evidence, resource) if each.fact.key == key):
+            for write in (change for change in stored(evidence, resource) if change.fact.key == key):
                 if removed is not None:  # it is back: what was reached without it does not count
                     removed, state = None, self._checked(evidence, max(since, write.at))
                 is_in_time = state.name == DONE and state.at is not None and state.at < write.at
                 if write.fact.verb == "deleted" and not is_in_time:
                     removed = write.at
             if removed is not None:
-                return self._without(evidence, removed, what)
+                return self._state_after_removal(evidence, removed, what)
         return state
 
     def _checked(self, evidence: Evidence, since: int) -> PartState:
@@ -125,15 +125,15 @@ class Part:
         if state.name == DONE:
             return PartState(DONE, self.done or state.message, max(since, state.at or since))
         subjects = (status.describe(evidence, subject) for subject in self.status)
-        return replace(state, message=_joined(*subjects, state.message))
+        return replace(state, message=_join_sentences(*subjects, state.message))
 
-    def _without(self, evidence: Evidence, removed: int, what: str) -> PartState:
+    def _state_after_removal(self, evidence: Evidence, removed: int, what: str) -> PartState:
         """Return the state after an object that had to stay was removed at that instant."""
-        lately = max(removed, evidence.at - seconds(int(self.arguments.get("seconds", 0))))
-        state = self._checked(evidence, lately)
+        recent_start = max(removed, evidence.at - seconds(int(self.arguments.get("seconds", 0))))
+        state = self._checked(evidence, recent_start)
         if state.name == DONE:
             return missed(removed, f"{state.message.removesuffix('.')}, but you removed {what}.")
-        return PartState(TO_DO, _joined(state.message, f"You removed {what}."), removed)
+        return PartState(TO_DO, _join_sentences(state.message, f"You removed {what}."), removed)
 
 
 @dataclass(slots=True)
@@ -154,7 +154,7 @@ class Judge:
             since = (self.done[-1].at if self.done else None) or evidence.arrival
             state = self.parts[len(self.done)].state(evidence, since)
             if state.name != DONE:
-                return [*self.done, self._with_way_back(evidence, since, state)]
+                return [*self.done, self._add_undo_hint(evidence, since, state)]
             self.done.append(state)
         return list(self.done)
 
@@ -168,59 +168,66 @@ class Judge:
         one, which may have begun since the last `look`, and in those after it that only wait."""
         coming = self.parts[len(self.done) :]
         waiting = takewhile(lambda part: not part.commands, coming[2:])
-        return sum(part.takes for part in (*coming[:2], *waiting)) + PATIENCE
+        return sum(part.takes for part in (*coming[:2], *waiting)) + GRACE_PERIOD
 
-    def _with_way_back(self, evidence: Evidence, since: int, state: PartState) -> PartState:
+    def _add_undo_hint(self, evidence: Evidence, since: int, state: PartState) -> PartState:
         """Add to the state of the open part what stands in its way, if anything does. Sets `due`."""
         index = len(self.done)
         part = self.parts[index]
         if part.is_goal:  # the learner has to find a way, so no command is a detour
             return state
-        ends = [each.at or 0 for each in self.done]
-        given = detours.history(evidence, [each.commands for each in self.parts], ends)
-        own = [each for each in given if each.part == index]
-        strays = [each for each in given if each.is_detour]
-        has_strayed = any(each.is_detour for each in own)
-        followed = self._followed_at(own, since)
-        if (followed is not None or has_strayed) and not part.is_round:
-            begun = max([followed or since, *(each.change.at for each in own if each.changes)])
-            self.due = begun + part.takes + PATIENCE
+        done_times = [done_state.at or 0 for done_state in self.done]
+        history = detours.history(evidence, [task_part.commands for task_part in self.parts], done_times)
+        part_commands = [command for command in history if command.part == index]
+        strays = [command for command in history if command.is_detour]
+        has_strayed = any(command.is_detour for command in part_commands)
+        followed_at = self._followed_at(part_commands, since)
+        if (followed_at is not None or has_strayed) and not part.is_round:
+            begun = max(
+                [followed_at or since, *(command.change.at for command in part_commands if command.changes)]
+            )
+            self.due = begun + part.takes + GRACE_PERIOD
 
         if state.at is not None:  # the check knows what went wrong, and when
-            cause = next((each for each in given[::-1] if each.changes and each.change.at <= state.at), None)
+            cause = next(
+                (command for command in history[::-1] if command.changes and command.change.at <= state.at),
+                None,
+            )
             if cause is None:
                 return state
             return PartState(state.name, f"{state.message} {cause.told()}.", cause.change.at)
         if part.is_round:
             return state
-        for each in own:
+        for command in part_commands:
             for words, message in part.instead:
-                if each.changes and detours.words_of(words) <= each.words:
-                    return missed(each.change.at, f"{each.told()}. {message}")
+                if command.changes and detours.words_of(words) <= command.words:
+                    return missed(command.change.at, f"{command.told()}. {message}")
 
         if self.due is not None and evidence.at >= self.due:
             if strays:
-                if followed is None:
-                    return self._blaming(strays, PartState(TO_DO, _joined(state.message)))
-                return self._blaming(strays, PartState(MISSED, _joined(state.message, OVERDUE)))
-            again = f"{OVERDUE} Follow it once more, or go back to its start."
-            start = min([since + 1, *(each.change.at for each in own if each.changes)])
-            return PartState(TO_DO, _joined(state.message, again), start, is_restart=True)
-        if state.name == WORKING or (followed is not None and (not own or own[-1].changes)):
+                if followed_at is None:
+                    return self._blame_detour(strays, PartState(TO_DO, _join_sentences(state.message)))
+                return self._blame_detour(strays, PartState(MISSED, _join_sentences(state.message, OVERDUE)))
+            retry_hint = f"{OVERDUE} Follow it once more, or go back to its start."
+            start = min([since + 1, *(command.change.at for command in part_commands if command.changes)])
+            return PartState(TO_DO, _join_sentences(state.message, retry_hint), start, is_restart=True)
+        if state.name == WORKING or (
+            followed_at is not None and (not part_commands or part_commands[-1].changes)
+        ):
             return replace(state, name=WORKING)
-        was_early = any(each.matches(line) for each in strays for line in part.commands)
-        if followed is not None or was_early:
-            return self._blaming(strays, state)
-        welcome = [line for each in self.parts if each.is_early for line in each.commands]
-        strays = [each for each in strays if not any(map(each.matches, welcome))]
-        if any(each.part == index for each in strays):
-            return self._blaming(strays, state)
+        was_early = any(command.matches(line) for command in strays for line in part.commands)
+        if followed_at is not None or was_early:
+            return self._blame_detour(strays, state)
+        early_lines = [line for task_part in self.parts if task_part.is_early for line in task_part.commands]
+        strays = [command for command in strays if not any(map(command.matches, early_lines))]
+        if any(command.part == index for command in strays):
+            return self._blame_detour(strays, state)
         # A learner can always try a command that is written out, but not one for a pod that is gone, or an
         # item that a menu no longer has.
         needs_name = any(line.startswith("kubectl ") and PLACEHOLDER.search(line) for line in part.commands)
-        return self._blaming(strays if needs_name else detours.lasting_faults(strays), state)
+        return self._blame_detour(strays if needs_name else detours.lasting_faults(strays), state)
 
-    def _followed_at(self, own: list[Given], since: int) -> int | None:
+    def _followed_at(self, part_commands: list[ComparedCommand], since: int) -> int | None:
         """Return the instant from which the commands of the open part were all given, or None. Those that
         only look something up on the way may be left out."""
         part = self.parts[len(self.done)]
@@ -228,23 +235,26 @@ class Judge:
             return None
         commands = part.commands
         needed = [line for line in commands[:-1] if not is_read_only(line)] + list(commands[-1:])
-        instants = [next((each.change.at for each in own if line in each.asked), None) for line in needed]
+        instants = [
+            next((command.change.at for command in part_commands if line in command.asked), None)
+            for line in needed
+        ]
         return None if None in instants else max([since, *filter(None, instants)])
 
-    def _blaming(self, strays: list[Given], state: PartState) -> PartState:
+    def _blame_detour(self, strays: list[ComparedCommand], state: PartState) -> PartState:
         """Name the suspect among these detours, if there is one."""
-        suspect = detours.suspect(strays)
+        suspect = detours.find_suspect(strays)
         if suspect is None:
             return state
         later = [line for part in self.parts[suspect.part + 1 :] for line in part.commands]
         if not is_own(suspect.change):
-            told = f"{suspect.told()}."
+            blame = f"{suspect.told()}."
         elif any(map(suspect.matches, later)):
-            told = f"{suspect.told()} before its step began."
+            blame = f"{suspect.told()} before its step began."
         else:
-            told = f"{suspect.told()}, which differs from the instructions."
-        return PartState(state.name, _joined(state.message, told), suspect.change.at)
+            blame = f"{suspect.told()}, which differs from the instructions."
+        return PartState(state.name, _join_sentences(state.message, blame), suspect.change.at)
 
 
-def _joined(*sentences: str) -> str:
+def _join_sentences(*sentences: str) -> str:
     return " ".join(filter(None, sentences))

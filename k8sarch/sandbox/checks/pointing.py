@@ -21,28 +21,30 @@ class Located(NamedTuple):
 
 def locate(evidence: Evidence, fact: str, where: Patterns, shape: str) -> Located | None:
     """Fill in `shape` from the last such fact. Returns None if there is none."""
-    changes = _since_arrival(evidence, fact, where)
+    changes = _find_since_arrival(evidence, fact, where)
     if not changes:
         return None
     last = changes[-1]
-    verbs = {each.fact.key: each.fact.verb for each in evidence.stored("pods") if each.at <= last.at}
+    verbs = {write.fact.key: write.fact.verb for write in evidence.stored("pods") if write.at <= last.at}
     pods = [f"pods/{key}" for key, verb in verbs.items() if verb != "deleted"]
-    return Located(_filled(shape, last), last.at, sorted(pods[-PODS_MAX:]))
+    return Located(_fill_fields(shape, last), last.at, sorted(pods[-PODS_MAX:]))
 
 
 def recorded_shape(
     evidence: Evidence, fact: str, shape: str, message: str, where: Patterns = ()
 ) -> Measured | None:
     """What the first such fact names. `shape` and `message` can contain its fields: machines/{node}."""
-    for change in _since_arrival(evidence, fact, where):
-        return Measured(_filled(shape, change), change.at, change.at, change.number, _filled(message, change))
+    for change in _find_since_arrival(evidence, fact, where):
+        return Measured(
+            _fill_fields(shape, change), change.at, change.at, change.number, _fill_fields(message, change)
+        )
     return None
 
 
-def _since_arrival(evidence: Evidence, fact: str, where: Patterns) -> list[Change]:
+def _find_since_arrival(evidence: Evidence, fact: str, where: Patterns) -> list[Change]:
     return [change for change in evidence.find(find_event(fact), where) if change.at >= evidence.arrival]
 
 
-def _filled(text: str, change: Change) -> str:
+def _fill_fields(text: str, change: Change) -> str:
     """Replace {node} with a field of the fact, and {.spec.nodeName} with one of the object that it stored."""
     return FIELD.sub(lambda field: read_field(change.fact, field[1]), text)

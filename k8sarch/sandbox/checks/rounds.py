@@ -11,15 +11,23 @@ def round_played(evidence: Evidence, since: int, number: str) -> PartState:
     for ended in evidence.of(RoundEnded):
         if ended.fact.round == int(number):
             return done(ended.at, f"Round {number} is over.")
-    given = [each for each in commands(evidence) if each.at >= evidence.arrival and not is_colleagues(each)]
-    lines = {each.fact.line for each in given}
-    others = [each.at for each in given if not is_move(each.fact.line) and not is_inspection(each.fact.line)]
-    back = max(others, default=None)
+    round_commands = [
+        command
+        for command in commands(evidence)
+        if command.at >= evidence.arrival and not is_colleagues(command)
+    ]
+    lines = {command.fact.line for command in round_commands}
+    other_times = [
+        command.at
+        for command in round_commands
+        if not is_move(command.fact.line) and not is_inspection(command.fact.line)
+    ]
+    undo_at = max(other_times, default=None)
     for judged in evidence.of(MoveJudged):
         if judged.fact.grade == "wrong":
-            return PartState(MISSED, "The last move was wrong.", back or judged.fact.moved_at)
+            return PartState(MISSED, "The last move was wrong.", undo_at or judged.fact.moved_at)
     has_begun = f"move start {number}" in lines
-    return PartState(TO_DO, f"Round {number} has {'begun' if has_begun else 'not begun'}.", back)
+    return PartState(TO_DO, f"Round {number} has {'begun' if has_begun else 'not begun'}.", undo_at)
 
 
 def is_move(line: str) -> bool:

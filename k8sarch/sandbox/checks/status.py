@@ -17,11 +17,11 @@ from k8sarch.cluster import (
     RequestFailed,
     TerminalPrinted,
     condition_status,
+    extract_typed_text,
     seconds,
-    typed_in,
 )
 from k8sarch.sandbox.checks.evidence import Evidence
-from k8sarch.sandbox.checks.history import listed, plural
+from k8sarch.sandbox.checks.history import join_names, plural
 
 RECENT = 5  # seconds of requests that the sentence about visitors covers
 QUOTED_MAX = 120  # characters of a command or of its output
@@ -44,7 +44,7 @@ def is_subject(subject: str) -> bool:
     return kind == "machines" or kind in KINDS if name else kind in SUBJECTS
 
 
-def quoted(text: str) -> str:
+def quote_as_code(text: str) -> str:
     """Return the beginning of a text between backticks, which the page shows as code."""
     first = text[: QUOTED_MAX + 1].partition("\n")[0].replace("`", "'")
     return f"`{first[:QUOTED_MAX]} …`" if len(first) > QUOTED_MAX else f"`{first}`"
@@ -75,7 +75,7 @@ def is_running(evidence: Evidence, since: int, line: str) -> bool:
     changes: list[Change[CommandGiven | TerminalPrinted]] = evidence.of(CommandGiven, TerminalPrinted)
     for change in reversed(changes):
         is_given = isinstance(change.fact, CommandGiven)
-        typed = typed_in(change.fact.line) if is_given else change.fact.line
+        typed = extract_typed_text(change.fact.line) if is_given else change.fact.line
         if change.at >= since and typed and fnmatchcase(typed, line):
             return is_given
     return False
@@ -91,7 +91,7 @@ def machines(evidence: Evidence, pattern: str) -> str:
     for has_power, words in ((False, "no power"), (True, "power")):
         names = sorted(name for name, row in rows.items() if row["power"] == has_power)[:MACHINES_MAX]
         if names:
-            sentences.append(f"{listed(names)} {'has' if len(names) == 1 else 'have'} {words}.")
+            sentences.append(f"{join_names(names)} {'has' if len(names) == 1 else 'have'} {words}.")
     return " ".join(sentences) or f"There is no machine {pattern}."
 
 
@@ -115,8 +115,12 @@ def leader(evidence: Evidence, program: str) -> str:
 
 def load_balancer(evidence: Evidence) -> str:
     """Which API servers get no connections."""
-    out = sorted(row["machine"] for row in evidence.now["components"].values() if row.get("left_out"))
-    return f"The load balancer leaves out {listed(out)}." if out else "The load balancer leaves nobody out."
+    excluded = sorted(row["machine"] for row in evidence.now["components"].values() if row.get("left_out"))
+    return (
+        f"The load balancer leaves out {join_names(excluded)}."
+        if excluded
+        else "The load balancer leaves nobody out."
+    )
 
 
 SUBJECTS: dict[str, Callable[[Evidence], str]] = {
@@ -133,8 +137,8 @@ SUBJECTS: dict[str, Callable[[Evidence], str]] = {
 
 def objects(evidence: Evidence, resource: str, pattern: str) -> str:
     """How the stored objects stand whose namespace/name matches: all pods, or else the first one."""
-    found = evidence.objects(resource, pattern)
-    if found is None:
+    documents = evidence.objects(resource, pattern)
+    if documents is None:
         return "No member of etcd runs."
     namespace, _, name = pattern.rpartition("/")
     kind, name, place = (
@@ -142,17 +146,17 @@ def objects(evidence: Evidence, resource: str, pattern: str) -> str:
         name.rstrip("-*"),
         f" in {namespace}" if namespace else "",
     )
-    if not found:
+    if not documents:
         what = f"pod of {name}" if resource == "pods" else f"{kind} {name}".strip()
         return f"There is no {what}{place}."
     if resource == "pods":
-        states = Counter(map(_state_of_pod, found))
-        return f"Pods of {name}: {listed(f'{count} {state}' for state, count in sorted(states.items()))}."
-    document = found[0]
-    named = f"The {kind} {document['metadata']['name']}"
+        states = Counter(map(_state_of_pod, documents))
+        return f"Pods of {name}: {join_names(f'{count} {state}' for state, count in sorted(states.items()))}."
+    document = documents[0]
+    subject = f"The {kind} {document['metadata']['name']}"
     if "deletionTimestamp" in document["metadata"]:
-        return f"{named} is being deleted."
-    return f"{named} {DETAILS[resource](document) if resource in DETAILS else 'exists'}."
+        return f"{subject} is being deleted."
+    return f"{subject} {DETAILS[resource](document) if resource in DETAILS else 'exists'}."
 
 
 def _state_of_pod(pod: Document) -> str:
@@ -162,34 +166,36 @@ def _state_of_pod(pod: Document) -> str:
         return "Terminating"
     if condition_status(pod, "Ready") == "True":
         return "ready"
-    waiting = (each.get("state", {}).get("waiting", {}) for each in status.get("containerStatuses", ()))
-    state = next(filter(None, (each.get("reason") for each in waiting)), status.get("phase", "Pending"))
+    waiting = (
+        container.get("state", {}).get("waiting", {}) for container in status.get("containerStatuses", ())
+    )
+    state = next(filter(None, (wait.get("reason") for wait in waiting)), status.get("phase", "Pending"))
     return "not ready" if state == "Running" else str(state)
 
 
-def _workload(document: Document) -> str:
+def _describe_workload(document: Document) -> str:
     spec, status = document["spec"], document.get("status", {})
-    image = quoted(spec["template"]["spec"]["containers"][0].get("image", ""))
+    image = quote_as_code(spec["template"]["spec"]["containers"][0].get("image", ""))
     return (
         f"asks for {plural(spec.get('replicas', 1), 'pod')} with the image {image}, and reports "
         f"{status.get('readyReplicas', 0)} ready and {status.get('updatedReplicas', 0)} up to date"
     )
 
 
-def _job(document: Document) -> str:
+def _describe_job(document: Document) -> str:
     status = document.get("status", {})
-    counts = listed(f"{status.get(name, 0)} {name}" for name in ("active", "failed", "succeeded"))
+    counts = join_names(f"{status.get(name, 0)} {name}" for name in ("active", "failed", "succeeded"))
     return f"reports {counts} pods"
 
 
-def _node(document: Document) -> str:
+def _describe_node(document: Document) -> str:
     state = {"True": "Ready", "False": "NotReady"}.get(condition_status(document, "Ready") or "", "Unknown")
     return f"is {state}{', and takes no new pods' if document['spec'].get('unschedulable') else ''}"
 
 
 DETAILS: dict[str, Callable[[Document], str]] = {
-    "deployments": _workload,
-    "statefulsets": _workload,
-    "jobs": _job,
-    "nodes": _node,
+    "deployments": _describe_workload,
+    "statefulsets": _describe_workload,
+    "jobs": _describe_job,
+    "nodes": _describe_node,
 }

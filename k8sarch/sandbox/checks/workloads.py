@@ -5,10 +5,11 @@ from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, todo, working
 from k8sarch.sandbox.checks.history import (
     app_of,
-    belongs,
+    belongs_to,
     bindings,
     counts,
     first_instant,
+    hold_duration,
     is_learners,
     plural,
     pods_deleted_by_hand,
@@ -16,7 +17,6 @@ from k8sarch.sandbox.checks.history import (
     ready_pods,
     restarted,
     stored,
-    wait_of,
 )
 
 
@@ -25,7 +25,9 @@ def pods_ready(evidence: Evidence, since: int, workload: str, count: str = "1") 
     app, wanted = app_of(workload), int(count)
     ready = len(ready_pods(evidence, workload))
     desired = evidence.now["workloads"].get(workload, {}).get("desired", 0)
-    history = ((at, there >= asked >= wanted) for at, there, asked in counts(evidence, workload))
+    history = (
+        (at, ready_count >= replicas >= wanted) for at, ready_count, replicas in counts(evidence, workload)
+    )
     at = first_instant(history, since)
     if at is None and ready >= desired >= wanted:  # the record of an old cluster is not complete
         at = evidence.at
@@ -41,7 +43,7 @@ def pod_replaced(evidence: Evidence, since: int, workload: str) -> PartState:
     deleted = pod_deleted(evidence, since, workload)
     if deleted.at is None:
         return deleted
-    history = ((at, there >= asked > 0) for at, there, asked in counts(evidence, workload))
+    history = ((at, ready_count >= replicas > 0) for at, ready_count, replicas in counts(evidence, workload))
     at = first_instant(history, deleted.at)
     if at is not None:
         return done(at, f"All pods of {app_of(workload)} are ready again, and one of them is new.")
@@ -53,16 +55,16 @@ def pod_deleted(
 ) -> PartState:
     """The learner deleted a pod, while the process `without` of the machine did not run."""
     app = app_of(workload)
-    deleted = _deleted(evidence, since, workload)
-    again = restarted(evidence, without, since, machine) if without else None
-    if deleted and (again is None or deleted[0] < again):
+    deleted = _find_deletion_times(evidence, since, workload)
+    restarted_at = restarted(evidence, without, since, machine) if without else None
+    if deleted and (restarted_at is None or deleted[0] < restarted_at):
         return done(deleted[0], f"You deleted a pod of {app}.")
-    if again is not None:
-        return missed(again, f"{program(without)} ran again before you deleted a pod in this step.")
+    if restarted_at is not None:
+        return missed(restarted_at, f"{program(without)} ran again before you deleted a pod in this step.")
     return todo(f"You have deleted no pod of {app} in this step.")
 
 
-def _deleted(evidence: Evidence, since: int, workload: str) -> list[int]:
+def _find_deletion_times(evidence: Evidence, since: int, workload: str) -> list[int]:
     """Return when the learner deleted pods of the Deployment."""
     deleted = (change.at for change in pods_deleted_by_hand(evidence, workload))
     return [at for at in deleted if at >= since and is_learners(evidence, at)]
@@ -70,19 +72,19 @@ def _deleted(evidence: Evidence, since: int, workload: str) -> list[int]:
 
 def pod_missing(evidence: Evidence, since: int, workload: str, seconds: str) -> PartState:
     """The learner deleted a pod, and without a controller-manager nothing replaced it for that long."""
-    span = wait_of(seconds)
-    deleted = _deleted(evidence, since, workload)
-    created = [change.at for change in stored(evidence, "pods", "created") if belongs(change, workload)]
+    span = hold_duration(seconds)
+    deleted = _find_deletion_times(evidence, since, workload)
+    created = [change.at for change in stored(evidence, "pods", "created") if belongs_to(change, workload)]
     for at in deleted:
-        born = next((born for born in created if born >= at), None)
-        if (born or evidence.at) - at >= span:
+        replaced_at = next((born for born in created if born >= at), None)
+        if (replaced_at or evidence.at) - at >= span:
             return done(at + span, f"For {seconds} s, nothing replaced the pod.")
-        if born is None:
+        if replaced_at is None:
             return working(f"Nothing has replaced the pod. Continue until {seconds} s have passed.")
-    again = restarted(evidence, "controller-manager", since)
-    if again is not None:
+    restarted_at = restarted(evidence, "controller-manager", since)
+    if restarted_at is not None:
         message = f"The controller-manager ran again before a pod had been missing for {seconds} s."
-        return missed(again, message)
+        return missed(restarted_at, message)
     if deleted:
         return todo(status.objects(evidence, "pods", f"{workload}-*"))
     return todo(f"You have deleted no pod of {app_of(workload)} in this step.")
@@ -91,12 +93,12 @@ def pod_missing(evidence: Evidence, since: int, workload: str, seconds: str) -> 
 def pods_unscheduled(evidence: Evidence, since: int, workload: str, count: str, seconds: str) -> PartState:
     """Without a scheduler, `count` new pods waited that long for a node."""
     bound = {change.fact.key: change.at for change in bindings(evidence, workload)}
-    made = {
+    created = {
         change.fact.key: change.at
         for change in stored(evidence, "pods", "created")
-        if belongs(change, workload) and change.at >= since
+        if belongs_to(change, workload) and change.at >= since
     }
-    return _waited(evidence, since, made, bound, int(count), seconds, "scheduler", "a node")
+    return _check_pods_waited(evidence, since, created, bound, int(count), seconds, "scheduler", "a node")
 
 
 def pods_unstarted(evidence: Evidence, since: int, workload: str, machine: str, seconds: str) -> PartState:
@@ -109,10 +111,10 @@ def pods_unstarted(evidence: Evidence, since: int, workload: str, machine: str, 
         for change in bindings(evidence, workload)
         if change.fact.document["spec"]["nodeName"] == machine and change.at >= since
     }
-    return _waited(evidence, since, bound, started, 1, seconds, "runtime", "a container")
+    return _check_pods_waited(evidence, since, bound, started, 1, seconds, "runtime", "a container")
 
 
-def _waited(
+def _check_pods_waited(
     evidence: Evidence,
     since: int,
     begun: dict[str, int],
@@ -124,7 +126,7 @@ def _waited(
 ) -> PartState:
     """Judge whether `count` pods waited that long while the process did not run. `begun` and `ended`: when
     the wait of each pod began and ended."""
-    span, pods = wait_of(seconds), plural(count, "new pod")
+    span, pods = hold_duration(seconds), plural(count, "new pod")
     waited = sorted(at + span for key, at in begun.items() if ended.get(key, evidence.at) - at >= span)
     if len(waited) >= count:
         return done(waited[count - 1], f"{pods} had to wait for {what}.")
@@ -132,8 +134,8 @@ def _waited(
     if len(waiting) >= count:
         message = f"Continue until {seconds} s have passed."
         return working(f"New pods that wait for {what}: {count} of {count}. {message}")
-    again = restarted(evidence, process, since)
-    if again is not None:
+    restarted_at = restarted(evidence, process, since)
+    if restarted_at is not None:
         message = f"{program(process)} ran again before {pods} had waited {seconds} s for {what}."
-        return missed(again, message)
+        return missed(restarted_at, message)
     return todo(f"New pods that wait for {what}: {len(waiting)} of {count}.")

@@ -3,9 +3,9 @@ it."""
 
 import re
 
-from k8sarch.cluster import READ_ONLY_COMMANDS, ByInstructor, changes_nothing, typed_in
+from k8sarch.cluster import READ_ONLY_COMMANDS, ByInstructor, changes_nothing, extract_typed_text
 
-READING = (
+READ_ONLY_PATTERNS = (
     "get",
     "describe",
     "explain",
@@ -49,7 +49,7 @@ def is_impersonal(line: str) -> bool:
 
 def is_read_only(line: str) -> bool:
     """Whether a command on a tape only reads."""
-    typed = typed_in(line)
+    typed = extract_typed_text(line)
     if typed:
         return changes_nothing(typed)
     words = line.removeprefix(f"{ByInstructor.verb} ").split()

@@ -6,14 +6,14 @@ from collections.abc import Callable
 from k8sarch.cluster import ApiAnswered, Change, LeaderElected, TerminalPrinted, TerminalWrote, TurnCame
 from k8sarch.sandbox.projection.projection import Projection
 
-INTERESTING = ("node", "pod", "leader")
+NOTABLE_EVENT_KINDS = ("node", "pod", "leader")
 Condition = Callable[[Projection, Change], bool]
 
 
 def _event(projection: Projection, change: Change) -> bool:
     """A node, a pod or a leader changed."""
     row = projection.tables["events"].get(str(change.number))
-    return row is not None and row["kind"] in INTERESTING
+    return row is not None and row["kind"] in NOTABLE_EVENT_KINDS
 
 
 def _cause(projection: Projection, change: Change) -> bool:

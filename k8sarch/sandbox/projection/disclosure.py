@@ -11,7 +11,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ByInstructor, ClusterSpec, typed_in
+from k8sarch.cluster import ByInstructor, ClusterSpec, extract_typed_text
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.protocol.requests import RequestError
 
@@ -44,13 +44,15 @@ class Disclosure:
 
     def commands(self, lines: Iterable[Line]) -> tuple[Line, ...]:
         """Return the commands of a tape that may be exported: all, or only the learner's own."""
-        by_others = f"{ByInstructor.verb} "
-        return tuple(each for each in lines if not (self.hides and each[1].startswith(by_others)))
+        prefix = f"{ByInstructor.verb} "
+        return tuple(line for line in lines if not (self.hides and line[1].startswith(prefix)))
 
     def shows_output(self, spec: ClusterSpec, typed: str) -> bool:
         """Whether the terminal may show the output of a line that no page waits for. A colleague's lines
         run in the same terminal."""
-        return not self.hides or all(typed != typed_in(line.partition(" ")[2]) for line in spec.past)
+        return not self.hides or all(
+            typed != extract_typed_text(line.partition(" ")[2]) for line in spec.past
+        )
 
     def check_history(self) -> None:
         """Raise Hidden unless the whole history may leave, as a tape or a link to a moment."""

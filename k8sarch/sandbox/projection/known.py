@@ -6,16 +6,16 @@ from k8sarch.sandbox.projection.folds.api_server import add_first_objects
 from k8sarch.sandbox.projection.projection import Projection
 
 
-def projection_for(cluster: Cluster) -> Projection:
+def create_projection(cluster: Cluster) -> Projection:
     """Return the projection of a new cluster."""
     spec = cluster.spec
     projection = Projection(spec.shown_system_pods)
     if spec.hidden:
         projection.turning_points.hides = True
         projection.known = KnownProjection(spec.shown_system_pods)
-    for each in (projection, projection.known):
-        if each is not None and spec.shown_system_pods:
-            add_first_objects(each, ClusterView(cluster))
+    for target in (projection, projection.known):
+        if target is not None and spec.shown_system_pods:
+            add_first_objects(target, ClusterView(cluster))
     return projection
 
 

@@ -16,7 +16,7 @@ from k8sarch.explain import ClusterView
 from k8sarch.sandbox.limits import GRAPH_BOXES_MAX, GRAPH_MORE_LINES_MAX
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.pod_states import WORDS, state_of, style_of
-from k8sarch.sandbox.projection.rows import shortened
+from k8sarch.sandbox.projection.rows import truncate
 from k8sarch.sandbox.protocol.requests import RequestError
 
 RESOURCES = (
@@ -80,8 +80,8 @@ class Graph:
                 side="centre",
                 shape=shape,
             )
-        fact = f"{document.get('kind') or resource[:-1].capitalize()}{_figures(document)}"
-        return Box(_key_of(reference), metadata["name"], fact, reference, "object", side="centre")
+        caption = f"{document.get('kind') or resource[:-1].capitalize()}{_describe_replicas(document)}"
+        return Box(_key_of(reference), metadata["name"], caption, reference, "object", side="centre")
 
     def join(self, above: str, below: str, kind: str = "asks", message: str = "") -> None:
         """Add an arrow if both boxes are drawn, and there is room for it."""
@@ -110,37 +110,44 @@ def _reference_of(resource: str, document: Document) -> str:
 
 def _key_of(reference: str) -> str:
     """Return a name that is valid in DOT, where a colon would be a port."""
-    return "".join(sign if sign.isalnum() else "_" for sign in reference)
+    return "".join(char if char.isalnum() else "_" for char in reference)
 
 
-def _figures(document: Document) -> str:
+def _describe_replicas(document: Document) -> str:
     """Return how many replicas are ready and desired, if the object has replicas."""
-    wanted, has = document.get("spec", {}).get("replicas"), document.get("status", {}).get("readyReplicas", 0)
-    return f", {has} of {wanted} ready" if wanted is not None else ""
+    wanted, ready = (
+        document.get("spec", {}).get("replicas"),
+        document.get("status", {}).get("readyReplicas", 0),
+    )
+    return f", {ready} of {wanted} ready" if wanted is not None else ""
 
 
-def ownership(view: ClusterView, tables: Mapping[str, Mapping[str, Any]], reference: str) -> Drawing:
+def draw_ownership(view: ClusterView, tables: Mapping[str, Mapping[str, Any]], reference: str) -> Drawing:
     """Draw the objects around `reference`. Raises NothingToDraw if no object of the cluster has this
     reference."""
     documents = {resource: view.objects(resource) for resource in RESOURCES}
     if "/kube-system/" not in reference:
         documents["pods"] = view.shown("pods")
-    by_uid = {each["metadata"]["uid"]: (name, each) for name, list_ in documents.items() for each in list_}
-    below: dict[str, list[tuple[str, Document]]] = {}
-    for resource, each in by_uid.values():
-        for owner in each["metadata"].get("ownerReferences", ()):
-            below.setdefault(owner["uid"], []).append((resource, each))
+    by_uid = {
+        document["metadata"]["uid"]: (name, document)
+        for name, group in documents.items()
+        for document in group
+    }
+    dependents: dict[str, list[tuple[str, Document]]] = {}
+    for resource, document in by_uid.values():
+        for owner in document["metadata"].get("ownerReferences", ()):
+            dependents.setdefault(owner["uid"], []).append((resource, document))
     wanted = reference.replace("machines/", "nodes/", 1) if reference.startswith("machines/") else reference
-    asked = next((pair for pair in by_uid.values() if _reference_of(*pair) == wanted), None)
-    if asked is None:
+    subject = next((pair for pair in by_uid.values() if _reference_of(*pair) == wanted), None)
+    if subject is None:
         raise NothingToDraw(_("No object in the cluster matches {reference}.").format(reference=reference))
     graph = Graph(tables)
-    graph.put(*asked)
-    for root in _roots(asked, by_uid):
-        _grow(graph, root, below)
-    _points(graph, asked, documents)
-    if asked[0] == "pods":
-        _contain(graph, asked[1])
+    graph.put(*subject)
+    for root in _find_roots(subject, by_uid):
+        _add_dependents(graph, root, dependents)
+    _add_references(graph, subject, documents)
+    if subject[0] == "pods":
+        _add_containers(graph, subject[1])
     name = graph.boxes[wanted].name
     message = _("{count} objects; solid arrows mean “owns”, dashed “refers to”.").format(
         count=len(graph.boxes)
@@ -157,47 +164,53 @@ def ownership(view: ClusterView, tables: Mapping[str, Mapping[str, Any]], refere
     )
 
 
-def _roots(
-    asked: tuple[str, Document], by_uid: Mapping[str, tuple[str, Document]]
+def _find_roots(
+    subject: tuple[str, Document], by_uid: Mapping[str, tuple[str, Document]]
 ) -> Iterable[tuple[str, Document]]:
     """Return the topmost owners, or the object itself if it has no owner. Owners may form a cycle."""
-    roots, waiting, seen = [], [asked], {asked[1]["metadata"]["uid"]}
+    roots, waiting, seen = [], [subject], {subject[1]["metadata"]["uid"]}
     while waiting:
-        resource, document = here = waiting.pop()
+        resource, document = current = waiting.pop()
         owners = [
-            each["uid"] for each in document["metadata"].get("ownerReferences", ()) if each["uid"] in by_uid
+            owner["uid"]
+            for owner in document["metadata"].get("ownerReferences", ())
+            if owner["uid"] in by_uid
         ]
         if not owners or resource == "endpointslices":
-            roots.append(here)
+            roots.append(current)
             continue
         waiting += [by_uid[uid] for uid in reversed(dict.fromkeys(owners)) if uid not in seen]
         seen.update(owners)
-    return roots or [asked]
+    return roots or [subject]
 
 
-def _grow(graph: Graph, top: tuple[str, Document], below: Mapping[str, list[tuple[str, Document]]]) -> None:
+def _add_dependents(
+    graph: Graph, top: tuple[str, Document], dependents: Mapping[str, list[tuple[str, Document]]]
+) -> None:
     """Add everything that `top` owns, level by level."""
     level = [top] if graph.put(*top) else []
     while level:
-        following = []
+        next_level = []
         for resource, document in level:
             if document["metadata"]["uid"] in graph.grown:
                 continue
             graph.grown.add(document["metadata"]["uid"])
             for owned in sorted(
-                below.get(document["metadata"]["uid"], ()), key=lambda pair: pair[1]["metadata"]["name"]
+                dependents.get(document["metadata"]["uid"], ()), key=lambda pair: pair[1]["metadata"]["name"]
             ):
                 if graph.put(*owned):
                     graph.join(_reference_of(resource, document), _reference_of(*owned))
-                    following.append(owned)
-        level = following
+                    next_level.append(owned)
+        level = next_level
 
 
-def _points(graph: Graph, asked: tuple[str, Document], documents: Mapping[str, list[Document]]) -> None:
+def _add_references(
+    graph: Graph, subject: tuple[str, Document], documents: Mapping[str, list[Document]]
+) -> None:
     """Add what the object refers to without owning it, and what refers to it."""
-    resource, document = asked
+    resource, document = subject
     metadata = document["metadata"]
-    reference = _reference_of(*asked)
+    reference = _reference_of(*subject)
     if resource == "services":
         for slice_ in documents["endpointslices"]:
             labels = slice_["metadata"].get("labels", {})
@@ -208,12 +221,12 @@ def _points(graph: Graph, asked: tuple[str, Document], documents: Mapping[str, l
                 continue
             if graph.put("endpointslices", slice_):
                 graph.join(reference, _reference_of("endpointslices", slice_))
-                _point_to_pods(graph, slice_, documents["pods"])
+                _add_endpoint_pods(graph, slice_, documents["pods"])
     elif resource == "endpointslices":
-        _point_to_pods(graph, document, documents["pods"])
+        _add_endpoint_pods(graph, document, documents["pods"])
     for pod in documents["pods"]:
-        on = pod["spec"].get("nodeName")
-        if resource == "nodes" and on == metadata["name"] and graph.put("pods", pod):
+        node_name = pod["spec"].get("nodeName")
+        if resource == "nodes" and node_name == metadata["name"] and graph.put("pods", pod):
             graph.join(reference, _reference_of("pods", pod), "watches")
     if resource == "pods":
         for node in documents["nodes"]:
@@ -221,15 +234,15 @@ def _points(graph: Graph, asked: tuple[str, Document], documents: Mapping[str, l
                 graph.join(_reference_of("nodes", node), reference, "watches", _("runs it"))
 
 
-def _point_to_pods(graph: Graph, slice_: Document, pods: list[Document]) -> None:
+def _add_endpoint_pods(graph: Graph, slice_: Document, pods: list[Document]) -> None:
     """Add the pods behind the endpoints of a slice."""
-    named = {each.get("targetRef", {}).get("uid") for each in slice_.get("endpoints") or ()}
+    target_uids = {endpoint.get("targetRef", {}).get("uid") for endpoint in slice_.get("endpoints") or ()}
     for pod in pods:
-        if pod["metadata"]["uid"] in named and graph.put("pods", pod):
+        if pod["metadata"]["uid"] in target_uids and graph.put("pods", pod):
             graph.join(_reference_of("endpointslices", slice_), _reference_of("pods", pod), "watches")
 
 
-def _contain(graph: Graph, pod: Document) -> None:
+def _add_containers(graph: Graph, pod: Document) -> None:
     """Add the containers of a pod, each with its image."""
     above = _reference_of("pods", pod)
     for container in pod["spec"].get("containers", ()):
@@ -238,6 +251,6 @@ def _contain(graph: Graph, pod: Document) -> None:
             graph.left_out.add(name)
             continue
         graph.boxes[name] = Box(
-            _key_of(name), container["name"], shortened(container["image"]), "", "component", side="centre"
+            _key_of(name), container["name"], truncate(container["image"]), "", "component", side="centre"
         )
         graph.join(above, name)

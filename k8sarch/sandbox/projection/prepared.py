@@ -8,7 +8,7 @@ important facts come first. Pods that are being deleted do not count.
 
 from typing import Any
 
-from k8sarch.cluster import Cluster, CommandError, command_from, toleration_seconds
+from k8sarch.cluster import Cluster, CommandError, parse_command, toleration_seconds
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import COMMAND
@@ -18,7 +18,7 @@ APPS = ("web", "api", "db")
 NAMESPACE = "shop"
 CHANGED, DOWN = "changed", "down"
 INSIDE, IDLE, TOLERATIONS, REPLICAS = "inside", "idle", "tolerations", "replicas"
-SILENT_TAINT = {"key": "node.kubernetes.io/unreachable", "effect": "NoExecute"}
+UNREACHABLE_TAINT = {"key": "node.kubernetes.io/unreachable", "effect": "NoExecute"}
 
 
 def prepared_of(projection: Projection, cluster: Cluster, lines: list[str]) -> tuple[tuple[str, Any], ...]:
@@ -34,42 +34,42 @@ def prepared_of(projection: Projection, cluster: Cluster, lines: list[str]) -> t
     DOWN to TOLERATIONS only if workers are affected, and only CHANGED without a shop.
     """
     tables = projection.tables
-    wanted = {
+    replicas = {
         app: row["desired"]
         for app in APPS
         if (row := tables["workloads"].get(f"{NAMESPACE}/{app}")) is not None
     }
     commands = (row for row in projection.turning_points.rows.values() if row["event"] == COMMAND)
-    found: list[tuple[str, Any]] = [(CHANGED, any(row["message"].startswith("You ") for row in commands))]
-    if not wanted:
-        return tuple(found)
+    facts: list[tuple[str, Any]] = [(CHANGED, any(row["message"].startswith("You ") for row in commands))]
+    if not replicas:
+        return tuple(facts)
     affected = _affected_workers(tables["machines"], lines)
     if affected:
         machines = tables["machines"]
         if down := sorted(
             name for name in affected if not (machines[name]["power"] and machines[name]["cable"])
         ):
-            found.append((DOWN, down))
-        at_work = {app: _nodes_of(tables["pods"], app) for app in wanted}
-        found.append((INSIDE, [app for app, nodes in at_work.items() if nodes and nodes <= affected]))
-        if idle := [app for app, nodes in at_work.items() if not nodes]:
-            found.append((IDLE, idle))
-        waits = _tolerations(cluster)
-        if waits:
-            found.append((TOLERATIONS, [_shortest(waits), _longest(waits)]))
-    found.append((REPLICAS, [[app, count] for app, count in wanted.items()]))
-    return tuple(found)
+            facts.append((DOWN, down))
+        nodes_by_app = {app: _nodes_of(tables["pods"], app) for app in replicas}
+        facts.append((INSIDE, [app for app, nodes in nodes_by_app.items() if nodes and nodes <= affected]))
+        if idle := [app for app, nodes in nodes_by_app.items() if not nodes]:
+            facts.append((IDLE, idle))
+        tolerations = _list_toleration_seconds(cluster)
+        if tolerations:
+            facts.append((TOLERATIONS, [_shortest(tolerations), _longest(tolerations)]))
+    facts.append((REPLICAS, [[app, count] for app, count in replicas.items()]))
+    return tuple(facts)
 
 
 def _affected_workers(machines: dict[str, MachineRow], lines: list[str]) -> set[str]:
     """Return the workers that the commands affect."""
-    named = set()
+    targets = set()
     for line in lines:
         try:
-            named.add(getattr(getattr(command_from(line), "fault", None), "machine", ""))
+            targets.add(getattr(getattr(parse_command(line), "fault", None), "machine", ""))
         except CommandError:
             continue
-    return {name for name in named if machines.get(name, {}).get("role") == "worker"}
+    return {name for name in targets if machines.get(name, {}).get("role") == "worker"}
 
 
 def _nodes_of(pods: dict[str, PodRow], app: str) -> set[str]:
@@ -81,22 +81,24 @@ def _nodes_of(pods: dict[str, PodRow], app: str) -> set[str]:
     }
 
 
-def _tolerations(cluster: Cluster) -> list[int | None]:
+def _list_toleration_seconds(cluster: Cluster) -> list[int | None]:
     """Return for how many seconds each remaining pod of the shop tolerates an unreachable node; None:
     unlimited."""
-    found: list[int | None] = []
+    tolerations: list[int | None] = []
     for document in ClusterView(cluster).objects("pods", NAMESPACE):
         if document["metadata"].get("deletionTimestamp"):
             continue
-        found.append(toleration_seconds(document.get("spec", {}).get("tolerations", []), [SILENT_TAINT]))
-    return found
+        tolerations.append(
+            toleration_seconds(document.get("spec", {}).get("tolerations", []), [UNREACHABLE_TAINT])
+        )
+    return tolerations
 
 
-def _shortest(waits: list[int | None]) -> int | None:
+def _shortest(tolerations: list[int | None]) -> int | None:
     """Return the minimum; None only if all are unlimited."""
-    return min((wait for wait in waits if wait is not None), default=None)
+    return min((wait for wait in tolerations if wait is not None), default=None)
 
 
-def _longest(waits: list[int | None]) -> int | None:
+def _longest(tolerations: list[int | None]) -> int | None:
     """Return the maximum; None if one is unlimited."""
-    return None if None in waits else max(wait for wait in waits if wait is not None)
+    return None if None in tolerations else max(wait for wait in tolerations if wait is not None)

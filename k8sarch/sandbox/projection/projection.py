@@ -13,7 +13,7 @@ from k8sarch.explain import Scope
 from k8sarch.sandbox.projection.folds import FOLDS
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.recovery import Recovery
-from k8sarch.sandbox.projection.rows import Row, shortened
+from k8sarch.sandbox.projection.rows import Row, truncate
 from k8sarch.sandbox.projection.tally import Tally
 from k8sarch.sandbox.projection.turning_points import TurningPoints
 from k8sarch.sandbox.protocol import rows
@@ -104,7 +104,7 @@ class Projection:
             return
         for name, value in changed.items():
             if type(value) is str:
-                changed[name] = shortened(value)
+                changed[name] = truncate(value)
         row.update(changed)
         pending = self.dirty.get((table, key))
         if pending is not None:
@@ -169,7 +169,7 @@ class Projection:
             str(change.number),
             number=change.number,
             at=change.at,
-            text=text or self.insert_pod_names(shortened(change.fact.describe())),
+            text=text or self.insert_pod_names(truncate(change.fact.describe())),
             kind=kind,
             subject=subject,
             type="Warning" if warning else "Normal",
@@ -213,7 +213,7 @@ class Projection:
 
     def add_mark(self, at: int, text: str, state: str) -> None:
         """Add a point to the track of commands and events."""
-        self._set_segments("acts", [*self._copy_segments("acts"), (at, at, state, shortened(text))])
+        self._set_segments("acts", [*self._copy_segments("acts"), (at, at, state, truncate(text))])
 
     def _copy_segments(self, track: str) -> list[Segment]:
         return list(self.tables["bands"].get(track, {}).get("segments", []))

@@ -4,14 +4,14 @@ request."""
 from typing import Protocol
 
 from k8sarch.cluster import Cluster, cost
-from k8sarch.explain import UNTIL, records
+from k8sarch.explain import HIDDEN_MESSAGE, records
 from k8sarch.explain.replies import Record
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.timers import routine_rows
 from k8sarch.sandbox.protocol.messages import ReadMessage, TimersRecord
 from k8sarch.sandbox.protocol.requests import Read, RequestError
 
-OBJECTS = ("document", "revisions")  # records that the API server has
+API_SERVER_RECORDS = ("document", "revisions")  # records that the API server has
 
 
 class Readable(Protocol):
@@ -25,11 +25,11 @@ class Readable(Protocol):
     def hides(self) -> bool: ...
 
 
-def answer_to(sandbox: Readable, request: Read) -> ReadMessage:
+def answer_read(sandbox: Readable, request: Read) -> ReadMessage:
     """Read a record at the sandbox's instant. Raises RequestError."""
     cluster = sandbox.cluster
-    if sandbox.hides and request.what not in OBJECTS:
-        view: Record | TimersRecord = {"title": request.of, "absent": UNTIL}
+    if sandbox.hides and request.what not in API_SERVER_RECORDS:
+        view: Record | TimersRecord = {"title": request.of, "absent": HIDDEN_MESSAGE}
     elif request.what == "timers":
         view = {"title": "Timers", "timers": routine_rows(cluster, sandbox.projection)}
     else:

@@ -6,7 +6,7 @@ instant.
 
 from collections.abc import Collection, Iterable
 
-from k8sarch.cluster import ByInstructor, command_from
+from k8sarch.cluster import ByInstructor, parse_command
 
 RATES_KEPT = 2_000  # changes of the rate: a quarter of an hour of a failing shop, days of a quiet one
 MARKS_KEPT = 200
@@ -56,7 +56,7 @@ def affected_nodes(lines: Iterable[str]) -> set[str] | None:
     affects all machines."""
     machines = set()
     for line in lines:
-        command = command_from(line)
+        command = parse_command(line)
         fault = getattr(command.command, "fault", None) if isinstance(command, ByInstructor) else None
         if fault is not None:
             machines.add(getattr(fault, "machine", ""))

@@ -9,6 +9,6 @@ Row = dict[str, Any]  # of any table
 Fold = Callable[..., None]  # (projection, change, fact); see the package `folds`
 
 
-def shortened(text: str, most: int = ROW_LENGTH_MAX) -> str:
+def truncate(text: str, most: int = ROW_LENGTH_MAX) -> str:
     """Cut a text to `most` characters."""
     return text if len(text) <= most else f"{text[: most - 1]}…"

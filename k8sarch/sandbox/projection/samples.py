@@ -34,7 +34,7 @@ class Sample:
 
     def fits(self, scenes: tuple[ShowScene, ...], hides: bool) -> bool:
         """Whether it has what pages with these scenes show."""
-        return hides == self.hides and all(each in self.scenes for each in scenes)
+        return hides == self.hides and all(scene in self.scenes for scene in scenes)
 
 
 def scene_tables(cluster: Cluster, projection: Projection, request: ShowScene, hides: bool) -> Tables:

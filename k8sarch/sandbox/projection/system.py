@@ -21,17 +21,17 @@ BORN = 2**50  # so they are drawn after all other pods
 
 def system_tables(cluster: Cluster, shown: Projection) -> dict[str, Any]:
     """Return the rows that `shown` lacks."""
-    view, rest = ClusterView(cluster), Projection("all")
-    machines = rest.tables["machines"] = shown.tables["machines"]
+    view, omitted = ClusterView(cluster), Projection("all")
+    machines = omitted.tables["machines"] = shown.tables["machines"]
     for resource in RESOURCES:
         for document in view.omitted(resource)[:OBJECTS_MAX]:
-            add_object(rest, resource, document)
-    for pod in rest.tables["pods"].values():
+            add_object(omitted, resource, document)
+    for pod in omitted.tables["pods"].values():
         pod.update({"shape": HUE, "hue": HUE, "born": BORN})
-    for name, node in rest.tables["nodes"].items():
+    for name, node in omitted.tables["nodes"].items():
         node["renewed"] = view.last_heartbeat(name)
     for name in filter(shown.scope.omits_node, machines):
         for program in NODE_PROGRAMS:
             if f"{name}/{program}" not in shown.tables["components"]:
-                add_component(rest, name, program, running=machines[name]["power"])
-    return {f"system_{name}": rows for name, rows in rest.tables.items() if name in TABLES}
+                add_component(omitted, name, program, running=machines[name]["power"])
+    return {f"system_{name}": rows for name, rows in omitted.tables.items() if name in TABLES}

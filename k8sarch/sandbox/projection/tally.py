@@ -31,7 +31,7 @@ from k8sarch.cluster import (
 from k8sarch.sandbox.protocol.rows import PodRow, Tables, TallyRow
 
 SHOP = "shop/"
-STOPS = (
+AVAILABILITY_FACTS = (
     MachineWentDown,
     MachineCameUp,
     MachineRemoved,
@@ -63,7 +63,7 @@ class Tally:
                 return None
         elif isinstance(fact, RequestRefused) and not fact.routine:
             self.refused += self.stood is not None
-        elif isinstance(fact, STOPS):
+        elif isinstance(fact, AVAILABILITY_FACTS):
             self._containers_stopped(fact, tables)
         else:
             return None

@@ -9,15 +9,15 @@ follows from it.
 from functools import cached_property
 
 from k8sarch.cluster import Cluster, CommandGiven
-from k8sarch.explain import STATIC_PODS, Timer, TimerWatcher, timers_of
+from k8sarch.explain import STATIC_PODS, Timer, TimerWatcher, list_timers
 from k8sarch.sandbox.limits import TIMERS_PERIOD, TIMERS_SHOWN
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.protocol.rows import RowPatch, TimerRow
 
 ENDED_KEPT = 60_000_000  # microseconds for which the row of a timer that ran out stays
-REACHES_KEPT = 50_000
-FOLLOWERS_SOUGHT = 400  # changes to check for a consequence of a timer
-SPOKEN = {
+CAUSE_CACHE_MAX = 50_000
+CONSEQUENCE_SEARCH_MAX = 400  # changes to check for a consequence of a timer
+DISPLAY_NAMES = {
     "api-server": "API server",
     "controller-manager": "controller-manager",
     "containers": "machine",
@@ -99,16 +99,16 @@ class Timers:
         self.cluster, self.at = cluster, cluster.now
         return self._replace_rows(self._folded(cluster, projection, hides))
 
-    def _replace_rows(self, wanted: dict[str, TimerRow]) -> list[RowPatch]:
-        patch: list[RowPatch] = [("timers", key, None) for key in self.rows if key not in wanted]
-        for key, row in wanted.items():
-            known = self.rows.get(key)
-            if known is None:
+    def _replace_rows(self, new_rows: dict[str, TimerRow]) -> list[RowPatch]:
+        patch: list[RowPatch] = [("timers", key, None) for key in self.rows if key not in new_rows]
+        for key, row in new_rows.items():
+            old_row = self.rows.get(key)
+            if old_row is None:
                 patch.append(("timers", key, row))
-            elif known != row:
-                news = {name: value for name, value in row.items() if known.get(name) != value}
-                patch.append(("timers", key, news))
-        self.rows = wanted
+            elif old_row != row:
+                changed = {name: value for name, value in row.items() if old_row.get(name) != value}
+                patch.append(("timers", key, changed))
+        self.rows = new_rows
         return patch
 
     def _folded(self, cluster: Cluster, projection: Projection, hides: bool) -> dict[str, TimerRow]:
@@ -127,17 +127,17 @@ class Timers:
             else:
                 groups.setdefault((timer.what, timer.waits_on), []).append(timer)
         self._note_ended(cluster, single)
-        found = [
+        candidates = [
             Candidate(timer.key, [timer], self.is_tied(timer))
             for timer in [*self.ended.values(), *single.values()]
         ]
-        found += [
+        candidates += [
             Candidate(f"{what} {waits_on}", members, True) for (what, waits_on), members in groups.items()
         ]
-        found.sort(key=lambda each: (not each.is_tied, each.first.due, each.key))
-        kept = {each.key: each.row(projection) for each in found[:TIMERS_SHOWN]}
-        kept["routine"] = {"count": count - sum(row.get("members", 1) for row in kept.values())}
-        return kept
+        candidates.sort(key=lambda candidate: (not candidate.is_tied, candidate.first.due, candidate.key))
+        rows = {candidate.key: candidate.row(projection) for candidate in candidates[:TIMERS_SHOWN]}
+        rows["routine"] = {"count": count - sum(row.get("members", 1) for row in rows.values())}
+        return rows
 
     def _note_ended(self, cluster: Cluster, single: dict[str, Timer]) -> None:
         """Keep timers that have run out since the last update, until something follows from them."""
@@ -157,34 +157,36 @@ class Timers:
 
     def is_tied(self, timer: Timer) -> bool:
         """Whether the timer is tied to a command of the learner."""
-        return timer.is_touched or (timer.kind == "wait" and any(map(self._reaches_act, timer.because)))
+        return timer.is_touched or (
+            timer.kind == "wait" and any(map(self._is_caused_by_command, timer.because))
+        )
 
-    def _reaches_act(self, number: int) -> bool:
+    def _is_caused_by_command(self, number: int) -> bool:
         """Whether a command of the learner is among the causes of the change. The result is remembered, so
         each change is checked once."""
         assert self.cluster is not None, "look() sets the cluster"
-        find, known = self.cluster.world.journal.find, self.acts
-        if len(known) > REACHES_KEPT:
-            known.clear()
+        find, cache = self.cluster.world.journal.find, self.acts
+        if len(cache) > CAUSE_CACHE_MAX:
+            cache.clear()
         stack = [number]
         while stack:
-            here = stack[-1]
-            if here in known:
+            current = stack[-1]
+            if current in cache:
                 stack.pop()
                 continue
-            change = find(here)
+            change = find(current)
             if change is None:
-                known[here] = False
+                cache[current] = False
                 continue
             if isinstance(change.fact, CommandGiven):
-                known[here] = not change.fact.line.startswith("open ")
+                cache[current] = not change.fact.line.startswith("open ")
                 continue
-            waiting = [parent for parent in change.because if parent not in known]
+            waiting = [parent for parent in change.because if parent not in cache]
             if waiting:
                 stack.extend(waiting)
             else:
-                known[here] = any(known[parent] for parent in change.because)
-        return known[number]
+                cache[current] = any(cache[parent] for parent in change.because)
+        return cache[number]
 
 
 def _as_known(timer: Timer) -> Timer | None:
@@ -207,29 +209,29 @@ class Followers:
     def index(self) -> tuple[dict[int, int], dict[str, int]]:
         """When the last consequence of each change was recorded, and the last change of each node and pod. It
         takes some milliseconds, and most updates do not need it."""
-        of_changes: dict[int, int] = {}
-        of_subjects: dict[str, int] = {}
+        by_cause: dict[int, int] = {}
+        by_subject: dict[str, int] = {}
         count = self.journal.count
-        for number in range(max(count - FOLLOWERS_SOUGHT, 0) + 1, count + 1):
+        for number in range(max(count - CONSEQUENCE_SEARCH_MAX, 0) + 1, count + 1):
             change = self.journal.find(number)
             if change is not None:
-                of_changes.update(dict.fromkeys(change.because, change.at))
+                by_cause.update(dict.fromkeys(change.because, change.at))
                 for name in ("node", "pod"):
-                    of_subjects[getattr(change.fact, name, "")] = change.at
-        return of_changes, of_subjects
+                    by_subject[getattr(change.fact, name, "")] = change.at
+        return by_cause, by_subject
 
     def has_any(self, timer: Timer) -> bool:
         """Whether a consequence of the timer was recorded since its end: a change with one of the timer's
         causes, or, if it has none, a change about the same subject."""
-        of_changes, of_subjects = self.index
+        by_cause, by_subject = self.index
         if timer.because:
-            return any(of_changes.get(number, -1) >= timer.due for number in timer.because)
-        return of_subjects.get(timer.about.partition("/")[2], -1) >= timer.due
+            return any(by_cause.get(number, -1) >= timer.due for number in timer.because)
+        return by_subject.get(timer.about.partition("/")[2], -1) >= timer.due
 
 
 def routine_rows(cluster: Cluster, projection: Projection) -> list[TimerRow]:
     """Return the routine timers, soonest first."""
-    rows = [_row_of(projection, timer, False) for timer in timers_of(cluster) if timer.kind == "routine"]
+    rows = [_row_of(projection, timer, False) for timer in list_timers(cluster) if timer.kind == "routine"]
     return sorted(rows, key=lambda row: (row["due"], row["owner"], row["text"]))
 
 
@@ -253,7 +255,7 @@ def _text_of(timer: Timer) -> str:
     if not timer.owner or timer.about.startswith(("pods/", "nodes/")):
         return timer.what
     machine, _, program = timer.owner.partition("/")
-    spoken = SPOKEN.get(program, program)
+    display_name = DISPLAY_NAMES.get(program, program)
     if machine == "load-balancer" or machine == program:
-        return f"{spoken}: {timer.what}"
-    return f"{spoken} of {machine}: {timer.what}"
+        return f"{display_name}: {timer.what}"
+    return f"{display_name} of {machine}: {timer.what}"

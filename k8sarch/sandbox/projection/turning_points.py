@@ -67,16 +67,16 @@ from k8sarch.cluster import (
     TerminalPrinted,
     abbreviate_line,
     condition_status,
+    extract_typed_text,
     machine_of,
     seconds,
-    typed_in,
 )
 from k8sarch.explain import STATIC_PODS, component_of, events, without_header
 from k8sarch.explain.events import Event
 from k8sarch.sandbox.limits import LINE_LENGTH_MAX
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.pod_names import short_name
-from k8sarch.sandbox.projection.rows import Row, shortened
+from k8sarch.sandbox.projection.rows import Row, truncate
 from k8sarch.sandbox.protocol.rows import StopPicture, Tables, TurningPointRow
 
 F = TypeVar("F", bound=Fact)
@@ -84,12 +84,19 @@ F = TypeVar("F", bound=Fact)
 COMMAND = "command"
 TIME = "time"
 SHOP_COMPLETE = "shop_complete"  # any fact can complete the shop, so it has no rule
-KEPT = 100  # rows of one cluster; a command has about ten
+ROWS_MAX = 100  # rows of one cluster; a command has about ten
 POD = "{pod}"  # in the sentence of a lesson, it stands for the pod of the event
 TIMEOUT = "{timeout}"  # such as "50 s"; an event without a timeout keeps its usual sentence
 OF = "{of}"  # in a focus or in names, it stands for the subject of the event
-AT_ONCE = seconds(1)  # a command that fails later, for example after a time-out, is part of the story
-SPOKEN = {"api-server": "The API server", "etcd": "etcd", "runtime": "containerd", "kube-proxy": "kube-proxy"}
+QUICK_FAILURE_MAX = seconds(
+    1
+)  # a command that fails later, for example after a time-out, is part of the story
+DISPLAY_NAMES = {
+    "api-server": "The API server",
+    "etcd": "etcd",
+    "runtime": "containerd",
+    "kube-proxy": "kube-proxy",
+}
 
 
 class Named(NamedTuple):
@@ -121,7 +128,7 @@ def stops_in(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Named]
     stops: dict[str, Named] = {}
     unused = list(named)
     for number, row in rows.items():
-        if row["event"] == COMMAND or (not named and row["event"] in USUAL):
+        if row["event"] == COMMAND or (not named and row["event"] in USUAL_EVENTS):
             stops[number], unused = Named(row["event"]), list(named)
         elif stop := next((candidate for candidate in unused if _matches(row, candidate)), None):
             stops[number] = stop
@@ -130,24 +137,24 @@ def stops_in(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Named]
     return stops
 
 
-def _matches(point: Row, named: Named) -> bool:
-    return named.event == point["event"] and fnmatchcase(point["of"], named.of) and _is_after(point, named)
+def _matches(point: Row, stop: Named) -> bool:
+    return stop.event == point["event"] and fnmatchcase(point["of"], stop.of) and _is_after(point, stop)
 
 
-def _is_after(point: Row, named: Named) -> bool:
+def _is_after(point: Row, stop: Named) -> bool:
     """Whether the last command before a row, or the row itself, has the words that the lesson names."""
-    return set(named.command.split()) <= set(point["line"].split())
+    return set(stop.command.split()) <= set(point["line"].split())
 
 
-def told(rows: dict[str, Row], named: tuple[Named, ...], until: int) -> dict[str, TurningPointRow]:
+def visible_stops(rows: dict[str, Row], named: tuple[Named, ...], until: int) -> dict[str, TurningPointRow]:
     """Return the rows as pages get them: the commands, and the turning points at which the clock stops, up to
     the instant `until`."""
-    return {number: _as_told(rows[number], stop) for number, stop in stops_in(rows, named).items()} | {
-        number: row for number, row in timed(rows, named).items() if row["at"] <= until
+    return {number: _to_page_row(rows[number], stop) for number, stop in stops_in(rows, named).items()} | {
+        number: row for number, row in timed_stops(rows, named).items() if row["at"] <= until
     }
 
 
-def _as_told(row: Row, stop: Named) -> TurningPointRow:
+def _to_page_row(row: Row, stop: Named) -> TurningPointRow:
     pod = row.get("pod", "")
     message = _with_timeout(stop.message, row.get("timeout", 0)).replace(POD, short_name(pod))
     shown: TurningPointRow = {
@@ -169,19 +176,22 @@ def _with_timeout(message: str, timeout: int) -> str:
     """Fill in TIMEOUT. Return "" if the message needs a timeout and there is none."""
     if TIMEOUT in message and not timeout:
         return ""
-    whole = timeout // seconds(1)
+    whole_seconds = timeout // seconds(1)
     return message.replace(
-        TIMEOUT, f"{whole // 60} minutes" if whole > 60 and whole % 60 == 0 else f"{whole} s"
+        TIMEOUT,
+        f"{whole_seconds // 60} minutes"
+        if whole_seconds > 60 and whole_seconds % 60 == 0
+        else f"{whole_seconds} s",
     )
 
 
 def _picture_of(stop: Named, of: str, pod: str = "") -> StopPicture:
     """Return the `scene`, `focus` and `names` of a stop whose subject is `of`, with the key of its pod."""
-    own = {OF: of, POD: f"pods/{pod}" if pod else ""}
-    names = [name for word in stop.names.split() or [OF] if (name := own.get(word, word))]
+    placeholders = {OF: of, POD: f"pods/{pod}" if pod else ""}
+    names = [name for word in stop.names.split() or [OF] if (name := placeholders.get(word, word))]
     if not stop.scene:
         return {"names": names} if stop.names else {}
-    return {"scene": stop.scene, "focus": own.get(stop.focus, stop.focus), "names": names}
+    return {"scene": stop.scene, "focus": placeholders.get(stop.focus, stop.focus), "names": names}
 
 
 def clock_start(rows: dict[str, Row], spec: ClusterSpec) -> int:
@@ -191,7 +201,7 @@ def clock_start(rows: dict[str, Row], spec: ClusterSpec) -> int:
     return spec.arrival if spec.hidden else next(commands, spec.arrival)
 
 
-def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, TurningPointRow]:
+def timed_stops(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, TurningPointRow]:
     """Return the turning points in time after each command. Some may be in the future. Repairing something
     cancels those to come, because then nothing lasts any more."""
     commands = {number: row for number, row in rows.items() if row["event"] == COMMAND}
@@ -300,7 +310,9 @@ class TurningPoints:
                 self.command, self.is_refused = change.number, False
                 self.before = {name: getattr(self, name) for name in ("seen", "begun", "is_failing", "line")}
                 self.seen, self.begun, self.is_failing = set(), change.at, False
-                self.line = shortened(abbreviate_line(typed_in(fact.line) or fact.line)[0], LINE_LENGTH_MAX)
+                self.line = truncate(
+                    abbreviate_line(extract_typed_text(fact.line) or fact.line)[0], LINE_LENGTH_MAX
+                )
                 self.add(change, COMMAND, Point("", f"{fact.describes}."))
             return
         self.now = change.at
@@ -338,7 +350,7 @@ class TurningPoints:
             and fact.exit_code
             and (self.is_refused or fact.text.startswith("error"))
             and self.begun is not None
-            and change.at - self.begun <= AT_ONCE
+            and change.at - self.begun <= QUICK_FAILURE_MAX
         ):
             for number in [number for number in self.rows if int(number) >= self.command]:
                 del self.rows[number]
@@ -355,14 +367,14 @@ class TurningPoints:
             "event": name,
             "of": point.of,
             "after": change.at - self.begun,
-            "message": shortened(point.message),
+            "message": truncate(point.message),
             "line": self.line,
         } | {field: value for field, value in (("pod", pod), ("timeout", point.timeout)) if value}
-        if len(self.rows) > KEPT:
+        if len(self.rows) > ROWS_MAX:
             first = next((number for number, row in self.rows.items() if row["event"] == COMMAND), None)
             del self.rows[next(number for number in self.rows if number != first)]  # see clock_start
 
-    def _leading(self, program: str) -> str:
+    def _find_leader(self, program: str) -> str:
         """Return a reference to the scheduler or controller-manager that leads, or ""."""
         for key, row in self.tables["components"].items():
             if row["program"] == program and row["leads"]:
@@ -447,7 +459,7 @@ class TurningPoints:
     @turning_point(events.POD_CREATED, has_pod=True)
     def _pod_created(self, fact: ObjectStored) -> Point:
         message = f"A new pod is created: {short_name(fact.key)}."
-        return Point(self._leading("controller-manager"), message, pod=fact.key)
+        return Point(self._find_leader("controller-manager"), message, pod=fact.key)
 
     @turning_point(events.POD_REMOVED)
     def _pod_removed(self, fact: ObjectStored) -> Point:
@@ -481,12 +493,14 @@ class TurningPoints:
 
     @turning_point(events.REPLICASET_SCALED)
     def _replicaset_scaled(self, fact: ObjectStored) -> Point:
-        return Point(self._leading("controller-manager"), "The ReplicaSet asks for another number of pods.")
+        return Point(
+            self._find_leader("controller-manager"), "The ReplicaSet asks for another number of pods."
+        )
 
     @turning_point(events.ROLLOUT_STUCK)
     def _rollout_stuck(self, fact: ObjectStored) -> Point:
         message = f"The rollout of {fact.name} has made no progress for too long."
-        return Point(self._leading("controller-manager"), message, fact.name)
+        return Point(self._find_leader("controller-manager"), message, fact.name)
 
     @turning_point(events.AUTOSCALED)
     def _autoscaled(self, fact: ObjectStored) -> Point:
@@ -498,12 +512,12 @@ class TurningPoints:
     def _job_finished(self, fact: ObjectStored) -> Point:
         is_complete = condition_status(fact.document, "Complete") == "True"
         message = f"The Job {fact.name} {'has done its work' if is_complete else 'has failed for good'}."
-        return Point(self._leading("controller-manager"), message, fact.name)
+        return Point(self._find_leader("controller-manager"), message, fact.name)
 
     @turning_point(events.NAMESPACE_REMOVED)
     def _namespace_removed(self, fact: ObjectStored) -> Point:
         message = f"The namespace {fact.name} is empty and gone."
-        return Point(self._leading("controller-manager"), message, fact.name)
+        return Point(self._find_leader("controller-manager"), message, fact.name)
 
     @turning_point(events.DISK_ATTACHED)
     def _disk_attached(self, fact: ObjectStored) -> Point:
@@ -543,7 +557,7 @@ class TurningPoints:
             return None
         # A compact control plane does not draw its kubelets.
         is_drawn = process in STATIC_PODS or self.tables["machines"][machine]["role"] == "worker"
-        message = f"{SPOKEN.get(process, f'The {process}')} on {machine} {words}."
+        message = f"{DISPLAY_NAMES.get(process, f'The {process}')} on {machine} {words}."
         return Point(f"components/{key}" if is_drawn else f"machines/{machine}", message, key)
 
     @turning_point(events.PROCESS_STOPPED, is_usual=True)
@@ -651,7 +665,7 @@ class TurningPoints:
     @turning_point(events.POD_UNSCHEDULABLE, is_usual=True)
     def _pod_unschedulable(self, fact: PodUnschedulable) -> Point:
         message = f"No node fits {short_name(fact.pod)}: it waits."
-        return Point(self._leading("scheduler"), message)
+        return Point(self._find_leader("scheduler"), message)
 
     @turning_point(events.CONTAINER_STARTED, has_pod=True)
     def _container_started(self, fact: ContainerStarted) -> Point:
@@ -685,5 +699,7 @@ class TurningPoints:
 
 
 EVENTS = frozenset(rule.name for rules in RULES.values() for rule in rules) | {SHOP_COMPLETE}
-USUAL = frozenset(rule.name for rules in RULES.values() for rule in rules if rule.is_usual) | {SHOP_COMPLETE}
+USUAL_EVENTS = frozenset(rule.name for rules in RULES.values() for rule in rules if rule.is_usual) | {
+    SHOP_COMPLETE
+}
 POD_EVENTS = frozenset(rule.name for rules in RULES.values() for rule in rules if rule.has_pod)

@@ -19,9 +19,9 @@ def runs_to_join(runs: dict[str, VisitorsRow], now: int) -> tuple[str, str]:
     of the timeline grows with the age, too."""
     keys = list(runs)
 
-    def share(place: int) -> float:
-        start, end = runs[keys[place]]["start"], runs[keys[place + 1]]["end"]
+    def share(index: int) -> float:
+        start, end = runs[keys[index]]["start"], runs[keys[index + 1]]["end"]
         return (end - start) / (now - start + 1)
 
-    place = min(range(len(keys) - 2), key=share)  # the last run still grows
-    return keys[place], keys[place + 1]
+    index = min(range(len(keys) - 2), key=share)  # the last run still grows
+    return keys[index], keys[index + 1]

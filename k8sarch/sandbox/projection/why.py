@@ -10,10 +10,10 @@ from k8sarch.explain import caused as caused_by
 from k8sarch.explain import records_of
 from k8sarch.sandbox.limits import LINE_LENGTH_MAX
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.rows import shortened
+from k8sarch.sandbox.projection.rows import truncate
 from k8sarch.sandbox.protocol.messages import BecauseMessage, CausedMessage
 
-OLDER = 2_000  # changes before the first recorded one that are replayed at once
+REPLAYED_CHANGES = 2_000  # changes before the first recorded one that are replayed at once
 History = Callable[[int, int], list[Change]]
 
 
@@ -27,10 +27,10 @@ def because(
     answer = because_of(cluster, of, records_of(journal, hides))
     number = answer["forgotten"]
     if number and history is not None:
-        older = {change.number: change for change in history(max(number - OLDER, 1), number)}
+        older = {change.number: change for change in history(max(number - REPLAYED_CHANGES, 1), number)}
         known = dict(sorted({**older, **journal.kept}.items()))
         answer = because_of(cluster, of, Recorded(known, journal.count, hides))
-    message = _named(answer, projection) | {"of": of}
+    message = _insert_pod_names(answer, projection) | {"of": of}
     del message["forgotten"]
     return message
 
@@ -38,15 +38,15 @@ def because(
 def caused(cluster: Cluster, projection: Projection, of: str, hides: bool = False) -> CausedMessage:
     """Return what the change `of` ("change/N") has caused so far."""
     answer = caused_by(cluster, of, records_of(cluster.world.journal, hides))
-    return _named(answer, projection) | {"of": of}
+    return _insert_pod_names(answer, projection) | {"of": of}
 
 
-def _named(content: Any, projection: Projection) -> Any:
+def _insert_pod_names(content: Any, projection: Projection) -> Any:
     """Replace the keys of pods by their names in all texts, and cut those that are very long."""
     if isinstance(content, str):
-        return projection.insert_pod_names(shortened(content, 2 * LINE_LENGTH_MAX))
+        return projection.insert_pod_names(truncate(content, 2 * LINE_LENGTH_MAX))
     if isinstance(content, list):
-        return [_named(each, projection) for each in content]
+        return [_insert_pod_names(item, projection) for item in content]
     if isinstance(content, dict):
-        return {key: _named(value, projection) for key, value in content.items()}
+        return {key: _insert_pod_names(value, projection) for key, value in content.items()}
     return content

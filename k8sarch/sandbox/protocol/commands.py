@@ -9,9 +9,9 @@ from k8sarch.cluster import (
     Kubectl,
     Say,
     Script,
-    command_from,
-    command_typed,
     needs_shell,
+    parse_command,
+    parse_typed_command,
 )
 from k8sarch.explain.script import attach_documents
 from k8sarch.sandbox.protocol import manifest, requests
@@ -24,21 +24,21 @@ def build_command(request: requests.CommandRequest, files: Mapping[str, str]) ->
     try:
         match request:
             case requests.Inject():
-                return command_from(f"fault {_format_fault(request)}")
+                return parse_command(f"fault {_format_fault(request)}")
             case requests.Heal():
-                return command_from(f"heal {_format_fault(request)}")
+                return parse_command(f"heal {_format_fault(request)}")
             case requests.RunLine(line):
                 return _build_terminal_command(line, files)
             case requests.Apply(text):
-                return command_from(manifest.build_apply_line(text))
+                return parse_command(manifest.build_apply_line(text))
             case requests.InterruptLine(line):
-                return Interrupt(command_typed(line).typed)
+                return Interrupt(parse_typed_command(line).typed)
             case requests.SayCause(line):
                 return Say(line)
             case requests.MakeMove(line):
-                return command_from(f"move {line}")
+                return parse_command(f"move {line}")
             case requests.RemoveWorker(machine):
-                return command_from(f"machine remove {machine}")
+                return parse_command(f"machine remove {machine}")
     except CommandError as error:
         raise RequestError(str(error)) from error
     raise NotImplementedError(request.do)
@@ -52,7 +52,7 @@ def _format_fault(request: requests.FaultRequest) -> str:
 
 def _build_terminal_command(typed: str, files: Mapping[str, str]) -> Command:
     """Return the command for what was typed. It contains the files that it names, so the tape has them."""
-    command = command_typed(typed)
+    command = parse_typed_command(typed)
     named_files = tuple((name, text) for name, text in files.items() if name in typed)
     if not named_files:
         return command

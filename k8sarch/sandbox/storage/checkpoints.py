@@ -16,7 +16,7 @@ from django.conf import settings
 from k8sarch.cluster import Tape, release
 from k8sarch.sandbox.limits import CHECKPOINTS_BYTES_MAX
 from k8sarch.sandbox.storage import checkpoint_files, checkpoint_rows
-from k8sarch.sandbox.timeline.checkpoint import Restored, restore_checkpoint
+from k8sarch.sandbox.timeline.checkpoint import RestoredCheckpoint, restore_checkpoint
 
 log = logging.getLogger(__name__)
 SIGNATURE_BYTES = 32
@@ -41,7 +41,7 @@ def read(sandbox_id: UUID) -> bytes:
     return packed if hmac.compare_digest(signature, _sign(packed)) else b""
 
 
-def load(sandbox_id: UUID, tape: Tape, position: int) -> Restored | None:
+def load(sandbox_id: UUID, tape: Tape, position: int) -> RestoredCheckpoint | None:
     """Restore the checkpoint of a sandbox, if it has a usable one on the way to `position` of `tape`."""
     return restore_checkpoint(read(sandbox_id), tape, position)
 

@@ -33,12 +33,12 @@ def schedule(sandbox_ids: list[UUID], fault: ScheduledFault) -> None:
 FAULT = Prepared(lambda sandbox: ScheduledFaultRecord.objects.filter(sandbox=sandbox))
 
 
-def fault_of(sandbox_id: UUID) -> ScheduledFault | None:
+def load_scheduled_fault(sandbox_id: UUID) -> ScheduledFault | None:
     row = FAULT.first(sandbox=sandbox_id)
     if row is None:
         return None
-    named = tuple(Named(*each) for each in row.turning_points)
-    return ScheduledFault(row.name, row.at, tuple(row.lines), row.event, named)
+    stops = tuple(Named(*fields) for fields in row.turning_points)
+    return ScheduledFault(row.name, row.at, tuple(row.lines), row.event, stops)
 
 
 def pending(sandbox_ids: list[UUID]) -> dict[UUID, str]:
@@ -68,7 +68,7 @@ def cancel(sandbox_id: UUID) -> None:
     ScheduledFaultRecord.objects.filter(sandbox=sandbox_id).delete()
 
 
-def ends_of(sandbox_ids: list[UUID]) -> dict[UUID, int]:
+def load_branch_ends(sandbox_ids: list[UUID]) -> dict[UUID, int]:
     """Map each sandbox to the saved end of its current branch, which begins when the learner arrives."""
     rows = SandboxRecord.objects.filter(id__in=sandbox_ids).values_list("id", "position", "spec")
     ends = {name: max(position, 1_000_000 * spec.get("warm_up", 0)) for name, position, spec in rows}
@@ -82,11 +82,11 @@ def ends_of(sandbox_ids: list[UUID]) -> dict[UUID, int]:
 def branches_with_command(sandbox_ids: list[UUID], at: int, lines: list[str]) -> dict[UUID, tuple[int, str]]:
     """Find the sandboxes with one of these commands at the instant `at`, and map them to (attempt, letter of
     the branch). A tape names the machine, also if the command was for a zone or for a leader."""
-    is_one = Q(line__in=[instructor_line(line) for line in lines])
+    line_filter = Q(line__in=[instructor_line(line) for line in lines])
     for line in lines:
         before, is_for_others, _which = line.replace(" machine={", " zone=").partition(" zone=")
         if is_for_others:
-            is_one |= Q(line__startswith=instructor_line(f"{before} machine="))
-    found = TapeLine.objects.filter(is_one, branch__sandbox__in=sandbox_ids, at=at)
-    rows = found.values_list("branch__sandbox", "branch__attempt", "branch__letter")
+            line_filter |= Q(line__startswith=instructor_line(f"{before} machine="))
+    matches = TapeLine.objects.filter(line_filter, branch__sandbox__in=sandbox_ids, at=at)
+    rows = matches.values_list("branch__sandbox", "branch__attempt", "branch__letter")
     return {sandbox_id: (attempt, letter) for sandbox_id, attempt, letter in rows}

@@ -41,10 +41,10 @@ from k8sarch.sandbox.protocol.messages import BecauseMessage, encode
 from k8sarch.sandbox.protocol.rows import Tables
 from k8sarch.sandbox.timeline.digests import CHANGE_HASH_BYTES
 
-ASKABLE = ("pods", "nodes", "machines", "components", "services", "workloads")
+SELECTABLE_TABLES = ("pods", "nodes", "machines", "components", "services", "workloads")
 
 
-class NoMoment(Exception):
+class MomentRefused(Exception):
     """The moment cannot be saved. The text says why, and that nothing was changed."""
 
 
@@ -72,12 +72,12 @@ def found(token: str) -> Moment | None:
 # Content
 
 
-def packed_prints(prints: dict[int, bytes]) -> bytes:
+def pack_change_hashes(prints: dict[int, bytes]) -> bytes:
     """Pack the hashes of changes as bytes. `prints` maps the number of a change to its hash."""
-    return zlib.compress(b"".join(number.to_bytes(4) + mark for number, mark in sorted(prints.items())))
+    return zlib.compress(b"".join(number.to_bytes(4) + digest for number, digest in sorted(prints.items())))
 
 
-def prints_of(moment: Moment) -> dict[int, bytes]:
+def unpack_change_hashes(moment: Moment) -> dict[int, bytes]:
     """Map the numbers of the changes that the moment knows to their hashes."""
     content = zlib.decompress(moment.prints)
     size = 4 + CHANGE_HASH_BYTES
@@ -94,7 +94,7 @@ def answers(
     for each change in an answer. The most useful ones come first, at most MOMENT_ANSWERS_MAX."""
     waiting = [of] if of else []
     keys_by_table: Mapping[str, Any] = tables
-    waiting += [f"{table}/{key}" for table in ASKABLE for key in keys_by_table.get(table, {})]
+    waiting += [f"{table}/{key}" for table in SELECTABLE_TABLES for key in keys_by_table.get(table, {})]
     waiting += [row["subject"] for row in reversed(tables["events"].values())]
     asked: set[str] = set()
     for reference in waiting:  # the list grows during the loop
@@ -105,25 +105,25 @@ def answers(
         asked.add(reference)
         answer = ask(reference)
         for link in answer["links"]:
-            waiting += [f"change/{each['number']}" for each in (link, *(link.get("beside") or ()))]
+            waiting += [f"change/{step['number']}" for step in (link, *(link.get("beside") or ()))]
         yield reference, answer
 
 
 def shared(answered: dict[str, BecauseMessage]) -> dict[str, Any]:
     """Return answers as plain data in which each step of a chain is stored once: {links, answers}. The links
     of an answer are indexes into `links`."""
-    places: dict[str, int] = {}
+    link_indexes: dict[str, int] = {}
     short = {
         of: {
             **answer,
-            "links": [places.setdefault(encode(link), len(places)) for link in answer["links"]],
+            "links": [link_indexes.setdefault(encode(link), len(link_indexes)) for link in answer["links"]],
         }
         for of, answer in answered.items()
     }
-    return {"links": [orjson.loads(link) for link in places], "answers": short}
+    return {"links": [orjson.loads(link) for link in link_indexes], "answers": short}
 
 
-def packed(shown: dict[str, Any]) -> bytes:
+def pack_content(shown: dict[str, Any]) -> bytes:
     """Return the content of the page as compressed JSON. If it is too large, the least useful answers are
     left out."""
     answered = shown["because"]
@@ -139,21 +139,21 @@ def packed(shown: dict[str, Any]) -> bytes:
 def check_room(owner: str) -> None:
     """Check whether this person may make one more link. Called also before the expensive work. Raises
     NoMoment."""
-    theirs = Moment.objects.filter(owner=owner)
-    if theirs.count() >= MOMENTS_PER_PERSON:
-        raise NoMoment(
+    own_moments = Moment.objects.filter(owner=owner)
+    if own_moments.count() >= MOMENTS_PER_PERSON:
+        raise MomentRefused(
             _("You have %(most)d links to moments, the maximum. Delete one on My sandboxes.")
             % {"most": MOMENTS_PER_PERSON}
         )
-    if theirs.filter(created_at__gt=timezone.now() - timedelta(days=1)).count() >= MOMENTS_PER_DAY:
-        raise NoMoment(
+    if own_moments.filter(created_at__gt=timezone.now() - timedelta(days=1)).count() >= MOMENTS_PER_DAY:
+        raise MomentRefused(
             _("You made %(most)d links to moments within a day, the maximum. Your earlier links still work.")
             % {"most": MOMENTS_PER_DAY}
         )
     all_people = Moment.objects.aggregate(count=Count("*"), size=Sum("size", default=0))
-    part = 1 if get_policy().is_member(owner=owner) else VISITORS_MOMENTS_SHARE
-    if all_people["count"] >= part * MOMENTS_MAX or all_people["size"] >= part * MOMENTS_BYTES_MAX:
-        raise NoMoment(_("This server cannot store more links to moments. Download the tape instead."))
+    share = 1 if get_policy().is_member(owner=owner) else VISITORS_MOMENTS_SHARE
+    if all_people["count"] >= share * MOMENTS_MAX or all_people["size"] >= share * MOMENTS_BYTES_MAX:
+        raise MomentRefused(_("This server cannot store more links to moments. Download the tape instead."))
 
 
 def create(
@@ -169,14 +169,14 @@ def create(
     other fields of the row. Raises NoMoment at a limit."""
     tape_size = len(orjson.dumps(lines))
     if max(len(content), tape_size) > MOMENT_BYTES_MAX:
-        raise NoMoment(
+        raise MomentRefused(
             _(
                 "This moment is larger than %(most)d KiB, the maximum for a link. Nothing was changed; "
                 "download the tape instead."
             )
             % {"most": MOMENT_BYTES_MAX // 1024}
         )
-    marks = packed_prints(prints)
+    packed_hashes = pack_change_hashes(prints)
     with transaction.atomic():
         check_room(owner)
         name = SandboxRecord.objects.filter(id=sandbox_id).values_list("name", flat=True).first() or ""
@@ -186,8 +186,8 @@ def create(
             name=name,
             shown=content,
             lines=lines,
-            prints=marks,
-            size=len(content) + len(marks) + tape_size,
+            prints=packed_hashes,
+            size=len(content) + len(packed_hashes) + tape_size,
             **fields,
         )
 
@@ -202,12 +202,12 @@ def save_recording(moment: Moment, content: bytes) -> None:
 # Reading
 
 
-def recording_of(moment: Moment) -> bytes:
+def unpack_recording(moment: Moment) -> bytes:
     """Return the frames of its recording as JSON."""
     return bytes(brotli.decompress(bytes(moment.recording)))
 
 
-def shown_of(moment: Moment) -> dict[str, Any]:
+def unpack_content(moment: Moment) -> dict[str, Any]:
     """Return what the page shows: {projection, of, because: {links, answers}, caused, scene, scenes,
     picture}."""
     return orjson.loads(zlib.decompress(moment.shown))
@@ -219,7 +219,7 @@ def tape_of(moment: Moment) -> Tape:
     return Tape(parse_spec(moment.spec), lines, moment.release, moment.at, moment.digest)
 
 
-def of_owner(owner: str | None) -> list[Moment]:
+def list_for_owner(owner: str | None) -> list[Moment]:
     """Return a person's moments, newest first, without their content."""
     return (
         list(Moment.objects.filter(owner=owner).defer("shown", "prints", "recording").order_by("-created_at"))

@@ -27,22 +27,22 @@ def hand_over(source: str, target: str) -> list[UUID]:
     is deleted if it never got a command.
     """
     Moment.objects.filter(owner=source).update(owner=target)
-    gone = []
+    deleted_ids = []
     for record in SandboxRecord.objects.filter(owner=source):
         other = None
         if record.kind not in SandboxRecord.MANY:
             other = SandboxRecord.objects.filter(owner=target, kind=record.kind, lesson=record.lesson).first()
         if other is not None:
-            first, second = sorted((record, other), key=lambda each: (_has_commands(each), each.used_at))
-            if _has_commands(first):
-                change(first, owner=target, kind=SandboxRecord.OWN, lesson="")
+            loser, winner = sorted((record, other), key=lambda row: (_has_commands(row), row.used_at))
+            if _has_commands(loser):
+                change(loser, owner=target, kind=SandboxRecord.OWN, lesson="")
             else:
-                gone.append(first.id)
-                store.delete(first.id)
-            if second is other:
+                deleted_ids.append(loser.id)
+                store.delete(loser.id)
+            if winner is other:
                 continue
         change(record, owner=target)
-    return gone
+    return deleted_ids
 
 
 def _has_commands(record: SandboxRecord) -> bool:
@@ -77,7 +77,7 @@ def export_data(owner: str) -> dict[str, Any]:
                 "created": moment.created_at,
                 "lines": moment.lines,
             }
-            for moment in moments.of_owner(owner)
+            for moment in moments.list_for_owner(owner)
         ],
     }
 
@@ -137,7 +137,7 @@ def remove_all(owners: Iterable[str]) -> None:
 def remove(owner: str) -> list[UUID]:
     """Remove all sandboxes and moments of the owner. Returns the IDs of the sandboxes."""
     Moment.objects.filter(owner=owner).delete()
-    gone = list(SandboxRecord.objects.filter(owner=owner).values_list("id", flat=True))
-    for sandbox_id in gone:
+    deleted_ids = list(SandboxRecord.objects.filter(owner=owner).values_list("id", flat=True))
+    for sandbox_id in deleted_ids:
         store.delete(sandbox_id)
-    return gone
+    return deleted_ids

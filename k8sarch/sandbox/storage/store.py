@@ -100,7 +100,7 @@ class SavedSandbox:
     undone: str
     is_revealed: bool
     differs: Difference | None
-    checkpoint: checkpoints.Restored | None
+    checkpoint: checkpoints.RestoredCheckpoint | None
 
     @property
     def tape(self) -> Tape:

@@ -13,8 +13,8 @@ from k8sarch.cluster import (
     Tape,
     TapeError,
     abbreviate_line,
-    command_from,
     format_instant,
+    parse_command,
     parse_tape,
 )
 from k8sarch.sandbox.limits import (
@@ -27,16 +27,16 @@ from k8sarch.sandbox.limits import (
     find_size_problem,
 )
 
-HEADS = ("cluster", "release", "end", "digest")  # each at most once
+HEADERS = ("cluster", "release", "end", "digest")  # each at most once
 RELEASE = re.compile(r"[0-9a-f]{0,32}")
 DIGEST = re.compile(r"(?:[0-9a-f]{32})?")
 CALLS_MAX = 2**53  # numbers of API calls; JSON cannot represent larger ones exactly
 
 
-def tape_of(content: bytes) -> Tape:
+def parse_tape_file(content: bytes) -> Tape:
     """Read the tape in a file. Raises TapeError, whose text names the line and the problem."""
     if len(content) > TAPE_FILE_BYTES_MAX:
-        raise too_large(len(content))
+        raise make_size_error(len(content))
     if content.count(b"\n") > TAPE_LINES_MAX + 100:
         raise TapeError(
             _("The file has %(lines)d lines; a tape can have at most %(most)d commands.")
@@ -44,14 +44,14 @@ def tape_of(content: bytes) -> Tape:
         )
     if not content.strip():
         raise TapeError(_("The file is empty."))
-    lines = [_text_of(number, line) for number, line in enumerate(content.split(b"\n"), start=1)]
-    _check_heads(lines)
+    lines = [_decode_line(number, line) for number, line in enumerate(content.split(b"\n"), start=1)]
+    _check_headers(lines)
     tape = parse_tape("\n".join(lines))
     check(lines, tape)
     return tape
 
 
-def too_large(size: int) -> TapeError:
+def make_size_error(size: int) -> TapeError:
     """The error for a file of that many bytes."""
     return TapeError(
         _("The file has %(size)d KiB; a tape can have at most %(most)d KiB.")
@@ -59,7 +59,7 @@ def too_large(size: int) -> TapeError:
     )
 
 
-def _text_of(place: int, line: bytes) -> str:
+def _decode_line(place: int, line: bytes) -> str:
     """Decode a line. Raises TapeError."""
     if len(line) > TAPE_FILE_LINE_BYTES_MAX:
         raise TapeError(
@@ -77,7 +77,7 @@ def _text_of(place: int, line: bytes) -> str:
         ) from error
 
 
-def _check_heads(lines: list[str]) -> None:
+def _check_headers(lines: list[str]) -> None:
     """Check that the file starts with the cluster and has each header once. Raises TapeError."""
     seen: dict[str, int] = {}
     for number, line in enumerate(lines, start=1):
@@ -86,12 +86,12 @@ def _check_heads(lines: list[str]) -> None:
             continue
         if not seen and word != "cluster":
             raise TapeError(_("line %(place)d: a tape must begin with a cluster line") % {"place": number})
-        if word in HEADS and word in seen:
+        if word in HEADERS and word in seen:
             raise TapeError(
                 _("line %(place)d repeats %(word)s, which is already in line %(first)d")
                 % {"place": number, "word": word, "first": seen[word]}
             )
-        seen.setdefault(word if word in HEADS else "@", number)
+        seen.setdefault(word if word in HEADERS else "@", number)
         pattern = {"release": RELEASE, "digest": DIGEST}.get(word)
         if pattern is not None and not pattern.fullmatch(rest.strip()):
             raise TapeError(
@@ -111,11 +111,11 @@ def check(lines: list[str], tape: Tape) -> None:
     problem = find_size_problem(list(tape.spec.objects))
     if problem:
         raise TapeError(_("the list of objects %(problem)s") % {"problem": problem})
-    places = [place for place, line in enumerate(lines, start=1) if line.startswith("@")]
-    for place, (at, line) in zip(places, tape.lines, strict=True):
+    line_numbers = [number for number, line in enumerate(lines, start=1) if line.startswith("@")]
+    for number, (at, line) in zip(line_numbers, tape.lines, strict=True):
         problem = refusal(at, line)
         if problem:
-            raise TapeError(_("line {place}: {problem}").format(place=place, problem=problem))
+            raise TapeError(_("line {place}: {problem}").format(place=number, problem=problem))
 
 
 def refusal(at: int, line: str) -> str:
@@ -125,7 +125,7 @@ def refusal(at: int, line: str) -> str:
             "at": format_instant(at),
             "most": format_instant(TAPE_FILE_INSTANT_MAX),
         }
-    command = command_from(line)
+    command = parse_command(line)
     if isinstance(command, ByInstructor):
         command = command.command
     if isinstance(command, ApiCall | HangUp):
@@ -134,7 +134,7 @@ def refusal(at: int, line: str) -> str:
         problem = find_size_problem(getattr(command, "body", None))
         return _("the body of the call %(problem)s") % {"problem": problem} if problem else ""
     has_manifest = isinstance(command, Script) or abbreviate_line(line)[0] != line
-    most = MANIFEST_LINE_MAX if has_manifest else LINE_LENGTH_MAX
-    if len(line) > most or not line.isprintable():
-        return _("a command can have at most %(most)d printable characters") % {"most": most}
+    length_max = MANIFEST_LINE_MAX if has_manifest else LINE_LENGTH_MAX
+    if len(line) > length_max or not line.isprintable():
+        return _("a command can have at most %(most)d printable characters") % {"most": length_max}
     return ""

@@ -9,21 +9,21 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from k8sarch.cluster import Cluster, Tape, WorldSnapshot, command_from
+from k8sarch.cluster import Cluster, Tape, WorldSnapshot, parse_command
 from k8sarch.sandbox.limits import (
     BRANCH_LETTERS,
+    DENSE_SNAPSHOT_FACTOR,
     SNAPSHOT_LARGE_BYTES,
     SNAPSHOT_SPACING,
     SNAPSHOT_USUAL_BYTES,
-    SNAPSHOTS_DENSER,
     SNAPSHOTS_MAX,
 )
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.rows import shortened
+from k8sarch.sandbox.projection.rows import truncate
 from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.snapshot_file import World, take_snapshot
 
-PACKED_SMALLER = 4  # a packed snapshot has about a quarter of the size
+PACKING_RATIO = 4  # a packed snapshot has about a quarter of the size
 FIRST = "A"
 
 
@@ -32,7 +32,7 @@ def free_letter(taken: Collection[str]) -> str | None:
     return next((letter for letter in BRANCH_LETTERS if letter not in taken), None)
 
 
-def work_of(cluster: Cluster) -> int:
+def estimate_work(cluster: Cluster) -> int:
     """Estimate the work to replay the cluster from its start. The unit is one event; a change takes as long
     as about thirty events (measured over a busy hour)."""
     return cluster.world.event_queue.order + 30 * cluster.world.journal.count
@@ -70,27 +70,29 @@ class Snapshots:
 
     def up_to(self, cluster: Cluster) -> "Snapshots":
         """Return the snapshots of a branch that forks at the position of `cluster`."""
-        here = cluster.now, cluster.world.journal.count
-        return Snapshots(tuple(snapshot for snapshot in self.kept if snapshot.position <= here))
+        position = cluster.now, cluster.world.journal.count
+        return Snapshots(tuple(snapshot for snapshot in self.kept if snapshot.position <= position))
 
     def best(self, at: int) -> Snapshot | None:
         """Return the last snapshot at or before the instant `at`."""
-        place = bisect_right(self.kept, at, key=lambda snapshot: snapshot.at)
-        return self.kept[place - 1] if place else None
+        index = bisect_right(self.kept, at, key=lambda snapshot: snapshot.at)
+        return self.kept[index - 1] if index else None
 
     def wants(self, cluster: Cluster, *, is_dense: bool = False) -> bool:
         """Whether a snapshot here would save replaying: none is near, or there is room between two. Never
         twice at the same position: if the first one was deleted, memory has no room for it. `is_dense`:
         the server has time for more snapshots."""
-        work = work_of(cluster)
+        work = estimate_work(cluster)
         if work == self.taken:
             return False
-        place = bisect_right(self.kept, work, key=lambda snapshot: snapshot.work)
-        below = self.kept[place - 1].work if place else 0
-        if place == len(self.kept):
-            return work - below >= self.spacing / (SNAPSHOTS_DENSER if is_dense and self._is_small else 1)
+        index = bisect_right(self.kept, work, key=lambda snapshot: snapshot.work)
+        below = self.kept[index - 1].work if index else 0
+        if index == len(self.kept):
+            return work - below >= self.spacing / (
+                DENSE_SNAPSHOT_FACTOR if is_dense and self._is_small else 1
+            )
         full = len(self.kept) >= SNAPSHOTS_MAX
-        return not full and min(work - below, self.kept[place].work - work) >= self.spacing
+        return not full and min(work - below, self.kept[index].work - work) >= self.spacing
 
     def take(self, cluster: Cluster, projection: Projection) -> Snapshot:
         """Take a snapshot here."""
@@ -99,8 +101,8 @@ class Snapshots:
     def add(self, cluster: Cluster, world: World) -> Snapshot:
         """Add `world`, which is a snapshot of `cluster` as it is now. If there are more than SNAPSHOTS_MAX,
         delete the least useful one. Older snapshots are therefore further apart than new ones."""
-        pickled = world.size * (1 if isinstance(world, WorldSnapshot) else PACKED_SMALLER)
-        snapshot = Snapshot(cluster.now, cluster.world.journal.count, work_of(cluster), world, pickled)
+        pickled = world.size * (1 if isinstance(world, WorldSnapshot) else PACKING_RATIO)
+        snapshot = Snapshot(cluster.now, cluster.world.journal.count, estimate_work(cluster), world, pickled)
         self._keep(snapshot)
         return snapshot
 
@@ -117,23 +119,27 @@ class Snapshots:
         self.taken = snapshot.work
         self.spacing = SNAPSHOT_SPACING * max(1, snapshot.world.size // SNAPSHOT_USUAL_BYTES)
         self._is_small = snapshot.world.size < SNAPSHOT_USUAL_BYTES
-        self.kept.insert(bisect_right(self.kept, snapshot.position, key=lambda each: each.position), snapshot)
+        self.kept.insert(
+            bisect_right(self.kept, snapshot.position, key=lambda other: other.position), snapshot
+        )
         if len(self.kept) > SNAPSHOTS_MAX:
             self.thin()
 
     def thin(self) -> None:
         """Delete the snapshot whose neighbours are closest together; the oldest of several."""
         snapshots = self.kept
-        ways = [
+        gaps = [
             (snapshots[index + 1].work - snapshots[index - 1].work, index)
             for index in range(1, len(snapshots) - 1)
         ]
-        del snapshots[min(ways)[1] if ways else 0]
+        del snapshots[min(gaps)[1] if gaps else 0]
 
-    def to_pack(self) -> Snapshot | None:
+    def find_next_to_pack(self) -> Snapshot | None:
         """Return the oldest snapshot that is worth compressing. The first is not, because new clusters are
         cloned from it; nor is the newest, because it shares most of its memory with the cluster."""
-        return next((each for each in self.kept[1:-1] if isinstance(each.world, WorldSnapshot)), None)
+        return next(
+            (snapshot for snapshot in self.kept[1:-1] if isinstance(snapshot.world, WorldSnapshot)), None
+        )
 
     def size(self) -> int:
         """Return the bytes of the snapshots in memory, without what they share with the cluster."""
@@ -161,13 +167,13 @@ class Branch:
 
     def fork(self, letter: str, cluster: Cluster) -> "Branch":
         """Return a new branch that starts at the position of `cluster`, which is in this branch's past."""
-        given = cluster.command_count
+        command_count = cluster.command_count
         return Branch(
             letter=letter,
-            tape=Tape(self.tape.spec, self.tape.lines[:given], self.tape.release),
+            tape=Tape(self.tape.spec, self.tape.lines[:command_count], self.tape.release),
             parent=self.letter,
             forked_at=cluster.now,
-            own_from=given,
+            own_from=command_count,
             end=cluster.now,
             digests=digests.up_to(self.digests, cluster),
             snapshots=self.snapshots.up_to(cluster),
@@ -186,14 +192,14 @@ class Branch:
 
     def note_digest(self, cluster: Cluster) -> None:
         """Add the digest of `cluster`, which is at the end of this branch."""
-        self.digests = digests.extended(self.digests, cluster)
+        self.digests = digests.append_digest(self.digests, cluster)
 
     def describe_first_command(self) -> str:
         """Return the first command that it does not share with its parent in words, or ""."""
         if self.own_from >= len(self.tape.lines):
             return ""
         _at, line = self.tape.lines[self.own_from]
-        return shortened(command_from(line).describe())
+        return truncate(parse_command(line).describe())
 
 
 def is_instructors(branch: Branch, branches: Mapping[str, Branch]) -> bool:

@@ -14,7 +14,7 @@ from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.timeline.snapshot_file import take_snapshot
 
 
-class Restored(NamedTuple):
+class RestoredCheckpoint(NamedTuple):
     """The cluster of a checkpoint, its projection, and both as a snapshot."""
 
     cluster: Cluster
@@ -42,7 +42,7 @@ def take_checkpoint(cluster: Cluster, projection: Projection, tape: Tape) -> Che
     return Checkpoint(world, cluster.world.journal.recent(), _hash_tape(tape, cluster.command_count))
 
 
-def restore_checkpoint(packed: bytes, tape: Tape, position: int) -> Restored | None:
+def restore_checkpoint(packed: bytes, tape: Tape, position: int) -> RestoredCheckpoint | None:
     """Restore a packed checkpoint. Never pass foreign bytes, because unpickling would run them.
 
     Returns None for b"", for a checkpoint of another release, and for one that is not on the way to the
@@ -65,7 +65,7 @@ def restore_checkpoint(packed: bytes, tape: Tape, position: int) -> Restored | N
     if misses_command or not is_on_the_way:
         return None
     cluster.world.journal.recall(recent)
-    return Restored(cluster, projection, world)
+    return RestoredCheckpoint(cluster, projection, world)
 
 
 def _has_current_layout(projection: Projection) -> bool:
@@ -82,13 +82,13 @@ def _has_current_layout(projection: Projection) -> bool:
 def select_changes(changes: Sequence[Change]) -> list[Change]:
     """Return the newest changes, all that are not routine, and their causes. The others would take a third of
     the time to write and to open a checkpoint. A question about them replays the tape."""
-    kept: list[Change] = []
+    selected: list[Change] = []
     causes: set[int] = set()
     for age, change in enumerate(reversed(changes)):
         if age < CHECKPOINT_ROUTINE_KEPT or change.number in causes or not change.fact.routine:
-            kept.append(change)
+            selected.append(change)
             causes.update(change.because)
-    return kept[::-1]
+    return selected[::-1]
 
 
 def _hash_tape(tape: Tape, command_count: int) -> bytes:

@@ -39,14 +39,14 @@ class Digest(NamedTuple):
 
 def unpack(packed: bytes) -> list[Digest]:
     """Return the digests, oldest first."""
-    return [Digest(*each) for each in PACKED.iter_unpack(packed)]
+    return [Digest(*fields) for fields in PACKED.iter_unpack(packed)]
 
 
 def pack(digests: list[Digest]) -> bytes:
-    return b"".join(PACKED.pack(*each) for each in digests)
+    return b"".join(PACKED.pack(*digest) for digest in digests)
 
 
-def extended(packed: bytes, cluster: Cluster) -> bytes:
+def append_digest(packed: bytes, cluster: Cluster) -> bytes:
     """Add the digest of a cluster that is at the end of the branch, between two events. Beyond DIGESTS_MAX,
     the one whose neighbours are closest together is dropped."""
     new = PACKED.pack(*Digest.of(cluster))
@@ -55,7 +55,7 @@ def extended(packed: bytes, cluster: Cluster) -> bytes:
     packed += new
     if len(packed) <= DIGESTS_MAX * PACKED.size:
         return packed
-    instants = [each[0] for each in PACKED.iter_unpack(packed)]
+    instants = [fields[0] for fields in PACKED.iter_unpack(packed)]
     gaps = [later - earlier for earlier, later in zip(instants, instants[2:], strict=False)]
     start = (gaps.index(min(gaps)) + 1) * PACKED.size
     return packed[:start] + packed[start + PACKED.size :]
@@ -63,5 +63,5 @@ def extended(packed: bytes, cluster: Cluster) -> bytes:
 
 def up_to(packed: bytes, cluster: Cluster) -> bytes:
     """Return the digests that a branch shares which forks at the position of `cluster`."""
-    here = Digest.of(cluster)
-    return pack([each for each in unpack(packed) if each.at < here.at or each == here])
+    current = Digest.of(cluster)
+    return pack([digest for digest in unpack(packed) if digest.at < current.at or digest == current])

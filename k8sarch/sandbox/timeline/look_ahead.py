@@ -11,11 +11,11 @@ from dataclasses import dataclass
 
 from k8sarch.cluster import Change, Cluster, Tape, WorldSnapshot, cost
 from k8sarch.sandbox.checks import Evidence
-from k8sarch.sandbox.limits import LOOK_AHEAD_MAX, SHARED_STRETCH_SNAPSHOT_FROM, SHOWN_SLOWLY
+from k8sarch.sandbox.limits import LOOK_AHEAD_MAX, SHARED_STRETCH_SNAPSHOT_FROM, SLOW_MOTION_SPAN
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.turning_points import COMMAND, Named, stops_in, timed
+from k8sarch.sandbox.projection.turning_points import COMMAND, Named, stops_in, timed_stops
 from k8sarch.sandbox.timeline.branches import Branch, Snapshots
-from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play, playing_through
+from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play, play_in_steps
 from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
 from k8sarch.sandbox.timeline.stretch import Sampler, Stretch
 from k8sarch.sandbox.timeline.timeline import Timeline
@@ -71,7 +71,7 @@ class LookAhead:
         self.after = cluster.world.journal.count
         rows = timeline.projection.turning_points.rows
         self.known = set(rows)
-        coming = (row["at"] for row in timed(rows, named).values() if row["at"] > self.begun)
+        coming = (row["at"] for row in timed_stops(rows, named).values() if row["at"] > self.begun)
         self.last = min(coming, default=None)  # a turning point in time
         self._until = self.last or self.begun + LOOK_AHEAD_MAX
         if forecast is not None and self.last is None:
@@ -93,7 +93,7 @@ class LookAhead:
                 snapshots.add(cluster, world)
         self.stretch = Stretch(cluster, snapshots.best(cluster.now), sampler) if sampler else None
         self._note(passed)
-        self._candidate = self._first_new(self.copy[1]) if self.copy else None
+        self._candidate = self._find_new_turning_point(self.copy[1]) if self.copy else None
 
     def run(self, ends: float) -> None:
         """Continue until the turning point is found, at most up to the deadline `ends`. Restoring the copy
@@ -102,7 +102,7 @@ class LookAhead:
         self._run(ends)
         self.has_failed = False
 
-    def _run(self, ends: float) -> None:
+    def _run(self, deadline: float) -> None:
         if self._start is not None:
             world, recent = self._start
             cluster, projection = restore(world)
@@ -110,9 +110,9 @@ class LookAhead:
             self.copy, self._start = (cluster, projection), None
             return
         if self._candidate is None and not self.is_over:
-            self._search(ends)
+            self._search(deadline)
         for _ in self._finishing:
-            if time.perf_counter() >= ends:
+            if time.perf_counter() >= deadline:
                 return
         self.found = self._candidate
 
@@ -124,45 +124,47 @@ class LookAhead:
         passed = self.stretch.between(timeline.number, cluster.world.journal.count)
         return Spare((timeline.tape, timeline.now, self.named), cluster, projection, passed)
 
-    def _search(self, ends: float) -> None:
+    def _search(self, deadline: float) -> None:
         assert self.copy is not None, "the copy is kept until the search has ended"
         cluster, projection = self.copy
-        found, has_arrived = None, False
-        while found is None and not has_arrived and time.perf_counter() < ends:
+        stop_at, has_arrived = None, False
+        while stop_at is None and not has_arrived and time.perf_counter() < deadline:
             has_arrived = self._step(cluster, projection, self._until)
-            found = self._first_new(projection)
-        if found is None and has_arrived:
-            found = self.last
+            stop_at = self._find_new_turning_point(projection)
+        if stop_at is None and has_arrived:
+            stop_at = self.last
         # More can happen at the last instant of the copy.
-        self.clear_until = max(self.begun, (cluster.now if found is None else found) - 1)
-        if found is None and has_arrived:
-            found = self._without_turning_point(cluster, projection)
-        elif found is not None and self.stretch is None:
+        self.clear_until = max(self.begun, (cluster.now if stop_at is None else stop_at) - 1)
+        if stop_at is None and has_arrived:
+            stop_at = self._fall_back_to_forecast(cluster, projection)
+        elif stop_at is not None and self.stretch is None:
             self.copy = None
         elif (
-            found is not None
+            stop_at is not None
             and self.stretch
             and self.is_shared
-            and found - self.begun >= SHARED_STRETCH_SNAPSHOT_FROM
+            and stop_at - self.begun >= SHARED_STRETCH_SNAPSHOT_FROM
         ):
-            self._finishing = _adding_snapshot(self.stretch.snapshots, self.branch, found - SHOWN_SLOWLY)
-        self._candidate = found
+            self._finishing = _add_snapshot_in_steps(
+                self.stretch.snapshots, self.branch, stop_at - SLOW_MOTION_SPAN
+            )
+        self._candidate = stop_at
 
-    def _without_turning_point(self, cluster: Cluster, projection: Projection) -> int | None:
+    def _fall_back_to_forecast(self, cluster: Cluster, projection: Projection) -> int | None:
         """Return the instant of the forecast. If there is none, extend the search or end it."""
         forecast, last = self.forecast, self.begun + LOOK_AHEAD_MAX
-        found = forecast.when_done(self.evidence.changes, cluster, projection) if forecast else None
-        if found is None and self._until < last:
+        stop_at = forecast.when_done(self.evidence.changes, cluster, projection) if forecast else None
+        if stop_at is None and self._until < last:
             self._until, self.stretch = last, None  # a recording would probably go unused
         else:
-            self.is_over, self.copy = found is None, None
-        return found
+            self.is_over, self.copy = stop_at is None, None
+        return stop_at
 
     def _step(self, cluster: Cluster, projection: Projection, until: int) -> bool:
         """Run and record a few events. Returns whether the copy has reached the instant `until`."""
         stretch, before = self.stretch, cost.meter.spent
         stop = until if stretch is None else min(until, stretch.sample_due)
-        has_stopped = play(cluster, self.branch, stop, 4 * EVENTS_A_CHECK)
+        has_stopped = play(cluster, self.branch, stop, 4 * EVENTS_PER_CHECK)
         spent, changes = cost.meter.spent - before, cluster.take_changes()
         for change in changes:
             projection.fold(change)
@@ -185,7 +187,7 @@ class LookAhead:
                 if self.stretch is not None:
                     self.stretch.add(change)
 
-    def _first_new(self, projection: Projection) -> int | None:
+    def _find_new_turning_point(self, projection: Projection) -> int | None:
         """Return the instant of the first turning point since the last call, or None."""
         rows = projection.turning_points.rows
         new = rows.keys() - self.known
@@ -198,12 +200,12 @@ class LookAhead:
         )
 
 
-def _adding_snapshot(snapshots: Snapshots, branch: Branch, at: int) -> Iterator[None]:
+def _add_snapshot_in_steps(snapshots: Snapshots, branch: Branch, at: int) -> Iterator[None]:
     """Add a snapshot of the instant `at`, in steps. Otherwise each cluster that shares the look-ahead would
     compute the way from the last snapshot to there."""
     snapshot = snapshots.best(at)
     if snapshot is not None:
         yield
         cluster, projection = restore(snapshot.world)
-        yield from playing_through(cluster, projection, branch, at)
+        yield from play_in_steps(cluster, projection, branch, at)
         snapshots.take(cluster, projection)

@@ -13,7 +13,7 @@ from k8sarch.cluster import Cluster
 from k8sarch.explain import components
 from k8sarch.sandbox.limits import MESSAGES_KEPT, MESSAGES_REPLAY_WINDOW, MESSAGES_SHOWN
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot
-from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
+from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play
 from k8sarch.sandbox.timeline.snapshot_file import restore
 
 Message = components.Message
@@ -50,9 +50,9 @@ class Ring:
             self.snapshot = None
         while self.past is not None and time.perf_counter() < ends:
             world = self.past.world
-            if world.wire is None and play(self.past, self.branch, self.begins, EVENTS_A_CHECK):
+            if world.wire is None and play(self.past, self.branch, self.begins, EVENTS_PER_CHECK):
                 world.wire = []
-            elif world.wire is not None and play(self.past, self.branch, self.until, EVENTS_A_CHECK):
+            elif world.wire is not None and play(self.past, self.branch, self.until, EVENTS_PER_CHECK):
                 self._put_before(components.numbered(world.wire, {}))
                 self.past.dispose()
                 self.past = None

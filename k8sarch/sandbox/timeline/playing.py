@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator
 
-from k8sarch.cluster import Cluster, CommandError, command_from
+from k8sarch.cluster import Cluster, CommandError, parse_command
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
 
 # Events of the cluster between two checks of the real clock. Most take less than 0.1 ms, but a long list that
 # kubectl prints takes 100 ms, and many can be due at the same instant.
-EVENTS_A_CHECK = 4
+EVENTS_PER_CHECK = 4
 
 
 def play(cluster: Cluster, branch: Branch, until: int, events_max: int) -> bool:
@@ -22,7 +22,7 @@ def play(cluster: Cluster, branch: Branch, until: int, events_max: int) -> bool:
         if cluster.run(at, events_max) < events_max:
             watchdog.moved(branch.letter, cluster.command_count + 1, cluster.now)
             try:
-                cluster.execute(command_from(line))
+                cluster.execute(parse_command(line))
             except CommandError as error:  # another release has accepted it
                 raise StepFailed(watchdog.place) from error
         return False
@@ -31,12 +31,12 @@ def play(cluster: Cluster, branch: Branch, until: int, events_max: int) -> bool:
 
 def play_through(cluster: Cluster, projection: Projection, branch: Branch, until: int) -> None:
     """Play up to `until` without pauses."""
-    for _ in playing_through(cluster, projection, branch, until, 4_000):
+    for _ in play_in_steps(cluster, projection, branch, until, 4_000):
         pass
 
 
-def playing_through(
-    cluster: Cluster, projection: Projection, branch: Branch, until: int, events: int = 4 * EVENTS_A_CHECK
+def play_in_steps(
+    cluster: Cluster, projection: Projection, branch: Branch, until: int, events: int = 4 * EVENTS_PER_CHECK
 ) -> Iterator[None]:
     """Play up to `until` and yield after every `events` events, usually within a millisecond."""
     has_arrived = False

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from k8sarch.cluster import Tape
-from k8sarch.sandbox.limits import ANSWERED_WITHIN
+from k8sarch.sandbox.limits import PAUSED_READ_TIMEOUT
 from k8sarch.sandbox.timeline.branches import Branch, Snapshots
 
 Lines = tuple[tuple[int, str], ...]
@@ -56,7 +56,7 @@ def shown_first(fork: Fork, at: int) -> int:
     """Return the instant at which a fork that begins at the instant `at` is opened: after the commands that
     were given there while the clock was paused. Each of them can move the clock until it is answered."""
     for given, _line in fork.lines:
-        if at < given <= at + ANSWERED_WITHIN:
+        if at < given <= at + PAUSED_READ_TIMEOUT:
             at = given
     return at
 

@@ -20,9 +20,9 @@ from k8sarch.sandbox.limits import (
 )
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.samples import Sample
-from k8sarch.sandbox.timeline.branches import Snapshot, Snapshots, work_of
+from k8sarch.sandbox.timeline.branches import Snapshot, Snapshots, estimate_work
 
-CHANGES_A_CHECK = 16  # played between two checks of the real clock
+CHANGES_PER_CHECK = 16  # played between two checks of the real clock
 instant_of = attrgetter("at")
 Sampler = Callable[[Cluster, Projection], Sample]
 
@@ -73,7 +73,7 @@ class Stretch:
         """Return the last snapshot up to the instant `at`, if restoring it is less work than running
         `cluster` there."""
         snapshot = self.snapshots.best(at)
-        return snapshot if snapshot and snapshot.work - work_of(cluster) > RESTORE_WORK else None
+        return snapshot if snapshot and snapshot.work - estimate_work(cluster) > RESTORE_WORK else None
 
 
 @dataclass(slots=True)
@@ -95,8 +95,8 @@ class Player:
         changes, samples = self.stretch.changes, self.stretch.samples
         first = self.number - self.stretch.after
         self.now = min(until, self.end)
-        if first + CHANGES_A_CHECK < len(changes):
-            self.now = min(self.now, changes[first + CHANGES_A_CHECK].at)
+        if first + CHANGES_PER_CHECK < len(changes):
+            self.now = min(self.now, changes[first + CHANGES_PER_CHECK].at)
         passed = changes[first : bisect_right(changes, self.now, key=instant_of)]
         self.number += len(passed)
         sampled = bisect_right(samples, self.now, key=instant_of)

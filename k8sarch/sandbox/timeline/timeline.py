@@ -16,15 +16,15 @@ from k8sarch.explain import is_known
 from k8sarch.sandbox.limits import HISTORY_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot, free_letter
-from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
+from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play
 from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
 from k8sarch.sandbox.timeline.stretch import Player, Stretch
 from k8sarch.sandbox.watchdog import watchdog
 
-Beginning = Callable[[], tuple[Cluster, Projection]]  # returns where to start if no snapshot is near
+StartFactory = Callable[[], tuple[Cluster, Projection]]  # returns where to start if no snapshot is near
 
 
-class OtherHistory(AssertionError):
+class HistoryDiverged(AssertionError):
     """A tape had another result when it was replayed. This is a bug in the simulation."""
 
 
@@ -127,24 +127,24 @@ class Timeline:
         if at == branch.end and branch.head is not None:
             self.arrive(Seek(branch, at, *branch.head))
             return True
-        here = self.seek
-        if (here is None or here.cluster is None) and self.is_past:
-            here = Seek(self.branch, at, self.cluster, self.projection)
+        current = self.seek
+        if (current is None or current.cluster is None) and self.is_past:
+            current = Seek(self.branch, at, self.cluster, self.projection)
         snapshot = branch.snapshots.best(at)
         if (
-            here is not None
-            and here.cluster is not None
-            and here.branch is branch
-            and here.cluster.now <= at
-            and (snapshot is None or snapshot.at <= here.cluster.now)
+            current is not None
+            and current.cluster is not None
+            and current.branch is branch
+            and current.cluster.now <= at
+            and (snapshot is None or snapshot.at <= current.cluster.now)
         ):
-            self.seek = Seek(branch, at, here.cluster, here.projection)
+            self.seek = Seek(branch, at, current.cluster, current.projection)
             return False
         self.free(self.seek.cluster if self.seek else None)
         self.seek = Seek(branch, at)
         return False
 
-    def travel(self, ends: float, beginning: Beginning) -> bool:
+    def travel(self, ends: float, create_start: StartFactory) -> bool:
         """Continue the seek until the deadline `ends`. Restoring or taking a snapshot uses up a whole
         call. Returns whether the seek has arrived."""
         seek = self.seek
@@ -152,7 +152,7 @@ class Timeline:
         branch, cluster = seek.branch, seek.cluster
         if cluster is None:
             snapshot = branch.snapshots.best(seek.at)
-            cluster, seek.projection = restore(snapshot.world) if snapshot is not None else beginning()
+            cluster, seek.projection = restore(snapshot.world) if snapshot is not None else create_start()
             self.recall(branch, cluster)
             seek.cluster = cluster
             return False
@@ -162,7 +162,7 @@ class Timeline:
             return False
         has_arrived = False
         while not has_arrived and time.perf_counter() < ends:
-            has_arrived = play(cluster, branch, seek.at, EVENTS_A_CHECK)
+            has_arrived = play(cluster, branch, seek.at, EVENTS_PER_CHECK)
         fold(cluster, seek.projection)
         if has_arrived:
             self.arrive(seek)
@@ -178,7 +178,7 @@ class Timeline:
         self.is_past = cluster.now < branch.end or cluster.command_count < len(branch.tape.lines)
         if not self.is_past:
             self.reach_end()
-        for old in {id(each): each for each in (before, under_way)}.values():
+        for old in {id(candidate): candidate for candidate in (before, under_way)}.values():
             self.free(old)
         self.projection.take_patch()
         self.has_jumped = True
@@ -187,7 +187,7 @@ class Timeline:
         """Make the cluster live, at the end of its branch. Raises OtherHistory."""
         branch, cluster = self.branch, self.cluster
         if branch.digest and branch.end == cluster.now and branch.digest != cluster.digest:
-            raise OtherHistory(
+            raise HistoryDiverged(
                 f"branch {branch.letter} at {cluster.now}: {cluster.digest}, recorded {branch.digest}"
             )
         head = branch.head
@@ -219,18 +219,18 @@ class Timeline:
         player = self.player
         assert player is not None, "the cluster is behind only while there is a player"
         if player.has_failed:
-            raise OtherHistory(f"the cluster did not follow its recording up to {self.now}")
+            raise HistoryDiverged(f"the cluster did not follow its recording up to {self.now}")
         player.is_finished = player.has_failed = True
         # The look-ahead has done this work within all limits. Those of the caller must not cut it short.
         with watchdog.exempt(), cost.unmetered():
             if (snapshot := player.stretch.shortcut(self.computed, player.now)) is not None:
                 self._skip_to(snapshot, player.stretch)
-            while not play(self.computed, self.branch, player.now, EVENTS_A_CHECK):
+            while not play(self.computed, self.branch, player.now, EVENTS_PER_CHECK):
                 if time.perf_counter() >= ends:
                     player.has_failed = False
                     return
         if (count := self.computed.world.journal.count) != player.number:
-            raise OtherHistory(f"{count} changes up to {self.now}, recorded {player.number}")
+            raise HistoryDiverged(f"{count} changes up to {self.now}, recorded {player.number}")
         self.computed.take_changes()  # the projection has them
         self.player = None
 
@@ -264,7 +264,7 @@ class Timeline:
         """Free the clusters at the ends of the branches that are not in use."""
         used = (self.branch, self.destination, self.comparison and self.comparison.branch)
         for branch in self.branches.values():
-            if branch.head is not None and not any(branch is each for each in used):
+            if branch.head is not None and not any(branch is other for other in used):
                 (cluster, _projection), branch.head = branch.head, None
                 self.free(cluster)
 
@@ -283,7 +283,7 @@ class Timeline:
             clusters.append(self.seek.cluster)
         if self.comparison is not None:
             clusters.append(self.comparison.cluster)
-        return list({id(each): each for each in clusters}.values())
+        return list({id(cluster): cluster for cluster in clusters}.values())
 
     # Branches
 
@@ -313,7 +313,7 @@ class Timeline:
 
     # Comparison
 
-    def compare(self, branch: Branch, beginning: Beginning) -> None:
+    def compare(self, branch: Branch, beginning: StartFactory) -> None:
         """Show `branch` beside the current one. `follow` brings it to the same instant."""
         now = self.cluster.now
         snapshot = branch.snapshots.best(now)
@@ -326,20 +326,20 @@ class Timeline:
 
     def end_comparison(self) -> None:
         """End the comparison. If the compared branch ran beyond its end, that is its new end."""
-        other, self.comparison = self.comparison, None
-        if other is None:
+        comparison, self.comparison = self.comparison, None
+        if comparison is None:
             return
-        if other.cluster.now > other.branch.end:
-            other.branch.ended(other.cluster, other.projection)
+        if comparison.cluster.now > comparison.branch.end:
+            comparison.branch.ended(comparison.cluster, comparison.projection)
         else:
-            other.cluster.dispose()
+            comparison.cluster.dispose()
 
     @property
     def comparison_lags(self) -> bool:
         """Whether the compared branch has not reached the instant that is shown."""
         return self.comparison is not None and self.comparison.cluster.now != self.cluster.now
 
-    def follow(self, ends: float, beginning: Beginning) -> None:
+    def follow(self, ends: float, create_start: StartFactory) -> None:
         """Bring the compared branch nearer to the instant that is shown, until the deadline `ends`.
         Raises OtherHistory."""
         assert self.comparison is not None, "no branch is compared"
@@ -349,16 +349,16 @@ class Timeline:
         if is_ahead or (snapshot is not None and snapshot.at > self.comparison.cluster.now):
             if is_ahead:
                 self.end_comparison()
-            self.compare(branch, beginning)
+            self.compare(branch, create_start)
             return  # restoring takes a whole slice
-        other = self.comparison
+        comparison = self.comparison
         has_arrived = False
         while not has_arrived and time.perf_counter() < ends:
-            has_arrived = play(other.cluster, branch, now, EVENTS_A_CHECK)
-        fold(other.cluster, other.projection)
-        if has_arrived and branch.digest and branch.end == now and branch.digest != other.cluster.digest:
-            raise OtherHistory(
-                f"branch {branch.letter} at {now}: {other.cluster.digest}, recorded {branch.digest}"
+            has_arrived = play(comparison.cluster, branch, now, EVENTS_PER_CHECK)
+        fold(comparison.cluster, comparison.projection)
+        if has_arrived and branch.digest and branch.end == now and branch.digest != comparison.cluster.digest:
+            raise HistoryDiverged(
+                f"branch {branch.letter} at {now}: {comparison.cluster.digest}, recorded {branch.digest}"
             )
 
     # History
@@ -373,10 +373,10 @@ class Timeline:
                 (row["at"] for row in events if row["at"] < now and row["kind"] in ("node", "pod", "leader")),
                 default=0,
             )
-        recent = (each for each in self.cluster.world.journal.recent() if not hides or is_known(each))
+        recent = (change for change in self.cluster.world.journal.recent() if not hides or is_known(change))
         return max((change.at for change in recent if change.at < now and not change.fact.routine), default=0)
 
-    def history(self, first: int, last: int, beginning: Beginning) -> Iterator[list[Change]]:
+    def history(self, first: int, last: int, beginning: StartFactory) -> Iterator[list[Change]]:
         """Replay the branch and yield the changes number `first` to `last`, at most HISTORY_MAX. For changes
         that the journal no longer has. Each step takes about a millisecond."""
         last = min(last, self.cluster.world.journal.count, first + HISTORY_MAX - 1)
@@ -385,6 +385,6 @@ class Timeline:
         cluster, _ = restore(snapshots[-1].world) if snapshots else beginning()
         is_over = False
         while cluster.world.journal.count < last and not is_over:
-            is_over = play(cluster, branch, until, EVENTS_A_CHECK)
+            is_over = play(cluster, branch, until, EVENTS_PER_CHECK)
             yield [change for change in cluster.take_changes() if first <= change.number <= last]
         cluster.dispose()

@@ -17,8 +17,8 @@ from django.utils.translation import gettext_noop
 from k8sarch.cluster import AddMachine, ByInstructor, ClusterSpec, Command
 from k8sarch.components import COMPONENTS
 from k8sarch.explain.completion import completions, unchanged_files
-from k8sarch.explain.manifest_fields import fields_at
-from k8sarch.explain.manifest_problems import problems_in
+from k8sarch.explain.manifest_fields import suggest_fields
+from k8sarch.explain.manifest_problems import find_problems
 from k8sarch.sandbox.engine.actions import moments as engine_moments
 from k8sarch.sandbox.engine.actions import questions, undo
 from k8sarch.sandbox.engine.core.cpu_shares import Account
@@ -41,7 +41,7 @@ from k8sarch.sandbox.limits import (
     VISITORS_SOCKETS_MAX,
 )
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.projection.reading import answer_to
+from k8sarch.sandbox.projection.reading import answer_read
 from k8sarch.sandbox.projection.turning_points import Named
 from k8sarch.sandbox.protocol import requests
 from k8sarch.sandbox.protocol.commands import build_command
@@ -338,7 +338,7 @@ class SandboxConsumer(PromptConsumer):
                 scene=scene,
                 picture=picture,
             )
-        except moments.NoMoment as error:
+        except moments.MomentRefused as error:
             raise RequestError(str(error)) from error
         url = f"/moments/{moments.token_of(moment)}/"
         await self.send_message(
@@ -465,13 +465,13 @@ def _answer_read_request(sandbox: Sandbox, request: requests.ReadRequest) -> Ser
     """Return the answer to a request that only reads. Raises RequestError."""
     match request:
         case requests.Read():
-            return answer_to(sandbox, request)
+            return answer_read(sandbox, request)
         case requests.Complete(line):
             return {"kind": "completions", "line": line, "words": completions(sandbox.cluster, line)}
         case requests.SuggestFields(text):
-            return {"kind": "fields", **fields_at(sandbox.cluster, text)}
+            return {"kind": "fields", **suggest_fields(sandbox.cluster, text)}
         case requests.CheckManifest(text):
-            return {"kind": "problems", "problems": problems_in(sandbox.cluster, text)}
+            return {"kind": "problems", "problems": find_problems(sandbox.cluster, text)}
     raise NotImplementedError(request.do)
 
 

@@ -21,7 +21,7 @@ from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import REFERENCE_LENGTH_MAX
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.projection.ownership import ownership
+from k8sarch.sandbox.projection.ownership import draw_ownership
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.identity import known_owner, network_of_visitor
 from k8sarch.sandbox.web.rights import right_to
@@ -45,7 +45,7 @@ async def opened(request: HttpRequest, sandbox_id: UUID) -> tuple[SandboxRecord,
         raise Http404(str(error)) from error
 
 
-async def _laid_out(account: Account, drawing: Drawing, name: str, links: Mapping[str, str]) -> str:
+async def _render_svg(account: Account, drawing: Drawing, name: str, links: Mapping[str, str]) -> str:
     """Return a drawing as SVG. Graphviz holds the interpreter's lock, so its time is charged to `account`."""
 
     def timed() -> tuple[str, float]:
@@ -53,8 +53,8 @@ async def _laid_out(account: Account, drawing: Drawing, name: str, links: Mappin
         return drawing_svg(drawing, name, links), time.thread_time() - begun
 
     async with host.worker.cpu.slot(host.drawing_queue, account if isinstance(account, str) else ""):
-        svg, computed = await asyncio.to_thread(timed)
-        host.worker.cpu.charge(account, computed)
+        svg, cpu_seconds = await asyncio.to_thread(timed)
+        host.worker.cpu.charge(account, cpu_seconds)
     return svg
 
 
@@ -72,10 +72,10 @@ async def graph(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     try:
         await host.wait_for_turn(sandbox)
         view, tables = ClusterView(sandbox.cluster), sandbox.shown.tables
-        drawing = host.worker.answer(sandbox, ownership, view, tables, reference)
+        drawing = host.worker.answer(sandbox, draw_ownership, view, tables, reference)
     except RequestError as error:
         return HttpResponse(str(error), status=404, content_type="text/plain; charset=utf-8")
     page = reverse("sandbox:show", args=[sandbox_id])
     links = {box.lesson: f"{page}#see={box.lesson}" for box in drawing.boxes if box.lesson}
-    svg = await _laid_out(sandbox.account, drawing, "owners", links)
+    svg = await _render_svg(sandbox.account, drawing, "owners", links)
     return HttpResponse(as_file(svg) if request.GET.get("file") == "svg" else svg, content_type=SVG)

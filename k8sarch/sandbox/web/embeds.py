@@ -27,7 +27,7 @@ from k8sarch.sandbox.protocol.requests import KeepMoment, Request, RequestError,
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.consumers import SandboxConsumer
 from k8sarch.sandbox.web.identity import OWNER
-from k8sarch.sandbox.web.moment_views import MISSING, context_of, moment_or_404
+from k8sarch.sandbox.web.moment_views import MISSING, build_moment_context, moment_or_404
 from k8sarch.sandbox.web.replays import start_import, start_recording
 from k8sarch.sandbox.web.rights import DRIVE
 from k8sarch.site.proxies import network_of
@@ -49,7 +49,7 @@ def embed(request: HttpRequest, token: str, *, is_live: bool = False) -> HttpRes
         return HttpResponse(_(MISSING), status=404, content_type="text/plain; charset=utf-8")
     if is_live and request.headers.get("Sec-Fetch-Site") in ("cross-site", "same-site"):
         return redirect("sandbox:moment_embed", token)  # nobody has clicked
-    context = context_of(moment, token)
+    context = build_moment_context(moment, token)
     context["headline"] = "".join(context["summary"].partition(". ")[:2])  # the rest changes as it plays
     if is_live:
         scene, focus = context.pop("still").get("scene", ("cluster", ""))
@@ -76,7 +76,7 @@ async def recording(request: HttpRequest, token: str) -> HttpResponse:
     headers = {"Content-Type": "application/json", "Vary": "Accept-Encoding"}
     if "br" in request.headers.get("Accept-Encoding", ""):
         return HttpResponse(moment.recording, headers=headers | {"Content-Encoding": "br"})
-    return HttpResponse(await sync_to_async(moments.recording_of)(moment), headers=headers)
+    return HttpResponse(await sync_to_async(moments.unpack_recording)(moment), headers=headers)
 
 
 class EmbedConsumer(SandboxConsumer):

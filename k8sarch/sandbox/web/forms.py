@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 from k8sarch.cluster import LATEST_PATCHES, ClusterSpec, Tape, TapeError
 from k8sarch.sandbox.limits import TAPE_FILE_BYTES_MAX
-from k8sarch.sandbox.storage.tape_files import tape_of, too_large
+from k8sarch.sandbox.storage.tape_files import make_size_error, parse_tape_file
 
 BARE = "machines"
 SEED_MAX = 2**31 - 1
@@ -65,7 +65,7 @@ class TapeFileForm(forms.Form):
         upload = self.cleaned_data["file"]
         try:
             if upload.size > TAPE_FILE_BYTES_MAX:
-                raise too_large(upload.size)
-            return tape_of(upload.read())
+                raise make_size_error(upload.size)
+            return parse_tape_file(upload.read())
         except TapeError as error:
             raise forms.ValidationError(str(error)) from error

@@ -30,7 +30,7 @@ from k8sarch.sandbox.web.forms import TapeFileForm
 from k8sarch.sandbox.web.identity import known_owner, network_of_visitor, owner_of
 from k8sarch.sandbox.web.replays import describe_outcome, start_comparison, start_import
 from k8sarch.sandbox.web.rights import right_to
-from k8sarch.sandbox.web.views import mine_page
+from k8sarch.sandbox.web.views import render_my_sandboxes
 from k8sarch.sharding.models import PERSON
 from k8sarch.sharding.process import process
 from k8sarch.site.htmx import HtmxRequest
@@ -45,9 +45,9 @@ def moment_or_404(token: str) -> Moment:
     return moment
 
 
-def context_of(moment: Moment, token: str) -> dict[str, Any]:
+def build_moment_context(moment: Moment, token: str) -> dict[str, Any]:
     """Return the context of its page and its embed."""
-    shown = moments.shown_of(moment)
+    shown = moments.unpack_content(moment)
     return {
         "moment": moment,
         "token": token,
@@ -64,7 +64,7 @@ def context_of(moment: Moment, token: str) -> dict[str, Any]:
 def show(request: HtmxRequest, token: str) -> HttpResponse:
     """Show a moment and what can be done with it."""
     moment = moment_or_404(token)
-    return render(request, "sandbox/moment.html", context_of(moment, token))
+    return render(request, "sandbox/moment.html", build_moment_context(moment, token))
 
 
 @require_GET
@@ -77,7 +77,7 @@ def tape(request: HtmxRequest, token: str) -> HttpResponse:
 @require_GET
 def picture(request: HtmxRequest, token: str) -> HttpResponse:
     """Return the picture that other sites show with the link."""
-    file = moments.shown_of(moment_or_404(token))["picture"]
+    file = moments.unpack_content(moment_or_404(token))["picture"]
     if not file:
         raise Http404(_("This moment has no picture."))
     return HttpResponse(b64decode(file), content_type="image/jpeg")
@@ -124,7 +124,10 @@ async def play(request: HtmxRequest, token: str) -> HttpResponse:
 def render_refusal(request: HtmxRequest, moment: Moment, token: str, message: str) -> HttpResponse:
     """Show the page of the moment with the reason why the request failed."""
     return render(
-        request, "sandbox/moment.html", {**context_of(moment, token), "refusal": message}, status=400
+        request,
+        "sandbox/moment.html",
+        {**build_moment_context(moment, token), "refusal": message},
+        status=400,
     )
 
 
@@ -172,7 +175,7 @@ async def sandbox_tape(request: HtmxRequest, sandbox_id: UUID) -> HttpResponse:
         raise Http404(_("This sandbox does not exist, or you do not have access to it."))
     try:
         sandbox = await host.open(sandbox_id, network=await network_of_visitor(request))
-        tape = await engine_moments.tape_now(host, sandbox_id)
+        tape = await engine_moments.export_tape(host, sandbox_id)
     except RequestError as error:  # or the server is full, or the cluster is moving to another instant
         status = 403 if isinstance(error, Hidden) else 503
         return HttpResponse(str(error), status=status, content_type="text/plain; charset=utf-8")
@@ -186,16 +189,18 @@ async def upload_tape(request: HtmxRequest) -> HttpResponse:
     owner = await sync_to_async(owner_of)(request.session)
     form = TapeFileForm(request.POST, request.FILES)
     if not await sync_to_async(store.has_room)(owner):
-        return await sync_to_async(mine_page)(request, brought=form, refusal=store.describe_sandbox_limit())
+        return await sync_to_async(render_my_sandboxes)(
+            request, brought=form, refusal=store.describe_sandbox_limit()
+        )
     if not await sync_to_async(form.is_valid)():  # reads the whole file
-        return await sync_to_async(mine_page)(request, brought=form)
+        return await sync_to_async(render_my_sandboxes)(request, brought=form)
     tape = form.cleaned_data["file"]
     network = await network_of_visitor(request)
     try:
         until = max(tape.end, *(at for at, _line in tape.lines), 0)
         job = start_import(tape, until, name=form.cleaned_data["title"], owner=owner, network=network)
     except ServerBusy as error:
-        return await sync_to_async(mine_page)(request, brought=form, refusal=str(error))
+        return await sync_to_async(render_my_sandboxes)(request, brought=form, refusal=str(error))
     return await _redirect_to_job(request, job)
 
 

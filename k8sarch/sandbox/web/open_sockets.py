@@ -44,13 +44,13 @@ class OpenSocket:
             await self.send({"type": "websocket.close", "code": TRY_AGAIN})
 
 
-open_under: dict[str, set[OpenSocket]] = defaultdict(set)
+sockets_by_name: dict[str, set[OpenSocket]] = defaultdict(set)
 
 
 def session_name(session: SessionBase) -> str:
     """Return the name for a session: its own if somebody signed in, else its browser's; "" if it has none."""
-    known = session.get(SESSION) or known_owner(session)
-    return browser_name(known) if known else ""
+    session_id = session.get(SESSION) or known_owner(session)
+    return browser_name(session_id) if session_id else ""
 
 
 def browser_name(owner: str) -> str:
@@ -70,10 +70,10 @@ def watching_name(owner: str) -> str:
 
 def clusters_name(session: SessionBase) -> str:
     """Return the name for the sockets on which one person has clusters open."""
-    return clusters_of(known_owner(session) or session.session_key)
+    return owner_clusters_name(known_owner(session) or session.session_key)
 
 
-def clusters_of(owner: str | None) -> str:
+def owner_clusters_name(owner: str | None) -> str:
     """Return the same name, from the ID of the owner."""
     return f"clusters/{owner}"
 
@@ -94,7 +94,7 @@ def register(scope: Scope, name: str) -> None:
     socket: OpenSocket | None = scope.get("open_socket")
     if socket is not None and name and not socket.is_forgotten:
         socket.names.add(name)
-        open_under[name].add(socket)
+        sockets_by_name[name].add(socket)
 
 
 def _forget(socket: OpenSocket) -> None:
@@ -102,20 +102,20 @@ def _forget(socket: OpenSocket) -> None:
     socket.is_forgotten = True
     names, socket.names = socket.names, set()
     for name in names:
-        open_under[name].discard(socket)
-        if not open_under[name]:
-            del open_under[name]
+        sockets_by_name[name].discard(socket)
+        if not sockets_by_name[name]:
+            del sockets_by_name[name]
 
 
 def _replace_earlier(scope: Scope) -> None:
     """Close the earlier socket of the same page. The page reconnects when it notices that its connection
     broke. The server may not have noticed yet, and would count both sockets."""
-    asked = parse_qs(scope["query_string"].decode("latin1"))
-    page = asked.get("page", [""])[0][:40]
+    query = parse_qs(scope["query_string"].decode("latin1"))
+    page = query.get("page", [""])[0][:40]
     if not page:
         return
     name = f"page/{session_name(scope['session'])}/{page}{scope['path']}"
-    for earlier in list(open_under.get(name, ())):
+    for earlier in list(sockets_by_name.get(name, ())):
         earlier.end()
         _forget(earlier)
     register(scope, name)
@@ -123,7 +123,7 @@ def _replace_earlier(scope: Scope) -> None:
 
 def count(name: str) -> int:
     """Count the sockets that are registered under `name`."""
-    return len(open_under[name]) if name in open_under else 0
+    return len(sockets_by_name[name]) if name in sockets_by_name else 0
 
 
 def end(names: Iterable[str]) -> None:
@@ -135,7 +135,7 @@ def end(names: Iterable[str]) -> None:
 
 def _end_here(names: list[str]) -> None:
     for name in names:
-        for socket in list(open_under.get(name, ())):
+        for socket in list(sockets_by_name.get(name, ())):
             socket.end()
 
 
@@ -145,7 +145,7 @@ broadcast.on("end_sockets", _end_here)
 def track_sockets(application: Application) -> Application:
     """Wrap `application` so that its sockets are registered under their session and account."""
 
-    async def known(scope: Scope, receive: Receive, send: Send) -> None:
+    async def tracked_application(scope: Scope, receive: Receive, send: Send) -> None:
         socket = OpenSocket(asyncio.get_running_loop(), send)
         scope = {**scope, "open_socket": socket}
         register(scope, session_name(scope["session"]))
@@ -158,4 +158,4 @@ def track_sockets(application: Application) -> Application:
             socket.is_closed = True
             _forget(socket)
 
-    return known
+    return tracked_application

@@ -38,7 +38,7 @@ def start_comparison(moment: Moment, token: str, *, owner: str, network: str) ->
     tape = moments.tape_of(moment)
 
     async def compare(job: Job[Destination]) -> Destination:
-        hashes = await sync_to_async(moments.prints_of)(moment)
+        hashes = await sync_to_async(moments.unpack_change_hashes)(moment)
         try:
             outcome = await job.compute(compare_moment, tape, moment.changes, hashes)
         except JobFailed as error:
@@ -54,7 +54,7 @@ def start_recording(moment: Moment, network: str) -> Job[None]:
     tape = moments.tape_of(moment)
 
     async def record(job: Job[None]) -> None:
-        shown = await sync_to_async(moments.shown_of)(moment)
+        shown = await sync_to_async(moments.unpack_content)(moment)
         points = shown["projection"]["tables"].get("turning_points", {}).values()
         instants = sorted(point["at"] for point in points)[-RECORDED_POINTS:]
         scene, focus = shown["scene"]

@@ -36,10 +36,10 @@ def mine(request: HttpRequest) -> HttpResponse:
             return redirect("sandbox:show", sandbox_id=record.id)
         except store.TooMany as error:
             refusal = str(error)
-    return mine_page(request, form=form, refusal=refusal)
+    return render_my_sandboxes(request, form=form, refusal=refusal)
 
 
-def mine_page(
+def render_my_sandboxes(
     request: HttpRequest,
     *,
     form: NewSandboxForm | None = None,
@@ -55,7 +55,7 @@ def mine_page(
             "form": form or NewSandboxForm(None, initial={}),
             "brought": brought or TapeFileForm(),
             "sandboxes": store.list_own_sandboxes(owner),
-            "moments": [(moment, moments.token_of(moment)) for moment in moments.of_owner(owner)],
+            "moments": [(moment, moments.token_of(moment)) for moment in moments.list_for_owner(owner)],
             "kept_days": settings.KEPT_DAYS["moments"],
             "refusal": refusal,
             "most": SANDBOXES_PER_PERSON,
@@ -90,7 +90,7 @@ def show(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
 @require_POST
 async def delete(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Delete one of the visitor's sandboxes."""
-    await sync_to_async(_mine_or_404)(request, sandbox_id)
+    await sync_to_async(_own_record_or_404)(request, sandbox_id)
     if refusal := await sync_to_async(store.find_export_refusal)(sandbox_id):
         raise PermissionDenied(refusal)
     await sync_to_async(store.delete)(sandbox_id)
@@ -101,14 +101,14 @@ async def delete(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
 @require_POST
 async def start_over(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Restart one of the visitor's sandboxes with the same seed. Open pages show it at once."""
-    await sync_to_async(_mine_or_404)(request, sandbox_id)
+    await sync_to_async(_own_record_or_404)(request, sandbox_id)
     if refusal := await sync_to_async(store.find_command_refusal)(sandbox_id):
         raise PermissionDenied(refusal)
     await host.start_over(sandbox_id)
     return redirect("sandbox:show", sandbox_id=sandbox_id)
 
 
-def _mine_or_404(request: HttpRequest, sandbox_id: UUID) -> SandboxRecord:
+def _own_record_or_404(request: HttpRequest, sandbox_id: UUID) -> SandboxRecord:
     record = SandboxRecord.objects.filter(id=sandbox_id, owner=known_owner(request.session) or "-").first()
     if record is None:
         raise Http404(_("This sandbox does not exist, or you cannot change it."))

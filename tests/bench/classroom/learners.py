@@ -91,13 +91,13 @@ class Learner:
         """
         with timed(self.seen.joins):
             page = await self.browser.get(f"/join/?code={code}")
-        await self.browser.assets(page)
+        await self.browser.fetch_assets(page)
         with timed(self.seen.projections):
             with timed(self.seen.join_posts):
                 page = await self.browser.post("/join/", {"code": code, "nickname": f"Learner {self.number}"})
             if page.path != LESSON:
                 raise Refused(f"joining leads to {page.path}, not to the lesson")
-            await self.browser.assets(page)
+            await self.browser.fetch_assets(page)
             await self.stage.open(self.browser, f"{SOCKET}?beat=1")
         if scene := SCENE.search(page.text):
             await self.stage.send({"do": "scene", "name": scene[1], "focus": ""})

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from uuid import UUID
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
+from k8sarch.cluster import ClusterSpec, Tape, parse_command, seconds
 from k8sarch.sandbox.engine.core.collector import Collector
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
@@ -67,7 +67,7 @@ def print_hours(count: int) -> None:
             number, since = divmod(second - index, ACT_PERIOD)  # one sandbox a second
             if since == 0 and number >= 0:
                 line = COMMANDS[number % len(COMMANDS)]
-                worker.execute(sandbox, command_from(line))
+                worker.execute(sandbox, parse_command(line))
             run_second(worker, sandbox)
         for _ in range(SNAPSHOTS_PACKED_PER_SECOND):
             snapshot = worker.find_snapshot_to_pack()

@@ -14,7 +14,7 @@ from uuid import UUID
 
 import orjson
 
-from k8sarch.cluster import ClusterSpec, Tape, WorldSnapshot, command_from, minutes, seconds
+from k8sarch.cluster import ClusterSpec, Tape, WorldSnapshot, minutes, parse_command, seconds
 from k8sarch.sandbox.engine.core.frames import take_projection_after_jump
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
@@ -43,7 +43,7 @@ def busy_hour() -> tuple[Worker, Sandbox]:
     place = 0
     while sandbox.cluster.now < HOUR:
         line = BUSY[place % len(BUSY)]
-        worker.execute(sandbox, command_from(line))
+        worker.execute(sandbox, parse_command(line))
         until = sandbox.cluster.now + EACH
         while sandbox.cluster.now < until:
             sandbox.playback.target = min(until, sandbox.cluster.now + seconds(5))
@@ -116,6 +116,6 @@ def figures(heap: float) -> Iterator[Figure]:
     assert fork is not None, "all letters are taken"
     sandbox.timeline.enter(fork)
     sandbox.playback.leave_past()
-    worker.execute(sandbox, command_from(BUSY[3]))
+    worker.execute(sandbox, parse_command(BUSY[3]))
     cpu = time.process_time() - begun
     yield Figure("acting in the middle of the hour: a fork", cpu * 1e3, "ms CPU", cpu / heap, "heap")

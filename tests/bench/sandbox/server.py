@@ -23,7 +23,7 @@ from statistics import median
 
 import orjson
 
-from k8sarch.cluster import Cluster, ClusterSpec, Tape, command_from, minutes, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, Tape, minutes, parse_command, seconds
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.limits import GC_THRESHOLDS
 
@@ -197,7 +197,7 @@ def deployment(replicas: int) -> tuple[float, float]:
     view = ClusterView(cluster)
     gc.collect()
     started, begun = cluster.now, time.process_time()
-    cluster.execute(command_from(f"kubectl create deployment hello --image=shop/web --replicas={replicas}"))
+    cluster.execute(parse_command(f"kubectl create deployment hello --image=shop/web --replicas={replicas}"))
     checking = 0.0
     while True:
         cluster.run(cluster.now + seconds(1))

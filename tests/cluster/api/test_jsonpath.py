@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster.api.jsonpath import Invalid, parse_template, rendered
+from k8sarch.cluster.api.jsonpath import Invalid, parse_template, render_template
 from k8sarch.cluster.kernel.cost import EVENT_COST_MAX, TooExpensive, budget
 
 PODS = {
@@ -39,7 +39,7 @@ PODS = {
     ],
 )
 def test_a_template_finds_its_values(template, text):
-    assert rendered(parse_template(template), PODS) == text
+    assert render_template(parse_template(template), PODS) == text
 
 
 @pytest.mark.parametrize(
@@ -52,4 +52,4 @@ def test_an_invalid_template_is_refused(template):
 
 def test_a_template_that_looks_at_everything_again_and_again_is_stopped():
     with pytest.raises(TooExpensive), budget(EVENT_COST_MAX):
-        rendered(parse_template("{" + ".." * 30 + "name}"), PODS)
+        render_template(parse_template("{" + ".." * 30 + "name}"), PODS)

@@ -8,11 +8,11 @@ HOME = "/apis/events.k8s.io/v1/namespaces/shop/events"
 def test_paths_and_field_selectors_lead_to_the_stored_version():
     events = find_other_version(HOME)
 
-    assert events.stored_place(f"{HOME}/a", "limit=1&fieldSelector=regarding.name%3Dweb,reason=Killing") == (
+    assert events.to_stored_url(f"{HOME}/a", "limit=1&fieldSelector=regarding.name%3Dweb,reason=Killing") == (
         "/api/v1/namespaces/shop/events/a",
         "limit=1&fieldSelector=involvedObject.name%3Dweb,reason=Killing",
     )
-    assert find_other_version("/apis/autoscaling/v1/horizontalpodautoscalers").stored_place(
+    assert find_other_version("/apis/autoscaling/v1/horizontalpodautoscalers").to_stored_url(
         "/apis/autoscaling/v1/horizontalpodautoscalers", ""
     ) == ("/apis/autoscaling/v2/horizontalpodautoscalers", "")
     assert find_other_version("/apis/events.k8s.io/v1/namespaces/shop/pods") is None

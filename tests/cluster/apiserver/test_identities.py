@@ -9,7 +9,7 @@ from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from k8sarch.cluster import Cluster, ClusterSpec, seconds
-from k8sarch.cluster.api.x509 import CERTIFICATE, parse_request, signed
+from k8sarch.cluster.api.x509 import CERTIFICATE, parse_request, sign_request
 from k8sarch.cluster.apiserver.bootstrap_policy import CONTROLLER_ACCOUNTS
 from k8sarch.cluster.controllers import CONTROLLERS
 from k8sarch.cluster.controllers.accounts import ACCOUNTS, WITHOUT_ACCOUNT
@@ -66,7 +66,7 @@ def test_a_certificate_is_real_and_always_the_same():
     pem = x509.CertificateSigningRequestBuilder(subject).sign(key, SHA256()).public_bytes(Encoding.PEM)
     request = parse_request(b64encode(pem).decode())
 
-    first, second = (signed(request, ["client auth"], "uid", 0, seconds(600)) for _ in range(2))
+    first, second = (sign_request(request, ["client auth"], "uid", 0, seconds(600)) for _ in range(2))
 
     certificate = x509.load_pem_x509_certificate(b64decode(first))
     certificate.verify_directly_issued_by(x509.load_pem_x509_certificate(CERTIFICATE.encode()))

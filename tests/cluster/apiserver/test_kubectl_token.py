@@ -1,11 +1,11 @@
 """kubectl works with the token of a service account until it expires."""
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, parse_command, seconds
 
 
 def answer(cluster: Cluster, line: str) -> str:
     """What kubectl prints."""
-    cluster.execute(command_from(line))
+    cluster.execute(parse_command(line))
     cluster.run(cluster.now + seconds(1))
     changes = cluster.take_changes()
     return next(change.fact.text for change in changes if type(change.fact).__name__ == "TerminalPrinted")

@@ -1,6 +1,6 @@
 """Objects as etcd keeps them."""
 
-from k8sarch.cluster.apiserver.storage import DECODED, DECODED_MAX, decode, encode
+from k8sarch.cluster.apiserver.storage import DECODE_CACHE, DECODE_CACHE_MAX, decode, encode
 from k8sarch.cluster.apiserver.watch_cache import Cached
 from k8sarch.cluster.etcd.messages import KeyValue
 
@@ -25,7 +25,7 @@ def test_a_value_shares_unchanged_metadata_with_the_one_before():
 
 
 def test_what_is_remembered_has_a_limit():
-    for revision in range(2 * DECODED_MAX):
+    for revision in range(2 * DECODE_CACHE_MAX):
         decode(KeyValue("/registry/pods/shop/a", VALUE, 3, revision + 1, 2))
 
-    assert len(DECODED) <= DECODED_MAX
+    assert len(DECODE_CACHE) <= DECODE_CACHE_MAX

@@ -2,9 +2,9 @@
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, parse_command, seconds
 from k8sarch.cluster.binaries.known_flags import ADMISSION_PLUGINS
-from k8sarch.cluster.commands import command_typed
+from k8sarch.cluster.commands import parse_typed_command
 from k8sarch.cluster.installation.node_files import CONTAINERD_CONFIG, KUBELET_CONFIG
 from k8sarch.cluster.runtime.images import why_refused
 from tests.support.clusters import started_cluster
@@ -30,7 +30,7 @@ class Administrator:
         return "\n".join(getattr(fact, "text", None) or fact.describe() for fact in facts)
 
     def run(self, line: str, wait: int = 1) -> str:
-        self.cluster.execute(command_from(line) if line.startswith("fault") else command_typed(line))
+        self.cluster.execute(parse_command(line) if line.startswith("fault") else parse_typed_command(line))
         return self.wait(wait)
 
     def edit(self, program: str, old: str, new: str, wait: int = 8) -> str:

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, parse_command, seconds
 from k8sarch.cluster.api.times import instant_of
 from k8sarch.explain import ClusterView
 
@@ -20,7 +20,7 @@ def cluster_at(second: int, control_planes: int = 1) -> Cluster:
 
 def do(cluster: Cluster, line: str, then: int = 0) -> None:
     """Carry out a command, then let `then` seconds pass."""
-    cluster.execute(command_from(line))
+    cluster.execute(parse_command(line))
     cluster.run(cluster.now + seconds(then))
 
 

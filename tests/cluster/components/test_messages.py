@@ -110,7 +110,7 @@ def test_the_fields_of_a_message_are_its_bytes(name):
     everything = seen(cluster)
     message = next(each for each in reversed(everything) if type(each.content).__name__ == name)
 
-    view = message_bytes.bytes_of(cluster, f"message/{message.id}", everything)
+    view = message_bytes.build_bytes_view(cluster, f"message/{message.id}", everything)
 
     assert view["row"]["id"] == message.id and view["upstream"]
     text = message_bytes.written(message_bytes.lines_of(message.content))[0].encode()
@@ -152,9 +152,9 @@ def test_the_messages_beside_one_are_those_between_the_same_two():
     cluster.world.wire = []
     cluster.run(40_000_000)
     everything = seen(cluster)
-    view = message_bytes.bytes_of(cluster, "components/cp-1/api-server", everything)
+    view = message_bytes.build_bytes_view(cluster, "components/cp-1/api-server", everything)
 
-    before = message_bytes.bytes_of(cluster, f"message/{view['previous']}", everything)
+    before = message_bytes.build_bytes_view(cluster, f"message/{view['previous']}", everything)
 
     assert {before["row"]["from"], before["row"]["to"]} == {view["row"]["from"], view["row"]["to"]}
     assert before["next"] == view["row"]["id"]

@@ -1,6 +1,6 @@
 """The scene of these tests: a leader of etcd that is cut off while an entry of its own is on its way."""
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from
+from k8sarch.cluster import Cluster, ClusterSpec, parse_command
 from k8sarch.explain.components import messages
 from tests.support.clusters import started_cluster
 
@@ -12,7 +12,7 @@ def healthy() -> Cluster:
 
 def do(cluster: Cluster, line: str) -> None:
     """Carry a command out at this instant."""
-    cluster.execute(command_from(line))
+    cluster.execute(parse_command(line))
 
 
 def lone_write() -> Cluster:

@@ -1,6 +1,6 @@
 """The Job controller when its leader is cut off."""
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from
+from k8sarch.cluster import ClusterSpec, Tape, parse_command
 from k8sarch.cluster.kernel.clock import seconds
 
 CREATE = "kubectl create job once --image=busybox:1.36 -- sleep 5"
@@ -14,7 +14,7 @@ def test_a_late_write_of_an_old_leader_does_not_count_a_pod_again():
     (leader,) = [each.machine.name for each in managers if each and each.runners]
 
     for verb in ("fault", "heal"):
-        cluster.execute(command_from(f"{verb} isolate machine={leader}"))
+        cluster.execute(parse_command(f"{verb} isolate machine={leader}"))
         cluster.run(cluster.now + seconds(30))
 
     stored = [each.fact for each in cluster.take_changes() if getattr(each.fact, "resource", "") == "jobs"]

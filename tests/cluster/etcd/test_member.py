@@ -434,7 +434,7 @@ def answers_before_the_disk(monkeypatch):
 
 
 def saves_nothing_of_term_and_vote(monkeypatch):
-    monkeypatch.setitem(member.CARRY_OUT, Save, forget)
+    monkeypatch.setitem(member.STEP_HANDLERS, Save, forget)
 
 
 def commits_without_a_majority(monkeypatch):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster import Cluster, changes_nothing, command_typed
+from k8sarch.cluster import Cluster, changes_nothing, parse_typed_command
 from k8sarch.cluster.etcd.data_directory import COPIES_MAX, copies, log_in
 from k8sarch.cluster.etcd.plan import LogBegin, Store
 from k8sarch.cluster.kernel.clock import seconds
@@ -17,7 +17,7 @@ def checkpoint() -> bytes:
 
 
 def facts_after(cluster: Cluster, line: str) -> str:
-    cluster.execute(command_typed(line))
+    cluster.execute(parse_typed_command(line))
     cluster.run(cluster.now + seconds(2))
     return "\n".join(repr(change.fact) for change in cluster.take_changes())
 

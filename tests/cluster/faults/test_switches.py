@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, CommandError, command_from, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, CommandError, parse_command, seconds
 from tests.support.clusters import started_cluster
 
 
@@ -20,11 +20,11 @@ def cluster() -> Cluster:
 )
 def test_a_program_ends_on_every_machine_and_comes_back_on_every_machine(cluster, process):
     before = running(cluster, process)
-    cluster.execute(command_from(f"fault switch_off process={process}"))
+    cluster.execute(parse_command(f"fault switch_off process={process}"))
     cluster.run(seconds(40))
     assert running(cluster, process) == []
 
-    cluster.execute(command_from(f"heal switch_off process={process}"))
+    cluster.execute(parse_command(f"heal switch_off process={process}"))
     cluster.run(seconds(60))
     assert running(cluster, process) == before
 
@@ -35,7 +35,7 @@ def test_power_does_not_start_what_is_switched_off(cluster):
         "fault power_off machine=worker-2",
         "heal power_off machine=worker-2",
     ):
-        cluster.execute(command_from(line))
+        cluster.execute(parse_command(line))
         cluster.run(cluster.now + seconds(2))
 
     assert running(cluster, "kubelet") == []
@@ -43,7 +43,7 @@ def test_power_does_not_start_what_is_switched_off(cluster):
 
 
 def test_a_controller_stays_off_with_the_next_leader_too(cluster):
-    cluster.execute(command_from("fault switch_off_controller controller=replicaset"))
+    cluster.execute(parse_command("fault switch_off_controller controller=replicaset"))
     cluster.run(seconds(60))
     leader = next(
         machine.components["controller-manager"]
@@ -54,7 +54,7 @@ def test_a_controller_stays_off_with_the_next_leader_too(cluster):
     assert "replicaset" not in leader.runners
     assert "deployment" in leader.runners
 
-    cluster.execute(command_from(f"fault power_off machine={leader.machine.name}"))
+    cluster.execute(parse_command(f"fault power_off machine={leader.machine.name}"))
     cluster.run(seconds(100))
     others = [
         machine.components["controller-manager"]
@@ -66,13 +66,13 @@ def test_a_controller_stays_off_with_the_next_leader_too(cluster):
 
 
 def test_the_command_says_what_you_did_and_its_line_plays_again():
-    off = command_from("fault switch_off process=scheduler")
-    on = command_from("heal switch_off_controller controller=replicaset")
+    off = parse_command("fault switch_off process=scheduler")
+    on = parse_command("heal switch_off_controller controller=replicaset")
 
     assert off.describe() == "You switched off the scheduler on every machine"
     assert on.describe() == "You switched on the replicaset controller"
-    assert command_from(off.line()) == off
-    assert command_from(on.line()) == on
+    assert parse_command(off.line()) == off
+    assert parse_command(on.line()) == on
 
 
 @pytest.mark.parametrize(
@@ -90,17 +90,17 @@ def test_the_command_says_what_you_did_and_its_line_plays_again():
 def test_what_cannot_be_switched_is_refused_and_nothing_changes(cluster, line):
     digest = cluster.digest
     with pytest.raises(CommandError):
-        cluster.execute(command_from(line))
+        cluster.execute(parse_command(line))
 
     assert cluster.digest == digest
 
 
 def test_a_switch_outlives_a_checkpoint(cluster):
-    cluster.execute(command_from("fault switch_off process=scheduler"))
-    cluster.execute(command_from("fault switch_off_controller controller=deployment"))
+    cluster.execute(parse_command("fault switch_off process=scheduler"))
+    cluster.execute(parse_command("fault switch_off_controller controller=deployment"))
     again = Cluster.from_checkpoint(cluster.checkpoint())
-    again.execute(command_from("fault power_off machine=cp-1"))
-    again.execute(command_from("heal power_off machine=cp-1"))
+    again.execute(parse_command("fault power_off machine=cp-1"))
+    again.execute(parse_command("heal power_off machine=cp-1"))
     again.run(seconds(60))
 
     assert running(again, "scheduler") == []

@@ -15,7 +15,7 @@ from k8sarch.cluster.kernel.journal import (
     CITED_SIZE_MAX,
     DECISIONS_KEPT,
     DECISIONS_SIZE_MAX,
-    ROUTINE_KEPT,
+    ROUTINE_COUNT_MAX,
     ROUTINE_SIZE_MAX,
     Fact,
     Journal,
@@ -383,12 +383,12 @@ def test_threads_merge_first_things_first_and_stay_short():
 def test_routine_changes_leave_early_and_decisions_stay():
     journal = Journal()
     first = journal.append(0, (), Heard("decision"))
-    for _ in range(ROUTINE_KEPT + 10):
+    for _ in range(ROUTINE_COUNT_MAX + 10):
         journal.append(0, (), Ticked())
 
     assert journal.find(first) is not None
     assert journal.find(first + 1) is None
-    assert len(journal.kept) == ROUTINE_KEPT + 1 < DECISIONS_KEPT
+    assert len(journal.kept) == ROUTINE_COUNT_MAX + 1 < DECISIONS_KEPT
 
 
 def test_routine_changes_stay_if_they_led_to_a_decision():
@@ -396,7 +396,7 @@ def test_routine_changes_stay_if_they_led_to_a_decision():
     origin, idle = journal.append(0, (), Ticked()), journal.append(0, (), Ticked())
     cause = journal.append(0, (origin,), Ticked())
     decision = journal.append(0, (cause,), Heard("decision"))
-    for _ in range(ROUTINE_KEPT):
+    for _ in range(ROUTINE_COUNT_MAX):
         journal.append(0, (idle,), Ticked())
     recalled = Journal()
     recalled.recall(journal.recent())

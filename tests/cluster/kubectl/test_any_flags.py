@@ -4,7 +4,7 @@ import random
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, Interrupt, command_typed, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, Interrupt, parse_typed_command, seconds
 from k8sarch.cluster.kernel.clock import ms
 from k8sarch.cluster.kubectl.flags import COMMANDS, flags_of
 from k8sarch.cluster.kubectl.verbs import VERBS
@@ -61,7 +61,7 @@ def random_line(chance: random.Random) -> str:
 def checkpoint() -> bytes:
     cluster = Cluster(ClusterSpec(control_planes=1, workers=1, zones=1, seed=5, app="none"))
     cluster.run(seconds(10))
-    cluster.execute(command_typed(SETUP))
+    cluster.execute(parse_typed_command(SETUP))
     cluster.run(seconds(30))
     return cluster.checkpoint()
 
@@ -72,7 +72,7 @@ def test_random_lines_end(checkpoint, seed):
     for _ in range(LINES):
         line = random_line(chance).strip()
         print(line)
-        cluster.execute(command_typed(line))
+        cluster.execute(parse_typed_command(line))
         cluster.run(cluster.now + ms(chance.choice((1, 100, 100, 1_500))))
         if cluster.workstation_process("kubectl").running:
             cluster = Cluster.from_checkpoint(cluster.checkpoint())

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from k8sarch.cluster.kubectl.go_template import FUNCTIONS, Invalid, parse_template, rendered
+from k8sarch.cluster.kubectl.go_template import FUNCTIONS, Invalid, parse_template, render
 
 DOCUMENT = {
     "items": [{"name": "a", "size": 1}, {"name": "b"}],
@@ -28,7 +28,7 @@ DOCUMENT = {
     ],
 )
 def test_a_template_is_filled_in(template, text):
-    assert rendered(parse_template(template), DOCUMENT) == text
+    assert render(parse_template(template), DOCUMENT) == text
 
 
 @pytest.mark.parametrize(
@@ -44,7 +44,7 @@ def test_a_template_is_filled_in(template, text):
 )
 def test_a_mistake_is_named(template, reason):
     with pytest.raises(Invalid, match=reason):
-        rendered(parse_template(template), DOCUMENT)
+        render(parse_template(template), DOCUMENT)
 
 
 WORDS = (
@@ -80,4 +80,4 @@ WORDS = (
 @given(st.lists(st.sampled_from(WORDS), max_size=5))
 def test_any_words_give_a_text_or_a_reason(words):
     with suppress(Invalid):
-        rendered(parse_template(f"{{{{{' '.join(words)}}}}}"), DOCUMENT)
+        render(parse_template(f"{{{{{' '.join(words)}}}}}"), DOCUMENT)

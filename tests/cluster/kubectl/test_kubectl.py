@@ -6,7 +6,7 @@ import pickle
 import pytest
 
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.cluster.commands import command_from
+from k8sarch.cluster.commands import parse_command
 from k8sarch.cluster.kernel.clock import Duration, seconds
 from k8sarch.cluster.kernel.facts import TerminalPrinted
 from k8sarch.cluster.kernel.journal import Change
@@ -34,7 +34,7 @@ def cluster(saved) -> Cluster:
 
 def give(cluster: Cluster, line: str) -> int:
     """Let a command happen; returns the number of its change."""
-    return cluster.execute(command_from(line))
+    return cluster.execute(parse_command(line))
 
 
 def printed(cluster: Cluster, wait: Duration = SOON) -> list[Change]:

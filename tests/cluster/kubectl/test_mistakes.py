@@ -5,7 +5,7 @@ import json
 import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec
-from k8sarch.cluster.commands import command_from
+from k8sarch.cluster.commands import parse_command
 from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.kernel.facts import TerminalPrinted
 
@@ -60,7 +60,7 @@ def cluster():
 def answer(cluster, line):
     """What kubectl prints within a second."""
     cluster.take_changes()
-    cluster.execute(command_from(line))
+    cluster.execute(parse_command(line))
     cluster.run(cluster.now + seconds(1))
     (printed,) = (
         change.fact.text for change in cluster.take_changes() if isinstance(change.fact, TerminalPrinted)

@@ -4,7 +4,7 @@ import pytest
 
 from k8sarch.cluster.api.resources import Deployment, Node, Pod, ReplicaSet, Service
 from k8sarch.cluster.kubectl.flags import COMMANDS, flags_of
-from k8sarch.cluster.kubectl.parser import UsageError, int_or_string, kind_named, parse, parse_targets
+from k8sarch.cluster.kubectl.parser import UsageError, int_or_string, parse, parse_targets, resolve_kind
 from k8sarch.cluster.kubectl.verbs import VERBS
 
 
@@ -124,14 +124,14 @@ def test_a_kind_has_many_names():
         "rs",
     )
 
-    assert [kind_named(name) for name in names] == [
+    assert [resolve_kind(name) for name in names] == [
         Pod, Pod, Pod, Pod, Deployment, Deployment, Deployment, Node, Service, ReplicaSet,
     ]  # fmt: skip
 
 
 def test_an_unknown_kind_is_refused():
     with pytest.raises(UsageError, match='error: the server doesn\'t have a resource type "foos"'):
-        kind_named("foos")
+        resolve_kind("foos")
 
 
 ALL = ("po", "rc", "svc", "ds", "deploy", "rs", "sts", "hpa", "cj", "job")
@@ -142,7 +142,7 @@ ALL = ("po", "rc", "svc", "ds", "deploy", "rs", "sts", "hpa", "cj", "job")
     [
         (["pods"], [(Pod, None)]),
         (["po,svc"], [(Pod, None), (Service, None)]),
-        (["all"], [(kind_named(name), None) for name in ALL]),
+        (["all"], [(resolve_kind(name), None) for name in ALL]),
         (["pods", "web-1", "web-2"], [(Pod, "web-1"), (Pod, "web-2")]),
         (["pod/web-1", "deploy/web"], [(Pod, "web-1"), (Deployment, "web")]),
     ],

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster.kubelet.admission import pod_requests, shortage
+from k8sarch.cluster.kubelet.admission import check_free_capacity, pod_requests
 from tests.cluster.kubelet.worlds import Small
 
 
@@ -14,11 +14,11 @@ def pod(cpu):
 
 
 def test_what_fits_is_not_refused():
-    assert shortage(pod_requests(pod("4")), {}) is None
+    assert check_free_capacity(pod_requests(pod("4")), {}) is None
 
 
 def test_what_does_not_fit_is_refused_in_upstreams_words():
-    reason, message = shortage(pod_requests(pod("3")), pod_requests(pod("1500m")))
+    reason, message = check_free_capacity(pod_requests(pod("3")), pod_requests(pod("1500m")))
 
     assert reason == "OutOfcpu"
     assert message.startswith("Node didn't have enough resource: cpu, ")
@@ -26,7 +26,7 @@ def test_what_does_not_fit_is_refused_in_upstreams_words():
 
 
 def test_one_pod_too_many():
-    assert shortage(pod_requests(pod("0")), {"pods": 110_000})[0] == "OutOfpods"
+    assert check_free_capacity(pod_requests(pod("0")), {"pods": 110_000})[0] == "OutOfpods"
 
 
 @pytest.mark.parametrize(

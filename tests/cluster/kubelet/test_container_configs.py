@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster.kubelet.container_configs import Expansion, config_of
+from k8sarch.cluster.kubelet.container_configs import Expansion, allocate_config
 from k8sarch.cluster.kubelet.sources import Unavailable
 from tests.cluster.kubelet.worlds import Small
 
@@ -11,7 +11,7 @@ def config(small, name):
     """The configuration with which the kubelet would now start the container of a pod."""
     kubelet = small.world.process("worker-1/kubelet")
     worker = next(worker for worker in kubelet.pods.workers.values() if worker.key == f"default/{name}")
-    return config_of(kubelet, worker, worker.containers["main"])
+    return allocate_config(kubelet, worker, worker.containers["main"])
 
 
 def store(small, resource, kind, name, **content):

@@ -153,7 +153,9 @@ def test_a_forced_deletion_takes_the_object_at_once_and_the_containers_soon(smal
     small.run(5)
 
     assert [change.fact.container for change in small.facts("ContainerStopped")] == ["main"]
-    assert "default/two" not in [seen.pod for seen in small.world.process("worker-1/containers").listing()]
+    assert "default/two" not in [
+        seen.pod for seen in small.world.process("worker-1/containers").list_sandboxes()
+    ]
 
 
 def test_a_crasher_backs_off_ten_twenty_forty_seconds():
@@ -243,7 +245,7 @@ def test_a_restarted_kubelet_stops_what_the_api_forgot(small):
     small.machine().start("kubelet")
     small.run(5)
 
-    pods = [seen.pod for seen in small.world.process("worker-1/containers").listing()]
+    pods = [seen.pod for seen in small.world.process("worker-1/containers").list_sandboxes()]
     assert [pod for pod in pods if not pod.startswith("kube-system/")] == ["default/one"]
 
 
@@ -315,7 +317,7 @@ def test_when_the_api_comes_back_the_status_is_written(small):
     small.run(100)
     small.world.process("worker-1/containers").stop("none", "main", 0, "")
     process = small.world.process("worker-1/containers")
-    (uid,) = [seen.uid for seen in process.listing() if seen.pod == "default/two"]
+    (uid,) = [seen.uid for seen in process.list_sandboxes() if seen.pod == "default/two"]
     process.stop(uid, "main", 0, "somebody on the machine killed it")
     small.run(20)
     small.machine("worker-1").join_cable()

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_typed
+from k8sarch.cluster import Cluster, ClusterSpec, parse_typed_command
 from k8sarch.explain.completion import completions
 
 
@@ -10,7 +10,7 @@ from k8sarch.explain.completion import completions
 def cluster() -> Cluster:
     cluster = Cluster(ClusterSpec(seed=7))
     cluster.run(30_000_000)
-    cluster.execute(command_typed("echo 'kind: Pod' > web.yaml"))
+    cluster.execute(parse_typed_command("echo 'kind: Pod' > web.yaml"))
     return cluster
 
 

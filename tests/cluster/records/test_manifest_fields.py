@@ -4,8 +4,8 @@ import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec
 from k8sarch.explain.completion import unchanged_files
-from k8sarch.explain.manifest_fields import fields_at
-from k8sarch.explain.manifest_problems import problems_in
+from k8sarch.explain.manifest_fields import suggest_fields
+from k8sarch.explain.manifest_problems import find_problems
 
 POD = "apiVersion: v1\nkind: Pod\nspec:\n"
 
@@ -32,25 +32,25 @@ def cluster() -> Cluster:
     ],
 )
 def test_what_fits_at_the_cursor_is_offered(cluster, text, place, first):
-    found = fields_at(cluster, text)
+    found = suggest_fields(cluster, text)
     assert found["place"] == place
     assert [each["name"] for each in found["fields"]][: len(first) or None] == first
 
 
 def test_a_field_comes_with_its_type_and_help_and_needed_ones_come_first(cluster):
-    field = fields_at(cluster, f"{POD}  ")["fields"][0]
+    field = suggest_fields(cluster, f"{POD}  ")["fields"][0]
     assert (field["name"], field["type"], field["needed"]) == ("containers", "[]Container", True)
     assert field["help"].startswith("List of containers belonging to the pod.")
-    assert fields_at(cluster, f"{POD}  nodeName: ")["about"]["type"] == "string"
+    assert suggest_fields(cluster, f"{POD}  nodeName: ")["about"]["type"] == "string"
 
 
 def test_problems_name_the_start_of_their_document(cluster):
     pod = "apiVersion: v1\nkind: Pod\n"
-    unknown, wrong_type = problems_in(cluster, f"{pod}colour: red\n---\n{pod}spec: 3\n---\nkind: Other\n")
+    unknown, wrong_type = find_problems(cluster, f"{pod}colour: red\n---\n{pod}spec: 3\n---\nkind: Other\n")
 
     assert unknown == {"start": 0, "message": 'unknown field "colour"'}
     assert wrong_type["start"] == 4 and "cannot unmarshal number" in wrong_type["message"]
-    assert problems_in(cluster, "a: b\n c: d")[0]["message"].startswith("yaml: line 2:")
+    assert find_problems(cluster, "a: b\n c: d")[0]["message"].startswith("yaml: line 2:")
 
 
 def test_a_file_of_a_lesson_is_no_longer_given_once_it_is_edited():

@@ -4,7 +4,7 @@ log."""
 import pytest
 import yaml
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, parse_command, seconds
 from k8sarch.explain import ClusterView, records
 from k8sarch.explain.records.differences import differences
 
@@ -14,14 +14,14 @@ def cut_off() -> tuple[Cluster, str]:
     """Worker-2 is off the network, and one of its pods was deleted since."""
     cluster = Cluster(ClusterSpec(seed=7))
     cluster.run(seconds(40))
-    cluster.execute(command_from("fault isolate machine=worker-2"))
+    cluster.execute(parse_command("fault isolate machine=worker-2"))
     cluster.run(seconds(45))
     pod = next(
         pod["metadata"]["name"]
         for pod in ClusterView(cluster).objects("pods", "shop")
         if pod["spec"].get("nodeName") == "worker-2"
     )
-    cluster.execute(command_from(f"kubectl delete pod {pod} -n shop"))
+    cluster.execute(parse_command(f"kubectl delete pod {pod} -n shop"))
     cluster.run(seconds(60))
     return cluster, pod
 

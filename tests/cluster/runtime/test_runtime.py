@@ -160,7 +160,7 @@ def test_power_ends_containers_without_a_word():
     world.machine("worker-1").power_off()
     world.machine("worker-1").power_on()
 
-    assert world.process("worker-1/containers").listing() == ()
+    assert world.process("worker-1/containers").list_sandboxes() == ()
     assert facts(world, ContainerStopped) == []
 
 

@@ -9,12 +9,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from k8sarch.cluster import ApiCall, Cluster, ClusterSpec, changes_nothing, command_typed, seconds
+from k8sarch.cluster import ApiCall, Cluster, ClusterSpec, changes_nothing, parse_typed_command, seconds
 from k8sarch.cluster.kernel.cost import EVENT_COST_MAX
 from k8sarch.cluster.kubectl.parser import TOO_LONG, UsageError, split_words
 from k8sarch.cluster.kubectl.printers import OUTPUT_MAX, aligned, document_text
 from k8sarch.cluster.kubectl.verb import TOO_LARGE
-from k8sarch.cluster.kubectl.verbs.diff import hunks_of
+from k8sarch.cluster.kubectl.verbs.diff import diff_hunks
 from k8sarch.cluster.terminal.terminal import NO_PROCESS, RUNNING_MAX
 from tests.cluster.runtime.worlds import costliest_event
 
@@ -65,7 +65,7 @@ OBJECTS = [
 def checkpoint() -> bytes:
     cluster = Cluster(ClusterSpec(control_planes=1, workers=1, zones=1, seed=5, app="none"))
     cluster.run(seconds(20))
-    cluster.execute(command_typed("run box --image=busybox -- sleep 9999"))
+    cluster.execute(parse_typed_command("run box --image=busybox -- sleep 9999"))
     for path, kind, name, fields in OBJECTS:
         version = "v1" if path.startswith("api/") else "/".join(path.split("/")[1:3])
         document = {"apiVersion": version, "kind": kind, "metadata": {"name": name}, **fields}
@@ -82,7 +82,7 @@ def cluster(checkpoint) -> Cluster:
 def run(cluster: Cluster, line: str, wait: int = 2) -> str:
     """What a line prints."""
     cluster.take_changes()
-    cluster.execute(command_typed(line))
+    cluster.execute(parse_typed_command(line))
     assert costliest_event(cluster.world, cluster.now + seconds(wait)) < 1.1 * EVENT_COST_MAX
     (fact,) = [each.fact for each in cluster.take_changes() if type(each.fact).__name__ == "TerminalPrinted"]
     return fact.text
@@ -154,7 +154,7 @@ def test_a_long_loop_takes_cluster_time(cluster, place):
 
 def test_only_so_many_commands_run_at_once(cluster):
     for _ in range(RUNNING_MAX):
-        cluster.execute(command_typed("get pods -w"))
+        cluster.execute(parse_typed_command("get pods -w"))
 
     assert run(cluster, "get nodes") == NO_PROCESS
 
@@ -185,7 +185,7 @@ def test_words_are_split_as_shlex_splits_them(text):
 @settings(max_examples=100)
 @given(st.text("abc", max_size=20), st.text("abc", max_size=20))
 def test_a_difference_is_printed_as_difflib_prints_it(before, after):
-    assert list(hunks_of(list(before), list(after))) == list(unified_diff(before, after, lineterm=""))[2:]
+    assert list(diff_hunks(list(before), list(after))) == list(unified_diff(before, after, lineterm=""))[2:]
 
 
 def test_a_list_in_json_is_indented_by_four_spaces():

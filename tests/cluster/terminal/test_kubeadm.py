@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_typed, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, parse_typed_command, seconds
 from k8sarch.cluster.kernel.facts import TerminalPrinted
 
 pytestmark = pytest.mark.slow
@@ -42,7 +42,7 @@ class Terminal:
         raise AssertionError("The command does not end.")
 
     def type(self, line: str) -> str:
-        self.cluster.execute(command_typed(line))
+        self.cluster.execute(parse_typed_command(line))
         return self.output()
 
     def on(self, machine: str, *lines: str) -> str:
@@ -173,7 +173,7 @@ def test_join_waits_for_the_approval_of_its_certificate_and_survives_a_checkpoin
     terminal.on("worker-1", "kubeadm reset")
     terminal.type("kubectl delete node/worker-1 clusterrolebinding/kubeadm:node-autoapprove-bootstrap")
     command = terminal.on("cp-1", "kubeadm token create --print-join-command")
-    terminal.cluster.execute(command_typed(f"ssh worker-1 {command}"))
+    terminal.cluster.execute(parse_typed_command(f"ssh worker-1 {command}"))
     terminal.wait(20)
     terminal.cluster = Cluster.from_checkpoint(terminal.cluster.checkpoint())
     assert terminal.column("csr", -1) == ["Pending"]

@@ -11,8 +11,8 @@ from k8sarch.cluster import (
     ClusterSpec,
     Interrupt,
     changes_nothing,
-    command_from,
-    command_typed,
+    parse_command,
+    parse_typed_command,
     seconds,
 )
 from k8sarch.cluster.installation.versions import NEWEST, VERSIONS
@@ -130,7 +130,7 @@ def test_health_checks_fail_without_a_quorum():
     cluster = Cluster(ClusterSpec(control_planes=3, workers=1, app="none"))
     cluster.run(seconds(10))
     for name in ("cp-2", "cp-3"):
-        cluster.execute(command_from(f"fault power_off machine={name}"))
+        cluster.execute(parse_command(f"fault power_off machine={name}"))
     line = "ssh cp-1 'sleep 10; curl localhost:2381/health; curl -k https://localhost:6443/readyz'"
 
     assert fnmatchcase(run_to_end(cluster, line).text, "*RAFT NO LEADER*etcd failed*")
@@ -144,9 +144,9 @@ def test_each_session_keeps_its_variables_and_directory(cluster):
 
 
 def test_a_command_ends_with_its_machine(cluster):
-    cluster.execute(command_typed(in_session("sleep 1; touch /tmp/late")))
-    cluster.execute(command_from("fault power_off machine=worker-1"))
-    cluster.execute(command_from("heal power_off machine=worker-1"))
+    cluster.execute(parse_typed_command(in_session("sleep 1; touch /tmp/late")))
+    cluster.execute(parse_command("fault power_off machine=worker-1"))
+    cluster.execute(parse_command("heal power_off machine=worker-1"))
 
     assert wait_for_output(cluster).directory == ""
     assert run_to_end(cluster, in_session("ls /tmp")).text == ""
@@ -162,7 +162,7 @@ def test_a_disabled_service_does_not_start_after_a_reboot(cluster):
 
 def test_the_journal_is_followed_until_ctrl_c(cluster):
     line = in_session("journalctl -fu kubelet -n 0")
-    cluster.execute(command_typed(line))
+    cluster.execute(parse_typed_command(line))
     cluster = pickle.loads(pickle.dumps(cluster))
     run_to_end(cluster, "ssh worker-1 systemctl restart kubelet; sleep 5")
     cluster.execute(Interrupt(line))

@@ -11,10 +11,10 @@ from k8sarch.cluster import (
     ClusterSpec,
     Interrupt,
     changes_nothing,
-    command_from,
-    command_typed,
+    extract_typed_text,
+    parse_command,
+    parse_typed_command,
     seconds,
-    typed_in,
 )
 from k8sarch.cluster.kernel.clock import ms
 from k8sarch.cluster.terminal import script
@@ -76,14 +76,14 @@ def test_a_well_known_program_that_is_absent_names_what_to_type_instead(cluster,
     text, _ = run(cluster, typed)
 
     assert "is not available here" in text and instead in text
-    assert changes_nothing(command_typed(typed).typed)
+    assert changes_nothing(parse_typed_command(typed).typed)
 
 
 @pytest.mark.parametrize("place", ["", "ssh cp-1 "])
 def test_every_program_of_a_machine_can_be_run(cluster, place):
     for program in sorted(PROGRAMS):
         line = f"{place}{program} -a x"
-        cluster.execute(command_from(f"shell {orjson.dumps(line).decode()}"))
+        cluster.execute(parse_command(f"shell {orjson.dumps(line).decode()}"))
         cluster.run(cluster.now + ms(10))
         cluster.execute(Interrupt(line))  # some run until they are ended
 
@@ -127,16 +127,16 @@ def test_files_and_variables_last_until_the_next_line(cluster):
 def test_a_follower_goes_on_in_a_restored_cluster_until_it_is_ended(cluster):
     lines = ("kubectl get pods -w", "kubectl get pods -w | grep one", "sleep 1000")
     for line in lines:
-        cluster.execute(command_typed(line))
+        cluster.execute(parse_typed_command(line))
     cluster.run(cluster.now + seconds(1))
     restored = Cluster.from_checkpoint(cluster.checkpoint())
     restored.take_changes()
     for each in (cluster, restored):
-        each.execute(command_from("kubectl run one --image=nginx"))
+        each.execute(parse_command("kubectl run one --image=nginx"))
         each.run(each.now + seconds(10))
         for line in lines:
-            assert changes_nothing(line) and typed_in(command_typed(line).line()) == line
-            each.execute(command_from(Interrupt(line).line()))
+            assert changes_nothing(line) and extract_typed_text(parse_typed_command(line).line()) == line
+            each.execute(parse_command(Interrupt(line).line()))
     assert restored.digest == cluster.digest
     ended = [each.fact for each in restored.take_changes() if type(each.fact).__name__ == "TerminalPrinted"][
         1:
@@ -148,7 +148,7 @@ def test_a_follower_goes_on_in_a_restored_cluster_until_it_is_ended(cluster):
 
 def test_a_job_in_the_background_lasts_until_it_is_killed(cluster):
     for line in ("sleep 1000 &", "kubectl proxy &", "X=1"):
-        cluster.execute(command_typed(line))
+        cluster.execute(parse_typed_command(line))
         cluster.run(cluster.now + seconds(1))
     restored = Cluster.from_checkpoint(cluster.checkpoint())
 
@@ -158,7 +158,7 @@ def test_a_job_in_the_background_lasts_until_it_is_killed(cluster):
         0,
     )
     assert run(restored, "jobs | wc -l") == ("2", 0)
-    restored.execute(command_typed("kill %1 $!"))
+    restored.execute(parse_typed_command("kill %1 $!"))
     restored.run(restored.now + seconds(1))
     assert not restored.workstation_process("kubectl").scripts
     assert run(restored, "kill %2")[0] == "kill: can't kill pid %2: No such process"
@@ -199,8 +199,8 @@ def test_no_line_breaks_the_cluster(cluster):
     rng, words = random.Random(7), [*WORDS.split(), "\n"]
     for _ in range(150):
         line = " ".join(rng.choices(words, k=rng.randint(1, 12)))
-        command = command_typed(f"echo {line}" if rng.random() < 0.3 else f"kubectl {line}")
-        assert command_from(command.line()) == command
+        command = parse_typed_command(f"echo {line}" if rng.random() < 0.3 else f"kubectl {line}")
+        assert parse_command(command.line()) == command
         cluster.execute(command)
         cluster.run(cluster.now + seconds(1))
         if rng.random() < 0.3:

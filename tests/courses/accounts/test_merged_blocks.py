@@ -18,4 +18,4 @@ def test_best_design_survives_with_a_link_that_works(source, target, choice_less
 
     row = LessonProgress.objects.get()
     assert row.blocks["design"]["best"]["score"] == 100
-    assert challenges.shared_by(row.blocks["design"]["token"]) == row
+    assert challenges.find_shared_progress(row.blocks["design"]["token"]) == row

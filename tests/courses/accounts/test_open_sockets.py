@@ -13,7 +13,7 @@ from courses.accounts import own_data
 from courses.classroom import classes, team
 from courses.identity import personal_codes
 from courses.models import Membership
-from k8sarch.gateway.authentication import new_key
+from k8sarch.gateway.authentication import create_key
 from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.limits import SOCKETS_PER_PERSON
@@ -168,11 +168,11 @@ async def test_sockets_per_person_are_limited(choice_lesson):
 async def test_closed_sockets_are_unregistered():
     socket = await open_socket("/ws/home/", Client())
     await projection(socket)
-    assert open_sockets.open_under
+    assert open_sockets.sockets_by_name
 
     await socket.disconnect()
     async with asyncio.timeout(TIMEOUT):
-        while open_sockets.open_under:
+        while open_sockets.sockets_by_name:
             await asyncio.sleep(0)
 
 
@@ -180,7 +180,7 @@ async def test_a_new_personal_code_closes_the_sockets_and_keys_of_others(room, j
     amara, owner, sandbox_id = await amara_with_a_cluster(room, join, choice_lesson)
     thief, code = Client(), await sync_to_async(personal_codes.personal_code)(owner)
     await sync_to_async(thief.post)("/join/personal-code/", {"code": code})
-    await sync_to_async(new_key)(sandbox_id)
+    await sync_to_async(create_key)(sandbox_id)
     socket = await open_socket(f"/ws/sandboxes/{sandbox_id}/", thief)
     await projection(socket)
 

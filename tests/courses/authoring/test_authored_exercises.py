@@ -74,13 +74,13 @@ async def test_attempt_keeps_its_version_and_a_proof_continues_where_it_was(inst
     await Learner.objects.acreate(id="ines", user=instructor)
     attempt = await sync_to_async(lambda: attempts.saved(attempts.find("ines", row.slug)))()
     await sync_to_async(drafts.save)(row, TEXT.replace("blue", "<a>") + "values: {a: [red, green]}")
-    assert (await sync_to_async(attempts.exercise_of)(row.slug)).version == 1
+    assert (await sync_to_async(attempts.find_exercise)(row.slug)).version == 1
     row.proofs[0]["problem"] = ""  # by a process that has died
     await row.asave()
 
     await drafts.resume(instructor.pk)
 
-    assert (await sync_to_async(attempts.exercise_of)(row.slug)).version == 2
+    assert (await sync_to_async(attempts.find_exercise)(row.slug)).version == 2
     assert (await sync_to_async(attempts.variant_of)(attempt)).goal == GOAL
     await sync_to_async(attempts.take_next_variant)(attempt)
     assert (await sync_to_async(attempts.variant_of)(attempt)).goal != GOAL

@@ -10,7 +10,7 @@ from courses.catalogue import components
 from courses.catalogue.document import LessonError
 from courses.learning.course_map import map_of
 from courses.models import Step
-from k8sarch.cluster import Cluster, ClusterSpec, RequestFailed, TerminalPrinted, command_from, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, RequestFailed, TerminalPrinted, parse_command, seconds
 from k8sarch.components import COMPONENTS
 from tests.support.markup import compact
 
@@ -74,7 +74,7 @@ def test_a_mistake_is_reported_with_its_line(course, tmp_path):
 def printed_after(cluster: Cluster, line: str, wait: int = 1) -> str:
     """Run a command and then `wait` seconds, and return what the terminal printed."""
     cluster.take_changes()
-    cluster.execute(command_from(line))
+    cluster.execute(parse_command(line))
     cluster.run(cluster.now + seconds(wait))
     return "".join(
         each.fact.text for each in cluster.take_changes() if isinstance(each.fact, TerminalPrinted)

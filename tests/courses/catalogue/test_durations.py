@@ -5,7 +5,7 @@ and in `tests/content/test_lessons.py` all others with the run of their lesson.
 import pytest
 
 from courses import catalogue
-from courses.catalogue.durations import durations_in, numbers_in, unproven
+from courses.catalogue.durations import durations_in, find_unproven, numbers_in
 from k8sarch.cluster.api.pod_spec import POD_DEFAULTS, PROBE_DEFAULTS
 from k8sarch.cluster.api.resources.admissionpolicy import with_defaults
 from k8sarch.cluster.api.resources.deployment import Deployment
@@ -80,11 +80,11 @@ STATEMENTS = (
     f"by default every {PROBE['periodSeconds']} s",
     f"time-out of {PROBE['timeoutSeconds']} s",
     f"syncFrequency is {minutes(volumes.SYNC_PERIOD)}",
-    f"answers may be kept for {s(containers.NAMES_KEPT)}",
+    f"answers may be kept for {s(containers.DNS_TTL)}",
     f"a pod stays for {TOLERATION_SECONDS} s on a node that is silent",
     f"So it is replaced after about {round(REPLACED / SECOND / 60)} minutes",
     f"after {minutes(attach_detach.UNMOUNT_MAX)}s a volume of a deleted pod is detached by force",
-    f"tries a refused eviction again every {s(drain.RETRY_TOO_MANY)}",
+    f"tries a refused eviction again every {s(drain.EVICTION_RETRY_DELAY)}",
     f"the Lease lasts {s(LEASE_DURATION)}",
     f"--leader-elect-lease-duration is {s(LEASE_DURATION)}",
     f"--leader-elect-renew-deadline is {s(RENEW_DEADLINE)}",
@@ -196,7 +196,7 @@ def test_duration_needs_source_or_measurement():
     lesson = catalogue.read(catalogue.CONTENT).numbered("7.2")
 
     def refused(*took: float) -> str:
-        return "\n".join(unproven(lesson, [int(each * SECOND) for each in took]))
+        return "\n".join(find_unproven(lesson, [int(each * SECOND) for each in took]))
 
     assert "'20 to 30 s' is neither in the sources nor a time of this run" in refused(5, 19.9)
     assert "'5 s'" not in refused()

@@ -49,7 +49,7 @@ def test_only_the_given_lessons_are_prepared(short_course, number_lesson, settin
     settings.IS_SHARDED = is_sharded
     monkeypatch.setattr(host.worker, "templates", {})
 
-    list(warming.warming_up([number_lesson]))
+    list(warming.warm_up([number_lesson]))
 
     keys = {each: make_template_fragment_key("opening", [each.number, "en"]) for each in short_course.lessons}
     assert [each for each, key in keys.items() if key in caches["template_fragments"]] == [number_lesson]

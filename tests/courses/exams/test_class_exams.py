@@ -20,7 +20,7 @@ from courses.exams import background, results, submissions, variants
 from courses.models import AuthoredExercise, ClassExam, ExerciseAttempt, Help, Sitting, Submission, Try
 from courses.practice import attempts, authored, exams
 from courses.term.assignments import assign
-from k8sarch.cluster import command_from, parse_tape, release, seconds
+from k8sarch.cluster import parse_command, parse_tape, release, seconds
 from k8sarch.cluster.kernel import journal
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks import evidence
@@ -71,7 +71,7 @@ def task(exam, amara) -> ExerciseAttempt:
 async def work(task, *lines: str):
     sandbox = await host.open(await sync_to_async(attempts.open_sandbox)(task))
     for line in lines:
-        await host.execute(sandbox.id, command_from(line))
+        await host.execute(sandbox.id, parse_command(line))
         host.worker.run_until(sandbox, sandbox.cluster.now + seconds(1))
     return sandbox
 
@@ -102,7 +102,7 @@ async def test_only_proved_variants_are_handed_out(room, signed_in, slug, amara)
     await background.prove_all()
 
     await exam.arefresh_from_db()
-    pool = await sync_to_async(variants.pool_of)(exam)
+    pool = await sync_to_async(variants.load_pool)(exam)
     assert list(pool[0].problems.values()) == ["Doing nothing passes."] and exam.proved_under == release()
     draws = sync_to_async(lambda: [variants.draw(exam, pool, str(owner))[0][1] for owner in range(60)])
     first = await draws()

@@ -13,7 +13,7 @@ from openpyxl import load_workbook
 from courses.classroom import classes, pace
 from courses.gradebook.evidence import parts_of
 from courses.gradebook.grades import ASSIGNED, BEGUN, REHEARSAL, gradebook_of
-from courses.gradebook.records import records_of
+from courses.gradebook.records import load_records
 from courses.learning import progress
 from courses.models import (
     Assignment,
@@ -75,7 +75,7 @@ def complete_lesson(lesson) -> None:
 def test_every_cell_has_evidence(room, amara, choice_lesson):
     complete_lesson(choice_lesson)
 
-    evidence = {part.kind: part for part in parts_of(AMARA, choice_lesson, records_of([AMARA]))}
+    evidence = {part.kind: part for part in parts_of(AMARA, choice_lesson, load_records([AMARA]))}
 
     assert "“What happens to the pods?” Predicted: The pods move." in evidence["predicted"].message
     assert "History: worker-1 lost its power. It was: New pods replace them." in evidence["predicted"].message
@@ -99,7 +99,7 @@ def test_evidence_mentions_instructor_commands(room, amara, choice_lesson):
         TapeLine.objects.create(branch=branch, index=index, at=(39 + index) * 1_000_000, line=line)
 
     def page_text() -> str:
-        parts = {part.kind: part for part in parts_of(AMARA, choice_lesson, records_of([AMARA]))}
+        parts = {part.kind: part for part in parts_of(AMARA, choice_lesson, load_records([AMARA]))}
         return parts["checked"].message
 
     assert page_text().count("An instructor had acted") == 1
@@ -118,7 +118,7 @@ def test_evidence_mentions_class_fault_before_prediction(room, amara, choice_les
     )
     complete_lesson(choice_lesson)
 
-    evidence = {part.kind: part for part in parts_of(AMARA, choice_lesson, records_of([AMARA]))}
+    evidence = {part.kind: part for part in parts_of(AMARA, choice_lesson, load_records([AMARA]))}
 
     assert "Submitted after a fault for the whole class" in evidence["predicted"].message
 
@@ -126,7 +126,7 @@ def test_evidence_mentions_class_fault_before_prediction(room, amara, choice_les
 def test_evidence_mentions_missing_work(room, amara, choice_lesson):
     progress.record_act(owner=AMARA, lesson=choice_lesson)
 
-    evidence = {part.kind: part.message for part in parts_of(AMARA, choice_lesson, records_of([AMARA]))}
+    evidence = {part.kind: part.message for part in parts_of(AMARA, choice_lesson, load_records([AMARA]))}
 
     assert evidence["predicted"] == "Closed: the cluster was changed before a prediction was submitted."
     assert evidence["checked"].startswith("The task “cut-it” has not been completed")

@@ -165,7 +165,7 @@ def test_an_exercise_earns_less_after_a_solution(room, amara, real_lessons, sign
     assignment = assign(classroom=room, by=None, exercise="node-not-ready")
     own = amara.learner.exercise_attempts
     attempt = own.create(exercise="node-not-ready", variant=0, hints=99)
-    attempts.help_with(attempt)
+    attempts.reveal_next_hint(attempt)
     attempts.take_next_variant(attempt)
     assert score_of(amara).points is None
 

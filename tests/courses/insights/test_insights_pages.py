@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from courses.catalogue.questions import Choice
 from courses.classroom import roster
-from courses.insights.questions import Item, Tried
+from courses.insights.questions import Item, TryRow
 from courses.learning import progress, reviews, tries
 from courses.models import LessonProgress, Membership, PreparedQuestion, Try
 from courses.term import assignments, weeks
@@ -77,7 +77,7 @@ def test_many_wrong_answers_rank_above_few():
     def difficulty(wrong: int, count: int) -> float:
         item = Item("", "", "")
         for index in range(count):
-            item.add(Tried(str(index), "", "", index >= wrong, False, "", "", None, days(0)))
+            item.add(TryRow(str(index), "", "", index >= wrong, False, "", "", None, days(0)))
         return item.difficulty
 
     assert difficulty(40, 60) > difficulty(3, 3) > difficulty(20, 60)

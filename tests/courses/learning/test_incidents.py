@@ -7,9 +7,9 @@ from asgiref.sync import sync_to_async
 from django.test import AsyncClient
 
 from courses import catalogue
-from courses.catalogue.lesson import CAUSE
+from courses.catalogue.lesson import CAUSE_QUIZ
 from courses.gradebook import evidence
-from courses.gradebook.records import records_of
+from courses.gradebook.records import load_records
 from courses.learning import incidents, mastery, progress
 from courses.models import QuizAnswer, TaskPass
 from k8sarch.sandbox.api import Position, load_record
@@ -41,14 +41,14 @@ def solve(owner, lesson, lines) -> None:
 
 
 def name_cause(owner, lesson, *, is_right: bool) -> None:
-    quiz = lesson.quiz(CAUSE)
+    quiz = lesson.quiz(CAUSE_QUIZ)
     choice = next(index for index, each in enumerate(quiz.choices) if each.is_right == is_right)
     progress.answer_quiz(owner=owner, lesson=lesson, quiz=quiz, choice=choice)
 
 
 def gradebook_of(owner, lesson, kind: str = "incident") -> str:
     """What the gradebook says about this incident, or about another part of the lesson."""
-    parts = evidence.parts_of(owner, lesson, records_of([owner]))
+    parts = evidence.parts_of(owner, lesson, load_records([owner]))
     return next(part.message for part in parts if part.kind == kind)
 
 
@@ -87,7 +87,7 @@ def test_causes_are_listed_after_the_repair_and_the_post_mortem_after_the_answer
         page = client.get(lesson.url).content.decode()
         return lesson.variant.cause in page, "the security team applied" in page
 
-    client.post(f"{lesson.url}answer/{CAUSE}/", {"choice": 0})
+    client.post(f"{lesson.url}answer/{CAUSE_QUIZ}/", {"choice": 0})
     assert shown() == (False, False) and not QuizAnswer.objects.exists()
     owner = client.session["owner"]
     progress.pass_task(owner=owner, lesson=lesson, task=lesson.task.name)

@@ -112,7 +112,7 @@ def test_attempt_keeps_its_cluster_when_learners_are_merged(attempt):
 
     merging.merge(source=attempt.learner_id, target=other.pk)
 
-    assert attempts.sandbox_of(attempts.find(other.pk, SLUG)) == sandbox
+    assert attempts.find_sandbox(attempts.find(other.pk, SLUG)) == sandbox
 
 
 def test_only_the_latest_clusters_are_kept():

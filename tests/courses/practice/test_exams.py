@@ -12,7 +12,7 @@ from courses.catalogue import exercises
 from courses.catalogue.what_next import Domain
 from courses.models import Learner, Sitting
 from courses.practice import attempts, domains, exams
-from k8sarch.cluster import command_from
+from k8sarch.cluster import parse_command
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.protocol.requests import RequestError
 from tests.courses.sockets import open_socket, receive_kind
@@ -122,7 +122,7 @@ async def test_deadline_also_holds_outside_the_page_of_the_task(mock):
     await sync_to_async(exams.end)(mock)
 
     with pytest.raises(RequestError, match="The exam is over"):
-        await sandboxes.execute(sandbox, command_from("kubectl create ns ledger"))
+        await sandboxes.execute(sandbox, parse_command("kubectl create ns ledger"))
 
 
 def test_task_that_cannot_be_checked_is_skipped_only_once(mock, client):

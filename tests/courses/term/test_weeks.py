@@ -220,7 +220,7 @@ def test_the_shipped_plan_is_applied_with_one_form(
         taught |= {each.number for each in planned.in_class + planned.at_home}
         assert week.assignments.count() == len(planned.in_class + planned.at_home + planned.exercises)
         assert all(set(each.lessons) <= taught for each in planned.exercises), week
-        assert sum(step.minutes for step in plans.plan_of(week).steps) <= 90, week
+        assert sum(step.minutes for step in plans.build_plan(week).steps) <= 90, week
         assert all(QuestionForm(each, week=week).is_valid() for each in week.questions.values())
     with django_assert_max_num_queries(7):
         assert all(each.message and each.url for each in schedule.items_of(room, amara))

@@ -11,7 +11,7 @@ from typing import Any
 
 import yaml
 
-from k8sarch.cluster import Cluster, Document, TerminalPrinted, command_from, parse_spec, seconds
+from k8sarch.cluster import Cluster, Document, TerminalPrinted, parse_command, parse_spec, seconds
 from tests.differential import normalization
 from tests.differential.node.machine import NODE, RealNode
 from tests.differential.player import Player
@@ -45,7 +45,7 @@ class SimulatedNode(InProcess):
         super().__init__(cluster=Cluster.from_checkpoint(_fresh_cluster()))
 
     def ssh(self, command: str) -> tuple[str, int]:
-        answer = self._execute(command_from(f"ssh {NODE} {shlex.quote(command)}; echo $?"))
+        answer = self._execute(parse_command(f"ssh {NODE} {shlex.quote(command)}; echo $?"))
         assert isinstance(answer, TerminalPrinted), f"{command} did not end"
         printed, _, code = answer.text.rpartition("\n")
         return printed, int(code)
@@ -57,7 +57,7 @@ def _fresh_cluster() -> bytes:
     target = InProcess(cluster=Cluster(spec, keeps_history=False))
     target.cluster.run(seconds(10))
     target.kubectl("run pull --image=busybox:1.36 --restart=Never -- true")  # the real worker has the image
-    target.cluster.execute(command_from("ssh cp-1 systemctl stop kubelet"))
+    target.cluster.execute(parse_command("ssh cp-1 systemctl stop kubelet"))
     target.sleep(1)
     target.kubectl("delete node cp-1")  # the real control plane runs outside of any node
     target.sleep(10)

@@ -3,7 +3,7 @@
 import pytest
 
 from k8sarch.sandbox.checks import Part
-from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.jobs.trial import Trial
 
 FAULTS = [
@@ -16,7 +16,7 @@ CAUSES = {
     "It is cut off": "fault isolate *",
     "It is off": "fault power_off *",
 }
-TASK = Asked(
+TASK = TaskSpec(
     (
         Part("accident_examined", {"lines": ("ssh *", "ipmitool *"), "count": "2"}),
         Part("cause_named", {"choices": CAUSES, "renamed": {"It is unplugged": "It is cut off"}}),

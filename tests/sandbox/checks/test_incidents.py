@@ -3,7 +3,7 @@
 import pytest
 
 from k8sarch.sandbox.checks import Incident, Part
-from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.jobs.trial import Trial
 from tests.support.workers import SMALL
 
@@ -24,7 +24,7 @@ INCIDENT = Incident(
 
 def marks(*lines: str) -> dict[str, tuple[bool, str]]:
     """Return (is earned, reason) for each kind of mark after these commands."""
-    found = Trial(SPEC, Asked((FOUR_PODS,)), lines, {}).marks(INCIDENT)
+    found = Trial(SPEC, TaskSpec((FOUR_PODS,)), lines, {}).marks(INCIDENT)
     return {mark.kind: (mark.is_earned, mark.message) for mark in found}
 
 

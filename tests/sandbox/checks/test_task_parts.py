@@ -6,11 +6,11 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.cluster import Tape, command_from, seconds
+from k8sarch.cluster import Tape, parse_command, seconds
 from k8sarch.sandbox.checks import Named, Part
 from k8sarch.sandbox.engine.actions import undo
 from k8sarch.sandbox.engine.core.frames import judge_task
-from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.host import travel_requests
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.protocol.requests import Go, RequestError
@@ -33,11 +33,11 @@ class Task:
     def __init__(self, *parts: Part) -> None:
         self.worker = new_worker()
         self.sandbox = self.worker.open(UUID(int=1), Tape(SMALL), seconds(40))
-        self.worker.watch_task(self.sandbox, Asked(parts))
+        self.worker.watch_task(self.sandbox, TaskSpec(parts))
 
     def act(self, line: str, wait: int = 0) -> int:
         """Give a command, let so many seconds pass, and return the instant of the command."""
-        self.worker.execute(self.sandbox, command_from(line))
+        self.worker.execute(self.sandbox, parse_command(line))
         at = self.sandbox.cluster.now
         self.worker.run_until(self.sandbox, at + seconds(wait))
         return at
@@ -236,7 +236,7 @@ async def test_undo_is_repeatable_but_needs_an_existing_instant():
     sandbox = host.worker.sandboxes[record.id]
     for _ in range(6):
         await undo_command(record, sandbox.tape.lines[-1][0])
-        await host.execute(record.id, command_from(CUT))
+        await host.execute(record.id, parse_command(CUT))
 
     assert len(sandbox.timeline.branches) == 4
     with pytest.raises(RequestError, match="no history at that instant"):

@@ -9,7 +9,7 @@ import pytest
 from k8sarch.cluster import Change, Cluster, ClusterSpec, ObjectStored
 from k8sarch.explain.script import Runner, parse_script
 from k8sarch.sandbox.checks import Evidence, Explained, Judge, Part, RecordedLink, question
-from k8sarch.sandbox.projection.known import projection_for
+from k8sarch.sandbox.projection.known import create_projection
 
 CONTENT = Path(__file__).parents[3] / "courses" / "content"
 SCRIPT = (
@@ -44,7 +44,7 @@ def reword(change: Change) -> Change:
 
 def judge(cluster: Cluster, changes: list[Change]) -> dict:
     """Return the turning points, the states of PARTS and the cards of CHAINS in this history."""
-    projection, evidence = projection_for(cluster), Evidence({}, cluster.spec.arrival)
+    projection, evidence = create_projection(cluster), Evidence({}, cluster.spec.arrival)
     for change in changes:
         projection.fold(change)
         evidence.take(change)

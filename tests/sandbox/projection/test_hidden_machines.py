@@ -7,16 +7,16 @@ from functools import cache
 from typing import Any
 from uuid import UUID
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
+from k8sarch.cluster import ClusterSpec, Tape, parse_command, seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.core import frames
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.component_views import view_of
-from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
-from k8sarch.sandbox.projection.reading import answer_to
+from k8sarch.sandbox.engine.delivery.scene_feed import build_scene_tables
+from k8sarch.sandbox.projection.reading import answer_read
 from k8sarch.sandbox.protocol.requests import ComponentView, Read, ShowScene
 from tests.support.workers import new_worker
 
@@ -67,11 +67,11 @@ def sent_after(cause: str) -> tuple[dict[str, Any], list[Any], list[Any]]:
         sent.append(without_numbers(frames.take_frame(sandbox, float(second))))
     answers = [worker.explain_state(sandbox, of) for of in REFERENCES]
     answers += [
-        answer_to(sandbox, Read(what, "components/cp-1/etcd")) for what in ("timers", "watch", "raft")
+        answer_read(sandbox, Read(what, "components/cp-1/etcd")) for what in ("timers", "watch", "raft")
     ]
     answers.append(view_of(sandbox, ComponentView("messages", "components/worker-2/kubelet")))
     focuses = ("", "machines/worker-2")
-    answers += [tables_of(sandbox, ShowScene(name, focus)) for name in SCENES for focus in focuses]
+    answers += [build_scene_tables(sandbox, ShowScene(name, focus)) for name in SCENES for focus in focuses]
     tables = frames.build_projection(sandbox)["tables"]
     return (
         without_numbers(tables),
@@ -111,11 +111,11 @@ def test_causal_chain_ends_before_hidden_changes():
 
 def test_machines_are_revealed_when_the_task_is_done():
     worker, sandbox = opened(CABLE)
-    worker.watch_task(sandbox, Asked((Part("power_cut", {"machine": "worker-3"}),)))
+    worker.watch_task(sandbox, TaskSpec((Part("power_cut", {"machine": "worker-3"}),)))
     frames.take_frame(sandbox, 1.0)
     assert frames.build_projection(sandbox)["tables"]["machines"]["worker-2"]["cable"]
 
-    worker.execute(sandbox, command_from("fault power_off machine=worker-3"))
+    worker.execute(sandbox, parse_command("fault power_off machine=worker-3"))
     frames.take_frame(sandbox, 9.0)
 
     assert sandbox.timeline.has_jumped  # so the next frame is a whole projection

@@ -5,10 +5,10 @@ from uuid import UUID
 import orjson
 import pytest
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from, command_typed, seconds
+from k8sarch.cluster import ClusterSpec, Tape, parse_command, parse_typed_command, seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.engine.core.frames import build_projection
-from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
+from k8sarch.sandbox.engine.delivery.scene_feed import build_scene_tables
 from k8sarch.sandbox.protocol.requests import ShowScene
 from tests.support.workers import new_worker
 
@@ -29,7 +29,9 @@ class Page:
         self.sandbox = self.worker.open(UUID(int=1), Tape(spec), 0)
 
     def give(self, line, wait=5):
-        self.worker.execute(self.sandbox, (command_from if line.startswith("fault") else command_typed)(line))
+        self.worker.execute(
+            self.sandbox, (parse_command if line.startswith("fault") else parse_typed_command)(line)
+        )
         self.worker.run_until(self.sandbox, self.sandbox.cluster.now + seconds(wait))
 
     @property
@@ -41,7 +43,7 @@ class Page:
         return [row["event"] for row in self.tables["turning_points"].values() if row["event"] != "command"]
 
     def scene(self, name, focus="", *, system=False):
-        return tables_of(self.sandbox, ShowScene(name, focus, system))
+        return build_scene_tables(self.sandbox, ShowScene(name, focus, system))
 
     def why(self, of):
         return self.worker.explain_state(self.sandbox, of)
@@ -119,7 +121,7 @@ def test_pending_pod_leads_to_the_moved_manifest_until_it_is_back():
 
 @pytest.mark.parametrize("line", [MOVE, WRONG_FLAG, INVALID, STOP])
 def test_incident_hides_files_and_processes(line):
-    page = Page(hidden="machines", past=(f"@10s {command_typed(line).line()}",))
+    page = Page(hidden="machines", past=(f"@10s {parse_typed_command(line).line()}",))
     page.give("kubectl run web --image=nginx")
     things = ("components/cp-1/scheduler", "pods/kube-system/kube-scheduler-cp-1", "pods/default/web")
     scenes = [page.scene(name, of, system=True) for name in ("cluster", "node") for of in things]

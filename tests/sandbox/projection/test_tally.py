@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster import ClusterSpec, WorldSnapshot, command_from, seconds
+from k8sarch.cluster import ClusterSpec, WorldSnapshot, parse_command, seconds
 from tests.support.workers import clone_warm_cluster
 
 TOLERATE = (
@@ -20,7 +20,7 @@ class History:
         self.messages: list[tuple[int, str]] = []
         for at, line in commands:
             self.run(at)
-            self.cluster.execute(command_from(line))
+            self.cluster.execute(parse_command(line))
         self.run(until)
 
     def run(self, until: int) -> None:

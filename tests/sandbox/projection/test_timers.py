@@ -5,8 +5,8 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
-from k8sarch.explain import ClusterView, TimerWatcher, timers_of
+from k8sarch.cluster import ClusterSpec, Tape, parse_command, seconds
+from k8sarch.explain import ClusterView, TimerWatcher, list_timers
 from k8sarch.sandbox.engine.core.frames import take_frame
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.projection.timers import Timers, routine_rows
@@ -20,7 +20,7 @@ def sandbox_at(at: int, *commands: tuple[int, str]) -> Sandbox:
     sandbox = new_worker().open(UUID(int=1), Tape(ClusterSpec(seed=7)), 0)
     for second, line in commands:
         run(sandbox, second)
-        sandbox.cluster.execute(command_from(line))
+        sandbox.cluster.execute(parse_command(line))
     run(sandbox, at)
     return sandbox
 
@@ -52,9 +52,9 @@ def test_every_timer_describes_its_consequence(commands):
         run(sandbox, at)
         for second, line in commands:
             if second == at:
-                sandbox.cluster.execute(command_from(line))
+                sandbox.cluster.execute(parse_command(line))
         incomplete += [
-            timer.key for timer in timers_of(sandbox.cluster)
+            timer.key for timer in list_timers(sandbox.cluster)
             if not (timer.then.startswith(("Then ", "Then, ")) and timer.then.endswith(".") and timer.what)
         ]  # fmt: skip
 
@@ -79,9 +79,9 @@ def test_only_unaffected_routine_timers_are_omitted(line):
     for at in range(41, 71):
         run(sandbox, at)
         if at == 60 and line.startswith("fault"):
-            sandbox.cluster.execute(command_from(line.replace("fault ", "heal ")))
+            sandbox.cluster.execute(parse_command(line.replace("fault ", "heal ")))
         timers, count = watcher.collect()
-        running = timers_of(sandbox.cluster)
+        running = list_timers(sandbox.cluster)
 
         assert timers == [timer for timer in running if timer.kind != "routine" or timer.is_touched]
         assert len(timers) < count == len(running)

@@ -6,15 +6,23 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, Tape, command_from, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, Tape, parse_command, seconds
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.core.frames import build_projection, judge_task, take_turning_points_patch
-from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.host import travel_requests
-from k8sarch.sandbox.limits import ANSWERED_WITHIN
+from k8sarch.sandbox.limits import PAUSED_READ_TIMEOUT
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.turning_points import EVENTS, KEPT, TIME, USUAL, Named, stops_in, told
+from k8sarch.sandbox.projection.turning_points import (
+    EVENTS,
+    ROWS_MAX,
+    TIME,
+    USUAL_EVENTS,
+    Named,
+    stops_in,
+    visible_stops,
+)
 from k8sarch.sandbox.protocol.requests import Approach, Go
 from k8sarch.sandbox.timeline import look_ahead
 from k8sarch.sandbox.web.consumers import HOME_TURNING_POINTS
@@ -46,7 +54,7 @@ def rows_after(*commands: tuple[str, int]) -> list[dict]:
     run(seconds(40))
     assert not projection.turning_points.rows, "there is none before the first command"
     for line, wait in commands:
-        cluster.execute(command_from(line))
+        cluster.execute(parse_command(line))
         run(cluster.now + seconds(wait))
     return list(projection.turning_points.rows.values())
 
@@ -82,7 +90,7 @@ def test_captions_of_the_home_page_follow_the_flags():
     edit = f"sed -i {flag} /etc/kubernetes/manifests/kube-controller-manager.yaml"
     rows = rows_after(*((f"ssh cp-{number} {edit}", 25) for number in (1, 2, 3)), (CUT, 360))
 
-    shown = told({str(index): row for index, row in enumerate(rows)}, HOME_TURNING_POINTS, 0)
+    shown = visible_stops({str(index): row for index, row in enumerate(rows)}, HOME_TURNING_POINTS, 0)
 
     messages = {row["event"]: row["message"] for row in shown.values()}
     assert messages["node_unknown"] == "No sign of life for 30 s: now the cluster notices."
@@ -143,7 +151,7 @@ class Clock:
         self.sandbox.turning_points = named
 
     def act(self, line: str) -> int:
-        self.worker.execute(self.sandbox, command_from(line))
+        self.worker.execute(self.sandbox, parse_command(line))
         return self.sandbox.cluster.now
 
     def approach(self, real_seconds: int = 4, *, looks_first: bool = False) -> int:
@@ -220,7 +228,7 @@ def test_own_sentence_is_told_once_after_a_command_and_names_its_pod(short_look_
 def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(short_look_ahead, real_seconds):
     clock = Clock()
     part = Part("pods_ready", {"workload": "shop/web", "count": "5"})
-    clock.worker.watch_task(clock.sandbox, Asked((part,), turning_points=(Named("node_unknown"),)))
+    clock.worker.watch_task(clock.sandbox, TaskSpec((part,), turning_points=(Named("node_unknown"),)))
     clock.act("kubectl scale deployment web --replicas=5 -n shop")
 
     clock.approach(real_seconds, looks_first=True)
@@ -236,7 +244,7 @@ def test_clock_of_an_incident_does_not_run_for_minutes_by_itself(monkeypatch, hi
     monkeypatch.setattr(look_ahead, "LOOK_AHEAD_MAX", seconds(400))
     clock = Clock(spec=replace(SMALL, hidden=hidden))
     part = Part("recorded", {"fact": "pod_marked"})
-    clock.worker.watch_task(clock.sandbox, Asked((part,), turning_points=(Named("alarm_raised"),)))
+    clock.worker.watch_task(clock.sandbox, TaskSpec((part,), turning_points=(Named("alarm_raised"),)))
     begun = clock.act(CUT)
 
     clock.approach(0)
@@ -245,11 +253,11 @@ def test_clock_of_an_incident_does_not_run_for_minutes_by_itself(monkeypatch, hi
 
 
 def test_first_command_is_kept_as_the_start_of_the_clock():
-    labels = [(f"kubectl label node worker-1 a={number} --overwrite", 1) for number in range(KEPT + 1)]
+    labels = [(f"kubectl label node worker-1 a={number} --overwrite", 1) for number in range(ROWS_MAX + 1)]
 
     rows = rows_after(*labels)
 
-    assert len(rows) == KEPT and "a=0 " in rows[0]["message"]
+    assert len(rows) == ROWS_MAX and "a=0 " in rows[0]["message"]
 
 
 @pytest.mark.parametrize(
@@ -341,13 +349,13 @@ def test_kubectl_answers_while_paused_but_not_while_halted(is_halted):
     sandbox, at = clock.sandbox, clock.sandbox.cluster.now
     sandbox.playback.hold(at, is_halted=is_halted, speed=None)
 
-    clock.worker.execute(sandbox, command_from("kubectl get nodes"), "asked")
+    clock.worker.execute(sandbox, parse_command("kubectl get nodes"), "asked")
     for _ in range(20):
         clock.worker.tick(0.05)
 
     still_running = sandbox.output.kubectl
     assert sandbox.playback.is_paused and bool(still_running) is is_halted
-    assert sandbox.cluster.now - at < (1 if is_halted else ANSWERED_WITHIN)
+    assert sandbox.cluster.now - at < (1 if is_halted else PAUSED_READ_TIMEOUT)
 
 
 @pytest.mark.parametrize("line", [CUT, "kubectl label node worker-1 disk=fast"])
@@ -356,7 +364,7 @@ def test_kubectl_answers_during_a_jump_to_the_next_turning_point(short_look_ahea
     clock.act(line)
     travel_requests.carry_out(clock.worker, clock.sandbox, Approach(0))
 
-    clock.worker.execute(clock.sandbox, command_from("kubectl get nodes"), "asked")
+    clock.worker.execute(clock.sandbox, parse_command("kubectl get nodes"), "asked")
     while not clock.sandbox.playback.is_paused:
         clock.worker.tick(0.05)
 
@@ -367,11 +375,11 @@ def test_task_sets_its_turning_points():
     clock = Clock()
     named = (Named("shop_complete"),)
     clock.worker.watch_task(
-        clock.sandbox, Asked((Part("pods_ready", {"workload": "shop/web"}),), turning_points=named)
+        clock.sandbox, TaskSpec((Part("pods_ready", {"workload": "shop/web"}),), turning_points=named)
     )
 
     assert clock.sandbox.turning_points == named
 
 
 def test_default_events_are_known_events():
-    assert USUAL < EVENTS
+    assert USUAL_EVENTS < EVENTS

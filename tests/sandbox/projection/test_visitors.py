@@ -1,6 +1,6 @@
 """The shop's visitors, summarised in runs for the timeline."""
 
-from k8sarch.cluster import ClusterSpec, command_from, seconds
+from k8sarch.cluster import ClusterSpec, parse_command, seconds
 from k8sarch.sandbox.projection.folds.users import count_visit
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.visitors import RUNS_MAX
@@ -29,7 +29,7 @@ def test_visitor_runs_split_only_when_the_outcome_changes():
     shop.run(60)
     assert len(shop.runs) == 1 and shop.runs[0]["served"] > 100
 
-    shop.cluster.execute(command_from("fault power_off machine=worker-2"))
+    shop.cluster.execute(parse_command("fault power_off machine=worker-2"))
     shop.run(100)
     outcomes = [run["failed"] > 0 for run in shop.runs]
     assert len(outcomes) > 10

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster import ClusterSpec, command_from, seconds
+from k8sarch.cluster import ClusterSpec, parse_command, seconds
 from tests.support.workers import clone_warm_cluster
 
 pytestmark = pytest.mark.slow
@@ -31,7 +31,7 @@ class ProjectedCluster:
                 self.exit_codes.append(change.fact.exit_code)
 
     def give(self, line: str) -> None:
-        self.cluster.execute(command_from(line))
+        self.cluster.execute(parse_command(line))
         self.fold()
 
     @property

@@ -2,13 +2,13 @@
 
 import pytest
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from, command_typed, parse_yaml_documents
+from k8sarch.cluster import ClusterSpec, Tape, parse_command, parse_typed_command, parse_yaml_documents
 from k8sarch.sandbox.limits import API_DEPTH_MAX
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.protocol.manifest import APPLY, build_apply_line
+from k8sarch.sandbox.protocol.manifest import APPLY_PREFIX, build_apply_line
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import store
-from k8sarch.sandbox.storage.tape_files import tape_of
+from k8sarch.sandbox.storage.tape_files import parse_tape_file
 
 
 @pytest.mark.parametrize(
@@ -44,8 +44,8 @@ def test_several_documents_make_one_command_that_names_them():
         "kind: Service\nmetadata: {name: web}\n---\n---\n"
         "kind: List\nitems:\n- {kind: Secret, metadata: {name: key}}\n- {kind: Pod, metadata: {name: a}}\n"
     )
-    assert line.startswith(APPLY)
-    assert command_from(line).describe() == "You applied Service web, Secret key, Pod a"
+    assert line.startswith(APPLY_PREFIX)
+    assert parse_command(line).describe() == "You applied Service web, Secret key, Pod a"
 
 
 @pytest.mark.parametrize(
@@ -70,7 +70,7 @@ def test_invalid_yaml_is_refused_with_its_reason(text, message):
 def test_tape_with_a_long_manifest_can_be_uploaded():
     line = build_apply_line(f"kind: ConfigMap\nmetadata: {{name: long}}\ndata: {{text: {'x' * 20_000}}}")
     text = Tape(ClusterSpec(), ((40_000_000, line),)).text()
-    assert tape_of(text.encode()).lines == ((40_000_000, line),)
+    assert parse_tape_file(text.encode()).lines == ((40_000_000, line),)
 
 
 @pytest.mark.django_db
@@ -78,7 +78,7 @@ def test_long_manifests_are_limited_per_person(monkeypatch):
     monkeypatch.setattr(store, "MANIFESTS_TOTAL_LENGTH_MAX", 7_000)
     record = store.create(owner="somebody", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec())
     branch = store.load(record.id).branches["A"]
-    long = f"{APPLY}{'x' * 3_000}"
+    long = f"{APPLY_PREFIX}{'x' * 3_000}"
     for at in (1, 2):
         store.append(record.id, branch, at, long)
         branch.tape = branch.tape.with_line(at, long)
@@ -91,7 +91,7 @@ def test_long_manifests_are_limited_per_person(monkeypatch):
 
 
 def test_tape_with_a_long_script_can_be_uploaded():
-    script = command_typed(f"kubectl apply -f - <<END\nkind: ConfigMap\n{'# long' * 1_000}\nEND")
+    script = parse_typed_command(f"kubectl apply -f - <<END\nkind: ConfigMap\n{'# long' * 1_000}\nEND")
     tape = Tape(ClusterSpec(), ((31_000_000, script.line()),), end=32_000_000)
 
-    assert tape_of(tape.text().encode()).lines == tape.lines
+    assert parse_tape_file(tape.text().encode()).lines == tape.lines

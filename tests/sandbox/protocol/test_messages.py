@@ -2,11 +2,11 @@
 
 import pytest
 
-from k8sarch.cluster import ClusterSpec, command_from, seconds
+from k8sarch.cluster import ClusterSpec, parse_command, seconds
 from k8sarch.explain import components, records
 from k8sarch.explain.replies import BytesView, Record, SequenceView
 from k8sarch.sandbox.projection.timers import Timers
-from k8sarch.sandbox.projection.turning_points import told
+from k8sarch.sandbox.projection.turning_points import visible_stops
 from k8sarch.sandbox.projection.why import because, caused
 from k8sarch.sandbox.protocol.messages import MESSAGE_TYPES, BecauseMessage, CausedMessage
 from k8sarch.sandbox.protocol.rows import Tables
@@ -60,12 +60,12 @@ def test_rows_and_causes_match_their_types():
         "fault switch_off process=scheduler",
     ):
         cluster.run(cluster.now + seconds(15))
-        cluster.execute(command_from(line))
+        cluster.execute(parse_command(line))
         cluster.run(cluster.now + seconds(2))
         for change in cluster.take_changes():
             projection.fold(change)
         timers.look(cluster, projection)
-        points = told(projection.turning_points.rows, (), cluster.now)
+        points = visible_stops(projection.turning_points.rows, (), cluster.now)
         tables = projection.tables | {"timers": timers.rows, "turning_points": points}
         assert find_mismatches(tables, Tables) == []
     causes = because(cluster, projection, "machines/worker-2")
@@ -78,7 +78,7 @@ def test_rows_and_causes_match_their_types():
 def test_records_and_component_views_match_their_types():
     cluster, _projection = clone_warm_cluster(ClusterSpec(seed=7))
     cluster.world.wire = []
-    cluster.execute(command_from("fault isolate machine=cp-2"))
+    cluster.execute(parse_command("fault isolate machine=cp-2"))
     cluster.run(cluster.now + seconds(2))
     messages, etcd = components.numbered(cluster.world.wire, {}), "components/cp-1/etcd"
 
@@ -86,7 +86,7 @@ def test_records_and_component_views_match_their_types():
         record = records.read(cluster, what, "nodes/worker-1")
         assert "absent" not in record and find_mismatches(record, Record) == []
     assert find_mismatches(components.between(cluster, etcd, (), (), messages), SequenceView) == []
-    assert find_mismatches(components.bytes_of(cluster, etcd, messages), BytesView) == []
+    assert find_mismatches(components.build_bytes_view(cluster, etcd, messages), BytesView) == []
 
 
 def test_renamed_field_is_a_mismatch():

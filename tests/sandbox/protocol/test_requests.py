@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster import command_from
+from k8sarch.cluster import parse_command
 from k8sarch.sandbox.limits import (
     COMMANDS_BURST,
     COMMANDS_PER_SECOND,
@@ -61,7 +61,7 @@ def test_valid_request_is_parsed(content, expected):
     ],
 )
 def test_request_gives_its_command(content, line):
-    assert build_command(parse_content(content), files={}) == command_from(line)
+    assert build_command(parse_content(content), files={}) == parse_command(line)
 
 
 @pytest.mark.parametrize(
@@ -112,7 +112,7 @@ def test_script_includes_the_lesson_files_that_it_names():
     assert sent("cat web.yaml") == 'shell ["cat web.yaml",{"web.yaml":"kind: Pod"}]'
     line = "kubectl apply -f web.yaml && kubectl get pods"
     assert sent(line) == f'shell ["{line}",{{"web.yaml":"kind: Pod"}}]'
-    assert command_from(sent(line)).line() == sent(line)
+    assert parse_command(sent(line)).line() == sent(line)
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, Tape, WorldSnapshot, command_from, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, Tape, WorldSnapshot, parse_command, seconds
 from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.sandbox.engine.core import worker as worker_module
 from k8sarch.sandbox.engine.core.frames import describe_branches
@@ -74,9 +74,9 @@ class Driver:
     def act(self, line: str) -> None:
         """Give a command as the host does: fork first if the sandbox is in the past."""
         if self.sandbox.is_past:
-            self.sandbox.timeline.enter(travel_requests.fork_of(self.sandbox))
+            self.sandbox.timeline.enter(travel_requests.make_fork(self.sandbox))
             self.sandbox.playback.leave_past()
-        self.worker.execute(self.sandbox, command_from(line))
+        self.worker.execute(self.sandbox, parse_command(line))
 
     def run_for(self, wait: float) -> None:
         """Advance the clock by `wait` seconds, in slices."""
@@ -367,7 +367,7 @@ def test_fork_inherits_no_later_snapshot_even_with_equal_work():
     cluster.run(cluster.world.event_queue.next_instant(cluster.now) - 1)
     snapshots.take(cluster, Projection())
 
-    assert branches.work_of(earlier) == branches.work_of(cluster)
+    assert branches.estimate_work(earlier) == branches.estimate_work(cluster)
     assert snapshots.up_to(earlier).kept == []
 
 
@@ -383,10 +383,12 @@ def test_snapshot_is_taken_in_its_own_slice(fresh, monkeypatch):
         """Return (took a snapshot, ran events) for each slice until the target is reached."""
         found = []
         while fresh.worker.has_work(sandbox):
-            snapshots, work = len(sandbox.branch.snapshots.kept), branches.work_of(cluster)
+            snapshots, work = len(sandbox.branch.snapshots.kept), branches.estimate_work(cluster)
             fresh.worker.run_slice(sandbox, time.perf_counter() + 0.001)
             assert len(found) < 20_000
-            found.append((len(sandbox.branch.snapshots.kept) > snapshots, branches.work_of(cluster) > work))
+            found.append(
+                (len(sandbox.branch.snapshots.kept) > snapshots, branches.estimate_work(cluster) > work)
+            )
         return found
 
     sandbox.playback.target = fresh.now + seconds(10)
@@ -414,10 +416,10 @@ def test_large_snapshots_are_further_apart(fresh, monkeypatch):
     snapshots, cluster, projection = fresh.sandbox.branch.snapshots, fresh.sandbox.cluster, Projection()
 
     def work_to_the_next() -> int:
-        before = branches.work_of(cluster)
+        before = branches.estimate_work(cluster)
         while not snapshots.wants(cluster):
             cluster.run(cluster.now + seconds(1), events_max=10)
-        return branches.work_of(cluster) - before
+        return branches.estimate_work(cluster) - before
 
     snapshots.take(cluster, projection)
     usual = work_to_the_next()

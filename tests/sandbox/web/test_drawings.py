@@ -8,13 +8,13 @@ from xml.etree import ElementTree
 import pytest
 from django.test import Client
 
-from k8sarch.cluster import ApiCall, Cluster, ClusterSpec, command_from
+from k8sarch.cluster import ApiCall, Cluster, ClusterSpec, parse_command
 from k8sarch.diagrams import as_file, drawing_svg
 from k8sarch.diagrams.theme import STYLES, TOKENS, tokens
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.limits import GRAPH_BOXES_MAX, GRAPH_MORE_LINES_MAX
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.projection.ownership import NothingToDraw, ownership
+from k8sarch.sandbox.projection.ownership import NothingToDraw, draw_ownership
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.pod_states import WORDS, style_of
 from k8sarch.sandbox.projection.projection import Projection
@@ -35,7 +35,7 @@ def at(seconds: int, *commands: tuple[int, str]) -> tuple[Cluster, Projection]:
     cluster, projection = clone_warm_cluster(ClusterSpec(seed=7))
     for second, line in commands:
         cluster.run(second * 1_000_000)
-        cluster.execute(command_from(line))
+        cluster.execute(parse_command(line))
     cluster.run(seconds * 1_000_000)
     for change in cluster.take_changes():
         projection.fold(change)
@@ -49,7 +49,7 @@ def text_of(drawing) -> str:
 def test_pod_graph_shows_replicaset_and_deployment(shop):
     cluster, projection = shop
     name, row = next((key, row) for key, row in projection.tables["pods"].items() if row["app"] == "web")
-    drawing = ownership(ClusterView(cluster), projection.tables, f"pods/{name}")
+    drawing = draw_ownership(ClusterView(cluster), projection.tables, f"pods/{name}")
     lines = {(line.tail, line.head): line.kind for line in drawing.lines}
     kinds = [box.fact.split(",")[0] for box in drawing.boxes]
 
@@ -62,7 +62,7 @@ def test_pod_graph_shows_replicaset_and_deployment(shop):
 
 def test_service_graph_shows_endpoint_slice_and_pods(shop):
     cluster, projection = shop
-    drawing = ownership(ClusterView(cluster), projection.tables, "services/shop/api")
+    drawing = draw_ownership(ClusterView(cluster), projection.tables, "services/shop/api")
 
     assert [box.fact.split(",")[0] for box in drawing.boxes][:2] == ["Service", "EndpointSlice"]
     assert sum("api: " in box.fact for box in drawing.boxes) == 3
@@ -74,10 +74,10 @@ def test_node_and_machine_graphs_show_their_pods(shop):
     view = ClusterView(cluster)
     on_node = [key for key, row in projection.tables["pods"].items() if row["node"] == "worker-2"]
 
-    by_node = ownership(view, projection.tables, "nodes/worker-2")
+    by_node = draw_ownership(view, projection.tables, "nodes/worker-2")
 
     assert len(by_node.boxes) == 1 + len(on_node)
-    assert by_node == ownership(view, projection.tables, "machines/worker-2")
+    assert by_node == draw_ownership(view, projection.tables, "machines/worker-2")
 
 
 @pytest.mark.parametrize(
@@ -86,13 +86,13 @@ def test_node_and_machine_graphs_show_their_pods(shop):
 def test_graph_of_an_unknown_object_is_refused(shop, reference):
     cluster, projection = shop
     with pytest.raises(NothingToDraw, match="No object"):
-        ownership(ClusterView(cluster), projection.tables, reference)
+        draw_ownership(ClusterView(cluster), projection.tables, reference)
 
 
 def pod_graph(cluster, projection, **tables):
     """The ownership graph of a web pod, with some tables replaced."""
     key = next(key for key in projection.tables["pods"] if key.startswith("shop/web-"))
-    return ownership(ClusterView(cluster), projection.tables | tables, f"pods/{key}")
+    return draw_ownership(ClusterView(cluster), projection.tables | tables, f"pods/{key}")
 
 
 @pytest.mark.needs("Graphviz")
@@ -206,7 +206,7 @@ def test_graph_of_objects_that_all_own_each_other_is_small():
         cluster.execute(ApiCall(2, "PATCH", f"{services}/{name}", patch, "application/merge-patch+json"))
     cluster.run(33_000_000)
 
-    drawing = ownership(ClusterView(cluster), projection.tables, "services/default/s0")
+    drawing = draw_ownership(ClusterView(cluster), projection.tables, "services/default/s0")
 
     assert len(drawing.boxes) == len(names) <= GRAPH_BOXES_MAX
     assert len(drawing.lines) == len(names) + GRAPH_MORE_LINES_MAX

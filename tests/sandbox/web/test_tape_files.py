@@ -10,8 +10,8 @@ from k8sarch.cluster import (
     ClusterSpec,
     Tape,
     TapeError,
-    command_from,
     format_instant,
+    parse_command,
     parse_spec,
     parse_tape,
     release,
@@ -21,7 +21,7 @@ from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs.pool import jobs
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import store
-from k8sarch.sandbox.storage.tape_files import tape_of
+from k8sarch.sandbox.storage.tape_files import parse_tape_file
 from tests.support.sandboxes import client_of, post_and_wait
 from tests.support.workers import SMALL
 
@@ -44,8 +44,8 @@ async def test_downloaded_tape_uploads_to_an_identical_sandbox():
         spec=SMALL,
     )
     sandbox = await host.open(record.id)
-    await host.execute(record.id, command_from(CUT))
-    await host.execute(record.id, command_from("kubectl scale deployment web --replicas=5 -n shop"))
+    await host.execute(record.id, parse_command(CUT))
+    await host.execute(record.id, parse_command("kubectl scale deployment web --replicas=5 -n shop"))
     host.worker.run_until(sandbox, 90_000_000)
     client = await client_of("a")
     file = (await client.get(f"/sandboxes/{record.id}/tape/")).content
@@ -54,7 +54,7 @@ async def test_downloaded_tape_uploads_to_an_identical_sandbox():
     again = await host.open(brought.id)
     page = (await client.get(response.url)).content.decode()
 
-    assert tape_of(file) == Tape(
+    assert parse_tape_file(file) == Tape(
         record_spec(record), sandbox.tape.lines, release(), 90_000_000, sandbox.cluster.digest
     )
     assert response.url == f"/sandboxes/{brought.id}/"
@@ -107,8 +107,8 @@ async def test_commands_may_contain_unicode_line_breaks():
     line = f"api 1 POST /api/v1/namespaces/default/configmaps application/json {body}"
     tape = Tape(ClusterSpec(), ((1_000_000, line),), "ab", 2_000_000, "c" * 32)
 
-    assert parse_tape(tape.text()) == tape == tape_of(tape.text().encode())
-    assert tape_of(tape.text().replace("\n", "\r\n").encode()) == tape
+    assert parse_tape(tape.text()) == tape == parse_tape_file(tape.text().encode())
+    assert parse_tape_file(tape.text().replace("\n", "\r\n").encode()) == tape
 
 
 NESTED = '{"a":' * 100 + "1" + "}" * 100
@@ -207,7 +207,7 @@ async def test_hostile_tape_is_refused_with_line_and_reason(name):
     content, reason = HOSTILE[name]
 
     with pytest.raises(TapeError, match=reason):
-        tape_of(content)
+        parse_tape_file(content)
 
 
 @pytest.mark.parametrize(
@@ -337,4 +337,4 @@ async def test_deeply_nested_cluster_line_is_refused(key):
     content = f'cluster {{"{key}": {"[" * 1020}{"]" * 1020}}}'.encode()
 
     with pytest.raises(TapeError, match="line 1: its values are nested too deeply"):
-        tape_of(content)
+        parse_tape_file(content)

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from ...kernel.cost import charge
 from ..document import Document
-from .evaluation import unescaped
+from .evaluation import unescape_field
 from .library import FUNCTIONS, TYPES
 from .parser import CelError, Node
 
@@ -128,7 +128,7 @@ def field_type(node: Node, target: Type) -> Type:
     if target.kind == "authorizer" and node.value == "requestResource":
         return target
     if target.fields is not None:
-        found = target.fields.get(node.value) or target.fields.get(unescaped(node.value))
+        found = target.fields.get(node.value) or target.fields.get(unescape_field(node.value))
         if found is None:
             raise CelError(f"undefined field '{node.value}'", node.at)
     elif target.kind in ("map", "dyn"):

@@ -39,7 +39,7 @@ ESCAPES = {"__underscores__": "__", "__dot__": ".", "__dash__": "-", "__slash__"
 Names = dict[str, Any]
 
 
-def unescaped(field: str) -> str:
+def unescape_field(field: str) -> str:
     """The name of a field that is no identifier, such as `x__dash__y` for `x-y` or `__namespace__`."""
     if "__" not in field:
         return field
@@ -85,9 +85,9 @@ class Evaluation:
         charge(1 + size_of(value))
         if isinstance(value, dict):
             charge(sum(map(size_of, value)))
-            return {str(key): self.plain(each, deeper(depth)) for key, each in value.items()}
+            return {str(key): self.plain(item, deeper(depth)) for key, item in value.items()}
         if isinstance(value, list):
-            return [self.plain(each, deeper(depth)) for each in value]
+            return [self.plain(item, deeper(depth)) for item in value]
         if isinstance(value, float) and not isfinite(value):
             raise Failure(f"json: unsupported value: {value}")
         if isinstance(value, Uint):
@@ -113,11 +113,11 @@ class Evaluation:
             case "map":
                 keys, values = node.parts[::2], node.parts[1::2]
                 pairs = zip(keys, values, strict=True)
-                return {key_of(self.value(key, names)): self.value(each, names) for key, each in pairs}
+                return {key_of(self.value(key, names)): self.value(part, names) for key, part in pairs}
             case "object":
-                return self.constructed(node, names)
+                return self.construct_object(node, names)
             case "each":
-                return self.over_items(node, names)
+                return self.evaluate_macro(node, names)
         return self.called(node, names)
 
     def message(self, rule: Document, names: Names) -> str:
@@ -131,18 +131,18 @@ class Evaluation:
         text = text.strip() if isinstance(text, str) else ""
         return text if len(text) <= MESSAGE_MAX and "\n" not in text else ""
 
-    def constructed(self, node: Node, names: Names) -> dict[str, Any]:
+    def construct_object(self, node: Node, names: Names) -> dict[str, Any]:
         """The value of `Type{field: value}`."""
-        found = {}
+        fields = {}
         for field, part in zip(node.parts[::2], node.parts[1::2], strict=True):
             value = self.value(part, names)
             if field.kind == "literal":
-                found[unescaped(field.value)] = value
+                fields[unescape_field(field.value)] = value
             elif not isinstance(value, Maybe):
                 raise Failure(NO_OVERLOAD)
             elif value.found:
-                found[unescaped(field.value)] = value.found[0]
-        return found
+                fields[unescape_field(field.value)] = value.found[0]
+        return fields
 
     def selected(self, node: Node, names: Names) -> Any:
         """A field of an object, or whether it has it. A field of an optional value is optional."""
@@ -156,7 +156,7 @@ class Evaluation:
             return Authorizer(target.decide, {**target.attributes, node.value: "true"})
         if not isinstance(target, dict):
             raise Failure(NO_OVERLOAD)
-        key = node.value if node.value in target else unescaped(node.value)
+        key = node.value if node.value in target else unescape_field(node.value)
         if key in self.failed and target is names.get("variables"):
             raise Failure(self.failed[key])
         if node.kind == "has":
@@ -191,12 +191,12 @@ class Evaluation:
             case "@in":
                 return self.contained(*values)
             case "_[_]" | "_[?_]":
-                return self.indexed(values[0], values[1], name == "_[?_]")
+                return self.get_item(values[0], values[1], name == "_[?_]")
         return self.applied(name, values)
 
     def applied(self, name: str, values: list[Any]) -> Any:
         """The result of the overload that takes these values."""
-        overload = overload_for(name, tuple([TYPES[type(value)] for value in values]))
+        overload = find_overload(name, tuple([TYPES[type(value)] for value in values]))
         if overload.function is len:
             return len(values[0])
         charge(sum(map(size_of, values)))
@@ -216,25 +216,25 @@ class Evaluation:
         return lambda: self.truth(node, names)
 
     def truth(self, node: Node, names: Names) -> bool:
-        found = self.value(node, names)
-        if not isinstance(found, bool):
+        value = self.value(node, names)
+        if not isinstance(value, bool):
             raise Failure(NO_OVERLOAD)
-        return found
+        return value
 
-    def short_circuit(self, decides: bool, conditions: Iterable[Any]) -> bool:
-        """`decides` if any of the conditions has this value. An error counts only if none has."""
+    def short_circuit(self, decisive: bool, conditions: Iterable[Any]) -> bool:
+        """`decisive` if any of the conditions has this value. An error counts only if none has."""
         failure = None
         for condition in conditions:
             try:
-                if condition() is decides:
-                    return decides
+                if condition() is decisive:
+                    return decisive
             except Failure as error:
                 failure = failure or error
         if failure is not None:
             raise failure
-        return not decides
+        return not decisive
 
-    def over_items(self, node: Node, names: Names) -> Any:
+    def evaluate_macro(self, node: Node, names: Names) -> Any:
         """The result of a macro, which evaluates expressions for each item."""
         macro, *variables = node.value
         target = self.value(node.parts[0], names)
@@ -251,9 +251,9 @@ class Evaluation:
         charge(2 + len(target) * (1 + len(names) // 16))
         if len(variables) == 2:
             pairs = target.items() if isinstance(target, dict) else enumerate(target)
-            scopes = [{**names, variables[0]: key, variables[1]: each} for key, each in pairs]
+            scopes = [{**names, variables[0]: key, variables[1]: item} for key, item in pairs]
         else:
-            scopes = [{**names, variables[0]: each} for each in target]
+            scopes = [{**names, variables[0]: item} for item in target]
         match macro:
             case "all" | "exists":
                 return self.short_circuit(
@@ -296,9 +296,9 @@ class Evaluation:
             return isinstance(wanted, KEYS) and wanted in items
         if not isinstance(items, list):
             raise Failure(NO_OVERLOAD)
-        return any(self.equal(wanted, each) for each in items)
+        return any(self.equal(wanted, item) for item in items)
 
-    def indexed(self, target: Any, key: Any, is_optional: bool) -> Any:
+    def get_item(self, target: Any, key: Any, is_optional: bool) -> Any:
         """An item of a list or a map."""
         while isinstance(target, Maybe):
             if not target.found:
@@ -322,11 +322,11 @@ class Evaluation:
 
 
 @lru_cache(maxsize=1_024)
-def overload_for(name: str, kinds: tuple[str, ...]) -> Overload:
+def find_overload(name: str, kinds: tuple[str, ...]) -> Overload:
     """The overload of a function for arguments of these types. Raises Failure."""
     for overload in FUNCTIONS.get(name, ()):
         if len(overload.takes) == len(kinds) and all(
-            taken in (kind, "dyn") for taken, kind in zip(overload.takes, kinds, strict=True)
+            parameter in (kind, "dyn") for parameter, kind in zip(overload.takes, kinds, strict=True)
         ):
             return overload
     raise Failure(NO_OVERLOAD)

@@ -15,7 +15,7 @@ HEIGHT_MAX = 100  # of the tree
 TOKENS_MAX = 5_000
 LENGTH_MAX = 100_000  # characters, as upstream
 NAME_MAX = 1_000  # characters
-CACHED_MAX = 1_000  # characters; the trees of longer expressions would fill the memory
+CACHED_LENGTH_MAX = 1_000  # characters; the trees of longer expressions would fill the memory
 NODE_COST = 6  # of parsing
 # The alternatives exclude each other, so that no text takes longer than its length.
 TOKEN = re.compile(
@@ -78,7 +78,7 @@ class CelError(Exception):
 
     def shown(self, text: str) -> str:
         """The errors with their lines, as cel-go prints them."""
-        return "\n".join(each.with_line(text) for each in (self, *self.others))
+        return "\n".join(error.with_line(text) for error in (self, *self.others))
 
     def with_line(self, text: str) -> str:
         start = text.rfind("\n", 0, self.at) + 1
@@ -120,11 +120,11 @@ class Token(NamedTuple):
     value: Any = None
 
 
-def tokens_of(text: str) -> list[Token]:
+def tokenize(text: str) -> list[Token]:
     """Split an expression into tokens. Raises CelError."""
     tokens: list[Token] = []
-    for found in TOKEN.finditer(text):
-        kind, word, at = found.lastgroup, found[0], found.start()
+    for match in TOKEN.finditer(text):
+        kind, word, at = match.lastgroup, match[0], match.start()
         if kind == "skip":
             continue
         if kind == "other":
@@ -134,9 +134,9 @@ def tokens_of(text: str) -> list[Token]:
         if kind == "name" and len(word) > NAME_MAX:
             raise CelError(f"Syntax error: a name has more than {NAME_MAX} characters", at)
         if kind == "number":
-            tokens.append(Token("literal", word, at, number_of(word, at)))
+            tokens.append(Token("literal", word, at, parse_number(word, at)))
         elif kind in ("string", "raw"):
-            tokens.append(Token("literal", word, at, string_of(word, kind == "raw", at)))
+            tokens.append(Token("literal", word, at, parse_string(word, kind == "raw", at)))
         elif word in CONSTANTS:
             tokens.append(Token("literal", word, at, CONSTANTS[word]))
         else:
@@ -145,7 +145,7 @@ def tokens_of(text: str) -> list[Token]:
     return tokens
 
 
-def number_of(word: str, at: int) -> int | float:
+def parse_number(word: str, at: int) -> int | float:
     """The value of a number."""
     if not word.startswith("0x") and ("." in word or "e" in word.lower()):
         return float(word)
@@ -160,7 +160,7 @@ def number_of(word: str, at: int) -> int | float:
     return value
 
 
-def string_of(word: str, is_raw: bool, at: int) -> str | bytes:
+def parse_string(word: str, is_raw: bool, at: int) -> str | bytes:
     """The value of a string literal."""
     prefix = re.match(r"[a-zA-Z]*", word)
     assert prefix is not None
@@ -169,13 +169,13 @@ def string_of(word: str, is_raw: bool, at: int) -> str | bytes:
     body = body[size:-size]
     if not is_raw:
         try:
-            body = ESCAPE.sub(unescaped, body)
+            body = ESCAPE.sub(decode_escape, body)
         except (ValueError, OverflowError) as error:
             raise CelError("invalid escape in a string", at) from error
     return body.encode(errors="replace") if "b" in prefix[0].lower() else body
 
 
-def unescaped(found: re.Match[str]) -> str:
+def decode_escape(found: re.Match[str]) -> str:
     """The character of an escape."""
     code = found[1]
     if code[0] in "xuU" and len(code) > 1:
@@ -188,7 +188,7 @@ class Parser:
     """Reads the tokens of one expression, the strongest operators first."""
 
     def __init__(self, text: str) -> None:
-        self.tokens = tokens_of(text)
+        self.tokens = tokenize(text)
         self.place = 0
         self.depth = 0
 
@@ -206,85 +206,85 @@ class Parser:
         """The next token, which must be this sign."""
         token = self.next()
         if token.kind not in ("sign", "end") or token.text != sign:
-            raise unexpected(token, f"'{sign}'")
+            raise unexpected_token_error(token, f"'{sign}'")
         return token
 
     def whole(self) -> Node:
         """The expression, up to the end of the text."""
-        found = self.expression()
+        node = self.expression()
         token = self.next()
         if token.kind != "end":
             raise CelError(f"Syntax error: extraneous input '{token.text}' expecting <EOF>", token.at)
-        return found
+        return node
 
     def expression(self) -> Node:
         """An expression with the weakest operator: a ? b : c."""
         self.depth += 1
         if self.depth > DEPTH_MAX:
-            raise too_deep(self.tokens[self.place].at)
-        found = self.binary(1)
+            raise depth_error(self.tokens[self.place].at)
+        node = self.binary(1)
         if self.sees("?"):
             at = self.next().at
-            yes = self.binary(1)
+            if_true = self.binary(1)
             self.take(":")
-            found = Node("call", at, "_?_:_", (found, yes, self.expression()))
+            node = Node("call", at, "_?_:_", (node, if_true, self.expression()))
         self.depth -= 1
-        return found
+        return node
 
-    def binary(self, strength: int) -> Node:
+    def binary(self, precedence: int) -> Node:
         """Operands with operators of at least this strength."""
         left = self.unary()
         while True:
             token = self.tokens[self.place]
-            own = OPERATORS.get(token.text, 0) if token.kind == "sign" else 0
-            if own < strength:
+            token_precedence = OPERATORS.get(token.text, 0) if token.kind == "sign" else 0
+            if token_precedence < precedence:
                 return left
             self.place += 1
             name = "@in" if token.text == "in" else f"_{token.text}_"
-            left = Node("call", token.at, name, (left, self.binary(own + 1)))
+            left = Node("call", token.at, name, (left, self.binary(token_precedence + 1)))
 
     def unary(self) -> Node:
         """An operand with the signs before it."""
         signs = []
         while self.sees("!", "-"):
             signs.append(self.next())
-        found = self.member()
+        node = self.member()
         for sign in reversed(signs):
-            is_number = found.kind == "literal" and type(found.value) in (int, float)
+            is_number = node.kind == "literal" and type(node.value) in (int, float)
             if sign.text == "-" and is_number:
-                found = found._replace(value=-found.value, at=sign.at)
+                node = node._replace(value=-node.value, at=sign.at)
             else:
-                found = Node("call", sign.at, f"{sign.text}_", (found,))
-        return found
+                node = Node("call", sign.at, f"{sign.text}_", (node,))
+        return node
 
     def member(self) -> Node:
         """An operand with its fields, items and methods."""
-        found = self.primary()
+        node = self.primary()
         while True:
             if self.sees("[", "[?"):
                 token = self.next()
                 key = self.expression()
                 self.take("]")
-                found = Node("call", token.at, "_[_]" if token.text == "[" else "_[?_]", (found, key))
+                node = Node("call", token.at, "_[_]" if token.text == "[" else "_[?_]", (node, key))
             elif self.sees(".", ".?"):
                 token = self.next()
                 name = self.name(is_field=True)
                 if token.text == ".?":
-                    found = Node("optional-select", token.at, name.text, (found,))
+                    node = Node("optional-select", token.at, name.text, (node,))
                 elif self.sees("("):
-                    found = self.method(found, name.text)
+                    node = self.method(node, name.text)
                 else:
-                    found = Node("select", token.at, name.text, (found,))
-            elif self.sees("{") and (type_name := dotted(found)):
-                found = Node("object", self.next().at, type_name, self.fields())
+                    node = Node("select", token.at, name.text, (node,))
+            elif self.sees("{") and (type_name := dotted_name(node)):
+                node = Node("object", self.next().at, type_name, self.fields())
             else:
-                return found
+                return node
 
     def name(self, is_field: bool = False) -> Token:
         """An identifier. The name of a field may be a reserved word or stand in backquotes."""
         token = self.next()
         if token.kind != "name" and not (is_field and token.text == "in"):
-            raise unexpected(token, "IDENTIFIER")
+            raise unexpected_token_error(token, "IDENTIFIER")
         if not is_field and RESERVED.fullmatch(token.text):
             raise CelError(f"Syntax error: reserved identifier: {token.text}", token.at)
         return token._replace(text=token.text.strip("`"))
@@ -308,39 +308,39 @@ class Parser:
                 return parts[0]._replace(kind="has", at=at)
             return Node("call", at, name.text, parts)
         if token.kind == "sign" and token.text == "(":
-            found = self.expression()
+            node = self.expression()
             self.take(")")
-            return found
+            return node
         if token.kind == "sign" and token.text == "[":
             return Node("list", token.at, None, self.several("]"))
         if token.kind == "sign" and token.text == "{":
             return Node("map", token.at, None, self.several("}", pairs=True))
-        raise unexpected(token, "an expression")
+        raise unexpected_token_error(token, "an expression")
 
     def method(self, target: Node, name: str) -> Node:
         """A method, a macro, or a function whose name has a dot."""
         at, parts = self.tokens[self.place].at, self.arguments()
         for variables, bodies in MACROS.get(name, ()):
             if len(parts) == variables + bodies:
-                if any(each.kind != "name" for each in parts[:variables]):
+                if any(part.kind != "name" for part in parts[:variables]):
                     raise CelError("argument must be a simple name", parts[0].at)
-                value = name, *(each.value for each in parts[:variables])
+                value = name, *(part.value for part in parts[:variables])
                 return Node("each", at, value, (target, *parts[variables:]))
         return Node("method", at, name, (target, *parts))
 
     def fields(self) -> tuple[Node, ...]:
         """The fields of an object, up to its closing brace."""
-        found: list[Node] = []
+        nodes: list[Node] = []
         while not self.sees("}"):
             kind = "optional" if self.sees("?") and self.next() else "literal"
             name = self.name(is_field=True)
             self.take(":")
-            found += [Node(kind, name.at, name.text), self.expression()]
+            nodes += [Node(kind, name.at, name.text), self.expression()]
             if not self.sees(","):
                 break
             self.next()
         self.take("}")
-        return tuple(found)
+        return tuple(nodes)
 
     def arguments(self) -> tuple[Node, ...]:
         """The arguments of a function, in parentheses."""
@@ -349,51 +349,51 @@ class Parser:
 
     def several(self, end: str, pairs: bool = False) -> tuple[Node, ...]:
         """Expressions with commas between them, or pairs of them with colons."""
-        found: list[Node] = []
+        nodes: list[Node] = []
         while not self.sees(end):
-            found.append(self.expression())
+            nodes.append(self.expression())
             if pairs:
                 self.take(":")
-                found.append(self.expression())
+                nodes.append(self.expression())
             if not self.sees(","):
                 break
             self.next()
         self.take(end)
-        return tuple(found)
+        return tuple(nodes)
 
 
-def dotted(node: Node) -> str:
+def dotted_name(node: Node) -> str:
     """The name of a type, such as `Object.spec`, or "" if the node is something else."""
     if node.kind == "select":
-        return f"{owner}.{node.value}" if (owner := dotted(node.parts[0])) else ""
+        return f"{owner}.{node.value}" if (owner := dotted_name(node.parts[0])) else ""
     return node.value if node.kind == "name" else ""
 
 
-def unexpected(token: Token, wanted: str) -> CelError:
+def unexpected_token_error(token: Token, wanted: str) -> CelError:
     return CelError(f"Syntax error: mismatched input '{token.text}' expecting {wanted}", token.at)
 
 
-def too_deep(at: int) -> CelError:
+def depth_error(at: int) -> CelError:
     return CelError(f"max recursion depth exceeded: {DEPTH_MAX}", at)
 
 
-def expression_of(text: str) -> Expression:
+def build_expression(text: str) -> Expression:
     """Parse an expression. Raises CelError, also if its tree is too deep for recursion, as for a sum of 1,000
     terms."""
     root = Parser(text).whole()
-    waiting, size, names = [(root, 1)], 0, []
-    while waiting:
-        node, height = waiting.pop()
+    stack, size, names = [(root, 1)], 0, []
+    while stack:
+        node, height = stack.pop()
         if height > HEIGHT_MAX:
-            raise too_deep(node.at)
+            raise depth_error(node.at)
         size += 1
         if node.kind == "name":
             names.append(node.value)
-        waiting += [(part, height + 1) for part in node.parts]
+        stack += [(part, height + 1) for part in node.parts]
     return Expression(root, size, frozenset(names))
 
 
-cached_expression_of = lru_cache(maxsize=512)(expression_of)
+build_expression_cached = lru_cache(maxsize=512)(build_expression)
 
 
 def parse_expression(text: str) -> Expression:
@@ -402,7 +402,9 @@ def parse_expression(text: str) -> Expression:
         raise CelError(f"expression code point size exceeds limit: size: {len(text)}, limit {LENGTH_MAX}")
     charge(NODE_COST + len(text) // 3 + 3 * min(text.count("("), TOKENS_MAX))  # parentheses make no nodes
     try:
-        expression = cached_expression_of(text) if len(text) <= CACHED_MAX else expression_of(text)
+        expression = (
+            build_expression_cached(text) if len(text) <= CACHED_LENGTH_MAX else build_expression(text)
+        )
     except CelError:
         charge(NODE_COST * min(len(text), TOKENS_MAX) // 2)
         raise

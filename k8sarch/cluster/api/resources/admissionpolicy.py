@@ -17,9 +17,9 @@ from .stored import count, text
 GROUP = "admissionregistration.k8s.io/v1"
 ACTIONS = ("Audit", "Deny", "Warn")
 REINVOCATIONS = ("Never", "IfNeeded")
-PATCHES = {"ApplyConfiguration": "applyConfiguration", "JSONPatch": "jsonPatch"}  # type → its field
+PATCH_FIELDS = {"ApplyConfiguration": "applyConfiguration", "JSONPatch": "jsonPatch"}  # type → its field
 REASONS = ("Forbidden", "Invalid", "RequestEntityTooLarge", "Unauthorized")
-PLACE = Type("map", STRING)
+GROUP_VERSION_TYPE = Type("map", STRING)
 REQUEST = Type(
     "object",
     None,
@@ -27,7 +27,7 @@ REQUEST = Type(
         **dict.fromkeys(
             ("uid", "subResource", "requestSubResource", "name", "namespace", "operation"), STRING
         ),
-        **dict.fromkeys(("kind", "resource", "requestKind", "requestResource"), PLACE),
+        **dict.fromkeys(("kind", "resource", "requestKind", "requestResource"), GROUP_VERSION_TYPE),
         **dict.fromkeys(("userInfo", "object", "oldObject", "dryRun", "options"), DYN),
     },
 )
@@ -42,18 +42,18 @@ VARIABLES = {
 
 def param_kind_cell(policy: Resource, now: Instant) -> str:
     """The kind of the parameters of a policy."""
-    found = get(policy.document, "spec.paramKind")
-    return f"{found.get('apiVersion', '')}/{found.get('kind', '')}" if found else "<unset>"
+    param_kind = get(policy.document, "spec.paramKind")
+    return f"{param_kind.get('apiVersion', '')}/{param_kind.get('kind', '')}" if param_kind else "<unset>"
 
 
 def param_cell(binding: Resource, now: Instant) -> str:
     """The parameters that a binding passes to its policy."""
-    found = get(binding.document, "spec.paramRef") or {}
-    place = f"{found['namespace']}/" if found.get("namespace") else ""
-    return f"{place}{found.get('name') or '*'}" if found else "<unset>"
+    reference = get(binding.document, "spec.paramRef") or {}
+    prefix = f"{reference['namespace']}/" if reference.get("namespace") else ""
+    return f"{prefix}{reference.get('name') or '*'}" if reference else "<unset>"
 
 
-def matching(target: Document) -> Document:
+def with_match_defaults(target: Document) -> Document:
     """What a policy or a webhook covers, with the default values."""
     filled = {"matchPolicy": "Equivalent", "namespaceSelector": {}, "objectSelector": {}, **target}
     for field in ("rules", "resourceRules", "excludeResourceRules"):
@@ -84,7 +84,7 @@ class ValidatingAdmissionPolicy(Resource):
     def defaulted(cls, document: Document) -> Document:
         spec = {"failurePolicy": "Fail", **(document.get("spec") or {})}
         if spec.get("matchConstraints") is not None:
-            spec["matchConstraints"] = matching(spec["matchConstraints"])
+            spec["matchConstraints"] = with_match_defaults(spec["matchConstraints"])
         return {**document, "spec": spec}
 
     def problems(self) -> Iterator[Problem]:
@@ -92,13 +92,13 @@ class ValidatingAdmissionPolicy(Resource):
         if not get(spec, "matchConstraints.resourceRules"):
             yield required("spec.matchConstraints" + (".resourceRules" if "matchConstraints" in spec else ""))
         names = {**VARIABLES, **({"params": DYN} if spec.get("paramKind") else {})}
-        for place, condition in enumerate(spec.get("matchConditions") or ()):
-            here = f"spec.matchConditions[{place}]"
-            yield from expression_problems(condition, "expression", names, here, "bool")
+        for index, condition in enumerate(spec.get("matchConditions") or ()):
+            path = f"spec.matchConditions[{index}]"
+            yield from expression_problems(condition, "expression", names, path, "bool")
         variables: dict[str, Type] = {}
         names["variables"] = Type("object", None, variables)  # each expression sees the earlier ones
-        for place, variable in enumerate(spec.get("variables") or ()):
-            yield from expression_problems(variable, "expression", names, f"spec.variables[{place}]")
+        for index, variable in enumerate(spec.get("variables") or ()):
+            yield from expression_problems(variable, "expression", names, f"spec.variables[{index}]")
             variables[variable.get("name", "")] = DYN
         yield from self.rule_problems(names)
 
@@ -108,8 +108,8 @@ class ValidatingAdmissionPolicy(Resource):
         if not spec.get("validations") and not spec.get("auditAnnotations"):
             why = "validations or auditAnnotations must contain at least one item"
             yield required("spec.validations", why)
-        for place, rule in enumerate(spec.get("validations") or ()):
-            path = f"spec.validations[{place}]"
+        for index, rule in enumerate(spec.get("validations") or ()):
+            path = f"spec.validations[{index}]"
             yield from expression_problems(rule, "expression", names, path, "bool")
             if rule.get("messageExpression"):
                 yield from expression_problems(rule, "messageExpression", names, path, "string")
@@ -138,15 +138,20 @@ class MutatingAdmissionPolicy(ValidatingAdmissionPolicy):
             yield required("spec.mutations", "mutations must contain at least one item")
         if spec.get("reinvocationPolicy") not in REINVOCATIONS:
             yield unsupported("spec.reinvocationPolicy", spec.get("reinvocationPolicy", ""), REINVOCATIONS)
-        for place, mutation in enumerate(spec.get("mutations") or ()):
-            path, kind = f"spec.mutations[{place}]", mutation.get("patchType", "")
-            if kind not in PATCHES:
-                yield unsupported(f"{path}.patchType", kind, PATCHES)
-            elif not mutation.get(PATCHES[kind]):
-                yield required(f"{path}.{PATCHES[kind]}", f"must be specified when patchType is {kind}")
+        for index, mutation in enumerate(spec.get("mutations") or ()):
+            path, kind = f"spec.mutations[{index}]", mutation.get("patchType", "")
+            if kind not in PATCH_FIELDS:
+                yield unsupported(f"{path}.patchType", kind, PATCH_FIELDS)
+            elif not mutation.get(PATCH_FIELDS[kind]):
+                yield required(f"{path}.{PATCH_FIELDS[kind]}", f"must be specified when patchType is {kind}")
             else:
-                here, wanted = f"{path}.{PATCHES[kind]}", "list" if kind == "JSONPatch" else "dyn"
-                yield from expression_problems(mutation[PATCHES[kind]], "expression", names, here, wanted)
+                patch_path, expected_type = (
+                    f"{path}.{PATCH_FIELDS[kind]}",
+                    "list" if kind == "JSONPatch" else "dyn",
+                )
+                yield from expression_problems(
+                    mutation[PATCH_FIELDS[kind]], "expression", names, patch_path, expected_type
+                )
 
 
 def expression_problems(
@@ -158,11 +163,11 @@ def expression_problems(
         yield required(f"{path}.{field}", f"{field} is not specified")
         return
     try:
-        found = checked(parse_expression(text).root, names)
+        result_type = checked(parse_expression(text).root, names)
     except CelError as error:
         yield invalid(f"{path}.{field}", text, f"compilation failed: {error.shown(text)}")
         return
-    if wanted and found.kind not in (wanted, "dyn"):
+    if wanted and result_type.kind not in (wanted, "dyn"):
         yield invalid(f"{path}.{field}", text, f"must evaluate to {wanted}")
 
 
@@ -185,7 +190,7 @@ class ValidatingAdmissionPolicyBinding(Resource):
         spec = document.get("spec") or {}
         if spec.get("matchResources") is None:
             return document
-        return {**document, "spec": {**spec, "matchResources": matching(spec["matchResources"])}}
+        return {**document, "spec": {**spec, "matchResources": with_match_defaults(spec["matchResources"])}}
 
     def problems(self) -> Iterator[Problem]:
         spec = self.document.get("spec") or {}
@@ -194,9 +199,9 @@ class ValidatingAdmissionPolicyBinding(Resource):
         actions = spec.get("validationActions") or ()
         if self.has_actions and not actions:
             yield required("spec.validationActions", "at least one validation action is required")
-        for place, action in enumerate(actions):
+        for index, action in enumerate(actions):
             if action not in ACTIONS:
-                yield unsupported(f"spec.validationActions[{place}]", action, ACTIONS)
+                yield unsupported(f"spec.validationActions[{index}]", action, ACTIONS)
         if "Deny" in actions and "Warn" in actions:
             why = (
                 "must not contain both Deny and Warn (repeating the same validation failure information in "
@@ -233,12 +238,12 @@ class ValidatingWebhookConfiguration(Resource):
 
     @classmethod
     def defaulted(cls, document: Document) -> Document:
-        filled = [with_defaults(each, cls.own_defaults) for each in document.get("webhooks") or ()]
+        filled = [with_defaults(webhook, cls.own_defaults) for webhook in document.get("webhooks") or ()]
         return {**document, "webhooks": filled} if filled else document
 
     def problems(self) -> Iterator[Problem]:
-        for place, webhook in enumerate(self.document.get("webhooks") or ()):
-            path, client = f"webhooks[{place}]", webhook.get("clientConfig") or {}
+        for index, webhook in enumerate(self.document.get("webhooks") or ()):
+            path, client = f"webhooks[{index}]", webhook.get("clientConfig") or {}
             if (webhook.get("name") or "").count(".") < 2:
                 why = "should be a domain with at least three segments separated by dots"
                 yield invalid(f"{path}.name", webhook.get("name") or "", why)
@@ -250,8 +255,8 @@ class ValidatingWebhookConfiguration(Resource):
                 yield required(f"{path}.admissionReviewVersions", "must specify one of v1, v1beta1")
             names = dict(VARIABLES)
             for number, condition in enumerate(webhook.get("matchConditions") or ()):
-                here = f"{path}.matchConditions[{number}]"
-                yield from expression_problems(condition, "expression", names, here, "bool")
+                condition_path = f"{path}.matchConditions[{number}]"
+                yield from expression_problems(condition, "expression", names, condition_path, "bool")
 
 
 class MutatingWebhookConfiguration(ValidatingWebhookConfiguration):
@@ -265,7 +270,7 @@ class MutatingWebhookConfiguration(ValidatingWebhookConfiguration):
 
 def with_defaults(webhook: Document, others: Document) -> Document:
     """A webhook with all default values."""
-    filled = matching({"failurePolicy": "Fail", "timeoutSeconds": 10, **others, **webhook})
+    filled = with_match_defaults({"failurePolicy": "Fail", "timeoutSeconds": 10, **others, **webhook})
     service = get(filled, "clientConfig.service")
     if service:
         filled["clientConfig"] = {**filled["clientConfig"], "service": {"port": 443, **service}}

@@ -16,7 +16,7 @@ from ..cel import Evaluation
 from ..custom_rules import rule_problems
 from ..document import Document, get, replaced
 from ..errors import OMITTED, Problem, first_problems, forbidden, invalid, required, too_many, unsupported
-from ..jsonpath import Invalid, steps_of
+from ..jsonpath import Invalid, parse_path
 from ..resource import NAME, Column, Field, Resource
 from ..structural import PRESERVES, schema_problems
 from ..validation import immutable, name_problem
@@ -206,7 +206,7 @@ def path_problems(text: str, path: str) -> Iterator[Problem]:
         return
     charge(2 * len(text))
     try:
-        steps_of(text)
+        parse_path(text)
     except Invalid as error:
         yield invalid(path, text, str(error))
 

@@ -68,13 +68,13 @@ def with_defaults(pod: Document, limit: Document) -> Document:
             resources = dict(container.get("resources") or {})
             kind = "" if key == "containers" else "init "
             for part, defaults in (("requests", "defaultRequest"), ("limits", "default")):
-                own = resources.get(part) or {}
+                explicit = resources.get(part) or {}
                 missing = {
-                    name: value for name, value in (limit.get(defaults) or {}).items() if name not in own
+                    name: value for name, value in (limit.get(defaults) or {}).items() if name not in explicit
                 }
                 if missing:
-                    charge((len(own) + len(container["name"])) // 50)
-                    resources[part] = {**own, **missing}
+                    charge((len(explicit) + len(container["name"])) // 50)
+                    resources[part] = {**explicit, **missing}
                     notes.append(
                         f"{', '.join(sorted(missing))} {part[:-1]} for {kind}container {container['name']}"
                     )

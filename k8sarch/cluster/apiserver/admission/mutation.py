@@ -2,7 +2,7 @@
 
 from ...api.custom_kinds import CustomResource
 from ...api.document import Document
-from ...api.other_versions import converters
+from ...api.other_versions import find_kind_version
 from ...api.schema import conformed
 from ...api.sizes import charge_document
 from ..managed_fields import UNOWNED, UNOWNED_METADATA
@@ -16,7 +16,7 @@ def apply_mutation(attempt: Attempt, mutated: Document) -> Document:
     Raises StatusError and TooExpensive.
     """
     kind, original = attempt.kind, attempt.document
-    if version := converters(kind, attempt.matched_version):
+    if version := find_kind_version(kind, attempt.matched_version):
         mutated = version.converted(mutated)
     protected = ("apiVersion", "kind") if attempt.subresource == "status" else UNOWNED
     mutated = {**mutated, **{field: original[field] for field in protected if field in original}}

@@ -12,7 +12,7 @@ from ...api.cel import Authorizer, Decision, Evaluation, Failure
 from ...api.custom_kinds import CustomResource
 from ...api.document import Document, get
 from ...api.errors import shortened
-from ...api.other_versions import OTHER_VERSIONS, converters
+from ...api.other_versions import OTHER_VERSIONS, find_kind_version
 from ...api.resource import Resource
 from ...api.resources import Namespace
 from ...api.selectors import Selector, from_label_selector, selects
@@ -95,7 +95,7 @@ def to_matched_version(attempt: Attempt, document: Document | None = None) -> Do
     document = document or attempt.document
     if not attempt.matched_version or document["kind"] != attempt.kind.kind:
         return document
-    other = converters(attempt.kind, attempt.matched_version)
+    other = find_kind_version(attempt.kind, attempt.matched_version)
     return other.served(document) if other else {**document, "apiVersion": attempt.matched_version}
 
 

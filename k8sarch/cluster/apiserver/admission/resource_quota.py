@@ -21,10 +21,10 @@ def validate(attempt: Attempt, objects: Objects) -> None:
     """Check the object against all quotas of its namespace. A quota applies as soon as it has a status."""
     if attempt.old is not None and not can_grow(attempt, attempt.old):
         return
-    counted: dict[str, Amounts] = {}
+    usage_by_scope: dict[str, Amounts] = {}
     for quota in objects.all("resourcequotas"):
         if quota["metadata"]["namespace"] == attempt.namespace:
-            check(quota, attempt, objects, counted)
+            check(quota, attempt, objects, usage_by_scope)
 
 
 def can_grow(attempt: Attempt, old: Document) -> bool:
@@ -64,8 +64,8 @@ def check(quota: Document, attempt: Attempt, objects: Objects, counted: dict[str
         return
     scopes = str([get(quota, "spec.scopes"), get(quota, "spec.scopeSelector")])
     if scopes not in counted:
-        everywhere = objects.newest(kind.plural)
-        existing = [other for other in everywhere if other["metadata"]["namespace"] == attempt.namespace]
+        all_objects = objects.newest(kind.plural)
+        existing = [other for other in all_objects if other["metadata"]["namespace"] == attempt.namespace]
         charge(len(existing))
         counted[scopes] = used_by(kind, existing, quota, objects.now)
     # Only the controller frees what a deleted object has used. It may not have seen the newest objects yet.

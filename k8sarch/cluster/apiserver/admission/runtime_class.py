@@ -24,25 +24,28 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
         raise Forbidden("pods", attempt.name_so_far, f'pod rejected: RuntimeClass "{name}" not found')
     if why := find_conflict(spec, runtime_class):
         raise Forbidden("pods", attempt.name_so_far, why)
-    own, added = spec.get("tolerations") or [], get(runtime_class, "scheduling.tolerations", ())
-    charge(len(own) * len(added) // 20)
+    pod_tolerations, added = spec.get("tolerations") or [], get(runtime_class, "scheduling.tolerations", ())
+    charge(len(pod_tolerations) * len(added) // 20)
     fields = {
         "overhead": get(runtime_class, "overhead.podFixed"),
         "nodeSelector": {
             **get(runtime_class, "scheduling.nodeSelector", {}),
             **get(spec, "nodeSelector", {}),
         },
-        "tolerations": [*own, *(toleration for toleration in added if toleration not in own)],
+        "tolerations": [
+            *pod_tolerations,
+            *(toleration for toleration in added if toleration not in pod_tolerations),
+        ],
     }
     return {**attempt.document, "spec": {**spec, **{key: value for key, value in fields.items() if value}}}
 
 
 def find_conflict(spec: Document, runtime_class: Document) -> str:
     """Return in what a pod contradicts its class, or an empty text."""
-    own, fixed = spec.get("overhead"), get(runtime_class, "overhead.podFixed")
-    if own and not fixed:
+    overhead, fixed = spec.get("overhead"), get(runtime_class, "overhead.podFixed")
+    if overhead and not fixed:
         return "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead"
-    if own and sizes(own) != sizes(fixed):
+    if overhead and sizes(overhead) != sizes(fixed):
         return "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"
     for key, value in get(runtime_class, "scheduling.nodeSelector", {}).items():
         if (pod_value := get(spec, ("nodeSelector", key), value)) != value:

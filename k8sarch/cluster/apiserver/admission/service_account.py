@@ -40,11 +40,11 @@ TOKEN_SOURCE: Document = {
         },
     ],
 }
-MOUNTED_MAX = 64
+MOUNT_CACHE_MAX = 64
 # (identity of a list of containers, name of the volume) → the list, and the same with the mount. The pods of
 # a ReplicaSet share their containers, see KNOWN_SPECS. The cache belongs to the process and not to a world,
 # and does not change any result.
-MOUNTED: dict[tuple[int, str], tuple[list[Document], list[Document]]] = {}
+MOUNT_CACHE: dict[tuple[int, str], tuple[list[Document], list[Document]]] = {}
 
 
 def admit(attempt: Attempt, objects: Objects) -> Document:
@@ -127,7 +127,7 @@ def with_token(spec: Document, rng: Rng) -> Document:
 
 def with_mount(containers: list[Document], volume: str) -> list[Document]:
     """Return the containers with a mount of the token; the same list if none of them needs it."""
-    cached = MOUNTED.get((id(containers), volume))
+    cached = MOUNT_CACHE.get((id(containers), volume))
     if cached is not None and cached[0] is containers:
         return cached[1]
     mount = {"mountPath": TOKEN_PATH, "name": volume, "readOnly": True}
@@ -139,7 +139,7 @@ def with_mount(containers: list[Document], volume: str) -> list[Document]:
     ]
     if all(new is old for new, old in zip(mounted, containers, strict=True)):
         mounted = containers
-    if len(MOUNTED) >= MOUNTED_MAX:
-        MOUNTED.clear()
-    MOUNTED[id(containers), volume] = containers, mounted
+    if len(MOUNT_CACHE) >= MOUNT_CACHE_MAX:
+        MOUNT_CACHE.clear()
+    MOUNT_CACHE[id(containers), volume] = containers, mounted
     return mounted

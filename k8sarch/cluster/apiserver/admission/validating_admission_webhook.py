@@ -14,10 +14,10 @@ RESOURCES = ("*/*",)
 
 def validate(attempt: Attempt, objects: Objects) -> None:
     """Ask all webhooks at the same time."""
-    began = longest = objects.waited
+    waited_before = longest = objects.waited
     try:
         for key, webhook in list_webhooks(objects, "validatingwebhookconfigurations"):
-            objects.waited = began
+            objects.waited = waited_before
             if matched := match_attempt(attempt, objects, webhook, "rules"):
                 call_webhook(key, webhook, matched, objects)
             longest = max(longest, objects.waited)

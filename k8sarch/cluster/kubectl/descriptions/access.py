@@ -19,9 +19,11 @@ Rule = tuple[str, str, str, str]  # group, resource, non-resource URL, name
 
 
 def service_account(document: Document, related: Related, now: Instant) -> list[str]:
-    known = {each["metadata"]["name"] for each in related.get("secrets", ())}
-    names = (each["name"] for each in document.get("imagePullSecrets") or ())
-    secrets = (name if name in known or "secrets" not in related else f"{name} (not found)" for name in names)
+    secret_names = {secret["metadata"]["name"] for secret in related.get("secrets", ())}
+    names = (reference["name"] for reference in document.get("imagePullSecrets") or ())
+    secrets = (
+        name if name in secret_names or "secrets" not in related else f"{name} (not found)" for name in names
+    )
     return [*head(document), *several("Image pull secrets", secrets)]
 
 
@@ -56,7 +58,7 @@ def certificate_request(document: Document, related: Related, now: Instant) -> l
 
 
 def labelled_values(title: str, values: list[str]) -> list[str]:
-    return [f"\t{'' if place else f'{title}:'}\t{value}" for place, value in enumerate(values)]
+    return [f"\t{'' if index else f'{title}:'}\t{value}" for index, value in enumerate(values)]
 
 
 def rule_rows(rules: Iterable[Document]) -> list[tuple[str, str, str, str]]:
@@ -71,10 +73,10 @@ def rule_rows(rules: Iterable[Document]) -> list[tuple[str, str, str, str]]:
     for rule in rules:
         parts = [rule.get(field) or [""] for field in ("apiGroups", "resources", "resourceNames")]
         count = prod(map(len, parts)) + len(rule.get("nonResourceURLs") or ())
-        letters = sum(max(map(len, part)) for part in parts) + sum(
+        char_count = sum(max(map(len, part)) for part in parts) + sum(
             10 + len(verb) for verb in rule.get("verbs") or ()
         )
-        charge(count * (8 + letters // 30))
+        charge(count * (8 + char_count // 30))
         paths += [(("", "", path, ""), rule.get("verbs") or []) for path in rule.get("nonResourceURLs") or ()]
         targets: list[Rule] = [
             (group, resource, "", name)
@@ -90,31 +92,31 @@ def rule_rows(rules: Iterable[Document]) -> list[tuple[str, str, str, str]]:
     ):
         group, resource, path, name = target
         plural, slash, part = resource.partition("/")
-        place = f"{plural}.{group}{slash}{part}" if group else resource
-        rows.append((place, f"[{path}]", f"[{name}]", f"[{' '.join(allowed)}]"))
+        qualified_name = f"{plural}.{group}{slash}{part}" if group else resource
+        rows.append((qualified_name, f"[{path}]", f"[{name}]", f"[{' '.join(allowed)}]"))
     return rows
 
 
 def role(document: Document, related: Related, now: Instant) -> list[str]:
     """A Role or a ClusterRole."""
-    lines = tuple("-" * len(title) for title in RULE_TITLES)
-    rows = (RULE_TITLES, lines, *rule_rows(document.get("rules") or ()))
+    underlines = tuple("-" * len(title) for title in RULE_TITLES)
+    rows = (RULE_TITLES, underlines, *rule_rows(document.get("rules") or ()))
     return [*head(document, with_namespace=False), "PolicyRule:", *("  " + "\t".join(row) for row in rows)]
 
 
 def binding(document: Document, related: Related, now: Instant) -> list[str]:
     """A RoleBinding or a ClusterRoleBinding."""
-    given = document.get("roleRef") or {}
+    role_ref = document.get("roleRef") or {}
     return [
         *head(document, with_namespace=False),
         "Role:",
-        f"  Kind:\t{given.get('kind', '')}",
-        f"  Name:\t{given.get('name', '')}",
+        f"  Kind:\t{role_ref.get('kind', '')}",
+        f"  Name:\t{role_ref.get('name', '')}",
         "Subjects:",
         "  Kind\tName\tNamespace",
         "  ----\t----\t---------",
         *(
-            f"  {each['kind']}\t{each['name']}\t{each.get('namespace', '')}"
-            for each in document.get("subjects") or ()
+            f"  {subject['kind']}\t{subject['name']}\t{subject.get('namespace', '')}"
+            for subject in document.get("subjects") or ()
         ),
     ]

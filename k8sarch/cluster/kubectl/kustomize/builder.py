@@ -10,7 +10,7 @@ from ...kernel.files import Files, is_within
 from . import transformers
 from .generators import add_hashes, generate
 from .kustomization import Folder, KustomizeError, deprecation_warnings, lacks, missing
-from .objects import Object, objects_in
+from .objects import Object, parse_objects
 from .patches import apply_patch
 from .references import update_references
 
@@ -104,7 +104,7 @@ class Builder:
         """Return the objects of a file, or of the kustomization in a folder."""
         check_local(name)
         if not folder.files.is_directory(folder.path(name)):
-            return objects_in(folder.read(name), name)
+            return parse_objects(folder.read(name), name)
         found: list[Object] = []
         self.accumulate(found, included(folder, name, outer), (*outer, folder.root), "Kustomization")
         return found

@@ -15,8 +15,8 @@ from ..parser import unsupported_error
 
 FILE_NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 # The type of a field: a class, [the type of its items], {field: its type}, or TEXTS.
-TEXTS = {"*": str}
-OPTIONS = {"labels": TEXTS, "annotations": TEXTS, "disableNameSuffixHash": bool, "immutable": bool}
+STRING_MAP = {"*": str}
+OPTIONS = {"labels": STRING_MAP, "annotations": STRING_MAP, "disableNameSuffixHash": bool, "immutable": bool}
 GENERATOR = {
     **dict.fromkeys(("name", "namespace", "behavior", "env"), str),
     **dict.fromkeys(("literals", "files", "envs"), [str]),
@@ -27,10 +27,10 @@ PATCH = {"path": str, "patch": str, "target": dict.fromkeys(TARGET, str), "optio
 FIELDS: dict[str, Any] = {
     **dict.fromkeys(("apiVersion", "kind", "namespace", "namePrefix", "nameSuffix"), str),
     **dict.fromkeys(("resources", "bases", "components", "patchesStrategicMerge"), [str]),
-    **dict.fromkeys(("commonLabels", "commonAnnotations"), TEXTS),
+    **dict.fromkeys(("commonLabels", "commonAnnotations"), STRING_MAP),
     **dict.fromkeys(("patches", "patchesJson6902"), [PATCH]),
     "metadata": dict,
-    "labels": [{"pairs": TEXTS, "includeSelectors": bool, "includeTemplates": bool}],
+    "labels": [{"pairs": STRING_MAP, "includeSelectors": bool, "includeTemplates": bool}],
     "images": [dict.fromkeys(("name", "newName", "newTag", "tagSuffix", "digest"), str)],
     "replicas": [{"name": str, "count": int}],
     "configMapGenerator": [GENERATOR],
@@ -39,7 +39,7 @@ FIELDS: dict[str, Any] = {
     "sortOptions": {"order": str},
 }
 STRUCTS = {"images": "Image", "replicas": "Replica", "labels": "Label", "patches": "Patch"}  # in Go
-LACKING = (
+UNSUPPORTED_FIELDS = (
     *("replacements", "vars", "helmCharts", "helmGlobals", "helmChartInflationGenerator", "buildMetadata"),
     *("generators", "transformers", "validators", "configurations", "crds", "openapi", "imageTags"),
     *("labels.fields", "sortOptions.legacySortOptions"),
@@ -93,10 +93,10 @@ class Folder(NamedTuple):
                 f"directory '{self.root}'"
             )
         try:
-            found = next(iter(parse_yaml_documents(self.read(names[0]))), None)
+            document = next(iter(parse_yaml_documents(self.read(names[0]))), None)
         except NotYaml as error:
             raise KustomizeError(f"invalid Kustomization: yaml: {error}") from error
-        fields = checked(found or {}, FIELDS, "")
+        fields = checked(document or {}, FIELDS, "")
         if not fields.keys() - {"apiVersion", "kind"}:
             raise KustomizeError("kustomization.yaml is empty")
         if fields.setdefault("kind", "Kustomization") not in ("Kustomization", "Component"):
@@ -126,25 +126,25 @@ def checked(value: Any, wanted: Any, path: str) -> Any:
     expected: Any = wanted if isinstance(wanted, type) else type(wanted)
     if not isinstance(value, expected) or (expected is int and isinstance(value, bool)):
         name = {str: "string", int: "int64", list: "[]string" if wanted == [str] else "list"}.get(expected)
-        given, struct = (
+        actual_type, struct = (
             GO_NAMES.get(type(value), "null"),
             STRUCTS.get(path.rpartition(".")[0], "Kustomization"),
         )
         raise KustomizeError(
-            f"invalid Kustomization: json: cannot unmarshal {given} into Go struct field {struct}.{path} "
+            f"invalid Kustomization: json: cannot unmarshal {actual_type} into Go struct field {struct}.{path} "
             f"of type {name or GO_NAMES[expected]}"
         )
     if isinstance(wanted, list):
-        return [checked(each, wanted[0], path) for each in value if each is not None]
+        return [checked(item, wanted[0], path) for item in value if item is not None]
     if not isinstance(wanted, dict):
         return value
     result = {}
-    for key, each in value.items():
-        inner = path if "*" in wanted else f"{path}.{key}".lstrip(".")
-        if inner in LACKING:
-            raise lacks(f"the field {inner} of Kustomize")
+    for key, item in value.items():
+        field_path = path if "*" in wanted else f"{path}.{key}".lstrip(".")
+        if field_path in UNSUPPORTED_FIELDS:
+            raise lacks(f"the field {field_path} of Kustomize")
         if key not in wanted and "*" not in wanted:
             raise KustomizeError(f'invalid Kustomization: json: unknown field "{key}"')
-        if each is not None:
-            result[key] = checked(each, wanted.get(key) or wanted["*"], inner)
+        if item is not None:
+            result[key] = checked(item, wanted.get(key) or wanted["*"], field_path)
     return result

@@ -44,8 +44,8 @@ class Object:
     @property
     def is_namespaced(self) -> bool:
         """Kustomize assumes this of every kind that it does not know."""
-        known = BY_KIND.get(self.kind)
-        return known is None or known.namespaced or known.group() != self.group
+        built_in = BY_KIND.get(self.kind)
+        return built_in is None or built_in.namespaced or built_in.group() != self.group
 
     @property
     def namespace(self) -> str:
@@ -79,25 +79,29 @@ class Object:
         self.document["metadata"]["name"] = name
 
 
-def documents_in(text: str, source: str) -> list[Any]:
+def parse_documents(text: str, source: str) -> list[Any]:
     """Return the YAML documents of a text. Raises KustomizeError."""
     try:
-        return [each for each in parse_yaml_documents(text) if each]
+        return [document for document in parse_yaml_documents(text) if document]
     except NotYaml as error:
         raise KustomizeError(f"MalformedYAMLError: yaml: {error} in File: {source}") from error
 
 
-def objects_in(text: str, source: str) -> list[Object]:
+def parse_objects(text: str, source: str) -> list[Object]:
     """Return the objects in a manifest. Raises KustomizeError."""
-    documents = documents_in(text, source)
+    documents = parse_documents(text, source)
     return [
-        Object(checked_document(item))
-        for each in documents
-        for item in (items_of(each) if isinstance(each, dict) and each.get("kind") == "List" else [each])
+        Object(validate_document(item))
+        for document in documents
+        for item in (
+            items_of(document)
+            if isinstance(document, dict) and document.get("kind") == "List"
+            else [document]
+        )
     ]
 
 
-def checked_document(document: Any) -> Document:
+def validate_document(document: Any) -> Document:
     """Return a document if it names an object. Raises KustomizeError."""
     if not isinstance(document, dict) or not isinstance(document.get("kind"), str):
         raise KustomizeError("missing Resource metadata")
@@ -106,12 +110,12 @@ def checked_document(document: Any) -> Document:
         get(document, "metadata.namespace", ""),
         document.get("apiVersion", ""),
     )
-    if not all(isinstance(each, str) for each in texts):
+    if not all(isinstance(text, str) for text in texts):
         raise KustomizeError(f"missing metadata.name in object {document['kind']}")
     return document
 
 
-def holders(value: Any, path: str, creates: bool = False) -> Iterator[tuple[Document, str]]:
+def find_field_parents(value: Any, path: str, creates: bool = False) -> Iterator[tuple[Document, str]]:
     """Yield each mapping that holds the field at a path such as "spec/containers/image", and the field's key.
 
     The path goes through every item of a list. With `creates`, missing mappings are added, except for a list,
@@ -120,12 +124,12 @@ def holders(value: Any, path: str, creates: bool = False) -> Iterator[tuple[Docu
     charge(2)
     key, _, rest = path.partition("/")
     if isinstance(value, list):
-        for each in value:
-            yield from holders(each, path, creates)
+        for item in value:
+            yield from find_field_parents(item, path, creates)
     elif isinstance(value, dict) and not rest:
         if creates or value.get(key) is not None:
             yield value, key
     elif isinstance(value, dict):
         if creates and not key.endswith("[]") and value.get(key) is None:
             value[key] = {}
-        yield from holders(value.get(key.removesuffix("[]")), rest, creates)
+        yield from find_field_parents(value.get(key.removesuffix("[]")), rest, creates)

@@ -14,7 +14,7 @@ from ...api.schema import ANY, Shape, shapes
 from ...api.selectors import parse_labels, selects
 from ...kernel.cost import charge
 from .kustomization import Folder, KustomizeError
-from .objects import Object, checked_document, documents_in
+from .objects import Object, parse_documents, validate_document
 
 SELECTORS = {"labelSelector": "metadata.labels", "annotationSelector": "metadata.annotations"}
 
@@ -24,22 +24,22 @@ def apply_patch(objects: list[Object], entry: Document, folder: Folder) -> None:
     if bool(entry.get("path")) == bool(entry.get("patch")):
         raise KustomizeError("must specify one of patch and path")
     text = entry.get("patch") or folder.read(entry["path"])
-    for patch in documents_in(text, entry.get("path", "patch")):
+    for patch in parse_documents(text, entry.get("path", "patch")):
         if isinstance(patch, list) and "target" not in entry:
             raise KustomizeError(f"must specify a target for JSON patch {text.strip()}")
         if not isinstance(patch, list):
-            checked_document(patch)
+            validate_document(patch)
         targets = (
             selected(objects, entry["target"]) if "target" in entry else [named_by(objects, Object(patch))]
         )
         for target in targets:
             target.remember_name()
             if isinstance(patch, list):
-                target.document = checked_document(with_operations(target, patch))
+                target.document = validate_document(with_operations(target, patch))
             elif patch.get(DIRECTIVE) == "delete":
                 objects.remove(target)
             else:
-                target.document = checked_document(with_changes(target, patch, entry.get("options", {})))
+                target.document = validate_document(with_changes(target, patch, entry.get("options", {})))
 
 
 def named_by(objects: list[Object], patch: Object) -> Object:
@@ -108,14 +108,14 @@ def with_operations(target: Object, operations: list[Any]) -> Document:
                 if verb == "test"
                 else f'{verb} operation does not apply: doc is missing path: "{path}": missing value'
             ) from error
-        document = thawed(checked_document(document))
+        document = thawed(validate_document(document))
     return document
 
 
 def with_changes(target: Object, patch: Document, options: Document) -> Document:
     """Return an object after a strategic merge patch. Only `options` let it change name or kind."""
     old = target.document
-    new = checked_document(merged(old, patch, shapes().get(target.kind, ANY)))
+    new = validate_document(merged(old, patch, shapes().get(target.kind, ANY)))
     metadata = {key: value for key, value in new["metadata"].items() if key != "namespace"}
     metadata |= {key: old["metadata"][key] for key in ("namespace",) if key in old["metadata"]}
     if not options.get("allowNameChange"):

@@ -6,7 +6,7 @@ Source: kustomize `api/filters/nameref/nameref.go`, and the paths in `builtinplu
 from ...api.document import Document
 from ...kernel.cost import charge
 from .kustomization import KustomizeError
-from .objects import Object, holders
+from .objects import Object, find_field_parents
 
 OWN_KIND = ""  # the field `kind` beside the name says what it names
 IN_PODS = {  # path → the kind that it names
@@ -70,7 +70,7 @@ def update_references(objects: list[Object]) -> None:
         spec = POD_SPECS.get(referrer.kind)
         paths = {f"{spec}/{path}": kind for path, kind in IN_PODS.items() if spec}
         for path, kind in (paths | REFERENCES.get(referrer.kind, {})).items():
-            for holder, key in holders(referrer.document, path):
+            for holder, key in find_field_parents(referrer.document, path):
                 namespace = holder.get("namespace") if path in WITH_NAMESPACE else None
                 found = referent(renamed, referrer, (kind or holder.get("kind"),), holder[key], namespace)
                 if found is not None:
@@ -78,7 +78,7 @@ def update_references(objects: list[Object]) -> None:
                     if path in WITH_NAMESPACE and found.document["metadata"].get("namespace"):
                         holder["namespace"] = found.namespace
         if referrer.kind in ("Role", "ClusterRole"):
-            for rule, _ in holders(referrer.document, "rules/resourceNames"):
+            for rule, _ in find_field_parents(referrer.document, "rules/resourceNames"):
                 update_rule(renamed, referrer, rule)
 
 

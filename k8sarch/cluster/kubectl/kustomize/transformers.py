@@ -9,7 +9,7 @@ from typing import Any
 from ...api.document import Document
 from ...kernel.cost import charge, charge_bytes
 from .kustomization import KustomizeError
-from .objects import Object, holders
+from .objects import Object, find_field_parents
 
 KEEP_THEIR_NAMES = ("CustomResourceDefinition", "APIService", "Namespace")
 WORKLOADS = ("Deployment", "ReplicaSet", "DaemonSet", "StatefulSet")
@@ -54,10 +54,10 @@ def set_namespace(target: Object, namespace: str) -> None:
     elif target.kind == "Namespace":
         document["metadata"]["name"] = namespace
     elif target.kind in SERVICE_NAMESPACES:
-        for holder, key in holders(document, SERVICE_NAMESPACES[target.kind]):
+        for holder, key in find_field_parents(document, SERVICE_NAMESPACES[target.kind]):
             holder[key] = namespace
     if target.kind.endswith("RoleBinding"):
-        for subject, _ in holders(document, "subjects/name"):
+        for subject, _ in find_field_parents(document, "subjects/name"):
             if subject["name"] == "default":
                 subject["namespace"] = namespace
 
@@ -89,7 +89,7 @@ def add_annotations(target: Object, pairs: Document) -> None:
 
 
 def add_entries(target: Object, path: str, pairs: Document, creates: bool = True) -> None:
-    for holder, key in holders(target.document, path, creates) if pairs else ():
+    for holder, key in find_field_parents(target.document, path, creates) if pairs else ():
         present = holder.get(key) or {}
         if not isinstance(present, dict):
             raise KustomizeError(
@@ -108,7 +108,7 @@ def set_replicas(objects: list[Object], entry: Document) -> None:
             f"resource with name {name} does not match a config with the following GVK [{kinds}]"
         )
     for each in found:
-        for holder, key in holders(each.document, "spec/replicas", creates=True):
+        for holder, key in find_field_parents(each.document, "spec/replicas", creates=True):
             holder[key] = entry.get("count", 0)
 
 

@@ -20,7 +20,7 @@ from ..deletion import DELETE_FLAGS, Deletion
 from ..descriptions.text import LAST_APPLIED
 from ..last_applied import ANNOTATION, annotation_for, last_applied, three_way_patch, with_last_applied
 from ..output import MANAGED_FIELDS
-from ..parser import UsageError, kind_named, kind_of, unsupported_error
+from ..parser import UsageError, kind_of, resolve_kind, unsupported_error
 from ..printers import document_text, go_json
 from ..refusals import when
 from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, reference
@@ -93,7 +93,7 @@ class Apply(CreatingVerb):
         self.wanted = self.manifests()
         self.pruned_kinds = [parse_allowlist_kind(text) for text in arguments.values("prune-allowlist")]
         if arguments.has("prune") and not self.pruned_kinds:
-            self.pruned_kinds = [kind_named(word) for word in DEFAULT_PRUNED_KINDS.split()]
+            self.pruned_kinds = [resolve_kind(word) for word in DEFAULT_PRUNED_KINDS.split()]
 
     def check_flags(self) -> None:
         """Raise UsageError for flags that contradict each other."""

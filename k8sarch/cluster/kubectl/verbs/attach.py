@@ -9,10 +9,10 @@ from ...api.document import Document, get
 from ...api.pod_state import is_finished
 from ...api.resources import Pod
 from ...client.client import Reply
-from ..parser import UsageError, kind_named
+from ..parser import UsageError, resolve_kind
 from ..pod_verb import PodVerb, containers_of
 from ..stream import Stream
-from ..verb import REQUEST_TIMEOUT, how_to_enter
+from ..verb import REQUEST_TIMEOUT, exec_hint
 
 WARNING = (
     "All commands and output from this session will be recorded in container logs, including credentials and "
@@ -37,7 +37,7 @@ class Attach(PodVerb):
                 f"[{' '.join(words)}]"
             )
         if len(words) == 2:
-            self.target = kind_named(words[0]), words[1]
+            self.target = resolve_kind(words[0]), words[1]
         else:
             self.set_pod(words[0])
 
@@ -53,7 +53,7 @@ class Attach(PodVerb):
                 f"error: cannot attach to the container: container {wanted} not found in pod {name}"
             )
             return
-        container = self.container_in(pod)
+        container = self.choose_container(pod)
         self.pending += 1
         self.client.call(
             "get",
@@ -75,7 +75,7 @@ class Attach(PodVerb):
         if not reply.ok:
             self.print_exec_refusal(reply)
         elif self.arguments.has("stdin") and reply.body["waitsForLines"]:
-            self.output(how_to_enter(pod, self.namespace, container, "sh"))
+            self.output(exec_hint(pod, self.namespace, container, "sh"))
         else:
             if not self.arguments.has("quiet"):
                 self.output(WARNING)

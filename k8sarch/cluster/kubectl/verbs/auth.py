@@ -8,12 +8,12 @@ from ...api.document import Document, get
 from ...client.client import Reply
 from ..descriptions.access import RULE_TITLES, rule_rows
 from ..output import OUTPUT_FLAGS
-from ..parser import UsageError, kind_named, unsupported_error
+from ..parser import UsageError, resolve_kind, unsupported_error
 from ..printers import aligned
 from ..verb import FILE_FLAGS, REQUEST_TIMEOUT, Verb
 
 VERBS = "* get list watch create update patch delete deletecollection use bind impersonate"
-FORM = "error: you must specify two arguments: verb resource or verb resource/resourceName.\n"
+ARGUMENTS_ERROR = "error: you must specify two arguments: verb resource or verb resource/resourceName.\n"
 HINT = "See 'kubectl auth can-i -h' for help and examples."
 
 
@@ -37,7 +37,7 @@ class Auth(Verb):
             case ["can-i", verb, resource]:
                 self.asked = self.attributes(verb, resource)
             case ["can-i", *_]:
-                raise UsageError(FORM + HINT)
+                raise UsageError(ARGUMENTS_ERROR + HINT)
             case ["whoami"]:
                 self.asked = {}
             case ["reconcile", *_]:
@@ -55,7 +55,7 @@ class Auth(Verb):
         resource: Document = {"verb": verb, "resource": word, "name": name}
         if word != "*":
             try:
-                kind = kind_named(word)
+                kind = resolve_kind(word)
             except UsageError:
                 self.warn(f"the server doesn't have a resource type '{word}'\n")
             else:
@@ -98,9 +98,11 @@ class Auth(Verb):
             if status.get("incomplete"):
                 self.warn(f"the list may be incomplete: {status.get('evaluationError', '')}")
             with self.printing():
-                allowed = rule_rows((*status.get("resourceRules", ()), *status.get("nonResourceRules", ())))
+                rule_table = rule_rows(
+                    (*status.get("resourceRules", ()), *status.get("nonResourceRules", ()))
+                )
                 header = [] if self.arguments.has("no-headers") else [list(RULE_TITLES)]
-                self.output(aligned([*header, *map(list, allowed)]))
+                self.output(aligned([*header, *map(list, rule_table)]))
         else:
             is_allowed = get(reply.body, "status.allowed")
             reason = get(reply.body, "status.reason")

@@ -7,7 +7,7 @@ from ...api.document import Document
 from ...api.quantity import thousandths
 from ...api.resource import Resource
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
-from ..parser import UsageError, kind_named
+from ..parser import UsageError, resolve_kind
 from ..verb import FILE_FLAGS
 
 UNITS = {"cpu": "m", "memory": "Mi"}  # of a number without a unit
@@ -64,7 +64,7 @@ class Autoscale(CreatingVerb):
             spec["metrics"] = self.metrics
         if low is not None:
             spec["minReplicas"] = low
-        scaler = kind_named("HorizontalPodAutoscaler")
+        scaler = resolve_kind("HorizontalPodAutoscaler")
         made = {
             "apiVersion": scaler.api_version,
             "kind": scaler.kind,

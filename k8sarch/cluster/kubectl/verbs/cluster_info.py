@@ -15,7 +15,7 @@ from ..parser import DISCOVERED, UsageError, unsupported_error
 from ..printers import aligned
 from ..verb import REQUEST_TIMEOUT, Verb
 
-KUSTOMIZE = "v5.8.1"
+KUSTOMIZE_VERSION = "v5.8.1"
 HEADER = ["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND", "VERBS", "CATEGORIES"]
 
 
@@ -71,13 +71,15 @@ class Version(ClusterInfo):
     def text(self) -> str:
         client = self.terminal.client
         files = self.run.tasks.files if self.run else self.terminal.machine.files
-        own = version_info(str(installed(files, "kubectl") or NEWEST))
-        served = served_version(self.terminal.world, client.server)
-        server = {} if self.arguments.has("client") else {"serverVersion": served}
+        client_version = version_info(str(installed(files, "kubectl") or NEWEST))
+        server_version = served_version(self.terminal.world, client.server)
+        server = {} if self.arguments.has("client") else {"serverVersion": server_version}
         if self.format.shows_objects:
-            return self.format.formatted([{"clientVersion": own, "kustomizeVersion": KUSTOMIZE, **server}])
-        lines = f"Client Version: {own['gitVersion']}\nKustomize Version: {KUSTOMIZE}"
-        return f"{lines}\nServer Version: {served['gitVersion']}" if server else lines
+            return self.format.formatted(
+                [{"clientVersion": client_version, "kustomizeVersion": KUSTOMIZE_VERSION, **server}]
+            )
+        lines = f"Client Version: {client_version['gitVersion']}\nKustomize Version: {KUSTOMIZE_VERSION}"
+        return f"{lines}\nServer Version: {server_version['gitVersion']}" if server else lines
 
 
 class ApiVersions(ClusterInfo):
@@ -104,19 +106,21 @@ class ApiResources(ClusterInfo):
             raise UsageError("error: --sort-by accepts only name or kind")
 
     def text(self) -> str:
-        found: dict[tuple[str, str], Document] = {}  # the preferred version of a group comes first
+        by_key: dict[tuple[str, str], Document] = {}  # the preferred version of a group comes first
         for version in ["v1", *group_versions(self.custom)]:
             group = version.rpartition("/")[0]
             for entry in discovery_document(f"/apis/{version}" if group else "/api/v1", custom=self.custom)[
                 "resources"
             ]:
                 if self.is_wanted(group, entry):
-                    found.setdefault((group, entry["name"]), {**entry, "group": group, "apiVersion": version})
-        entries = [found[key] for key in sorted(found)]
+                    by_key.setdefault(
+                        (group, entry["name"]), {**entry, "group": group, "apiVersion": version}
+                    )
+        entries = [by_key[key] for key in sorted(by_key)]
         if order := self.arguments.flags.get("sort-by"):
-            entries.sort(key=lambda each: each[order])
+            entries.sort(key=lambda entry: entry[order])
         if self.format.name == "name":
-            return "\n".join(f"{each['name']}.{each['group']}".rstrip(".") for each in entries)
+            return "\n".join(f"{entry['name']}.{entry['group']}".rstrip(".") for entry in entries)
         if self.format.shows_objects:
             return self.format.formatted(
                 [{"apiVersion": "v1", "kind": "APIResourceList", "resources": entries}]
@@ -131,7 +135,7 @@ class ApiResources(ClusterInfo):
             and flags.get("api-group", group) == group
             and flags.get("namespaced", scope) == scope
             and all(
-                set(self.arguments.separated(flag)) <= set(entry.get(flag) or ())
+                set(self.arguments.comma_values(flag)) <= set(entry.get(flag) or ())
                 for flag in ("verbs", "categories")
             )
         )
@@ -155,4 +159,4 @@ def row_of(entry: Document) -> list[str]:
 def group_versions(custom: tuple[type[CustomResource], ...]) -> list[str]:
     """All groups of the API with their versions, except the core group."""
     groups = discovery_document("/apis", custom=custom)["groups"]
-    return [each["groupVersion"] for group in groups for each in group["versions"]]
+    return [version["groupVersion"] for group in groups for version in group["versions"]]

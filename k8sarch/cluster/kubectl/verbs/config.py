@@ -4,7 +4,7 @@ Source: `k8s.io/kubectl/pkg/cmd/config`.
 """
 
 from ...api.document import Document
-from ...client.kubeconfig import FILE_FIELDS, INSECURE, SECTIONS, encode, field_text
+from ...client.kubeconfig import FILE_FIELDS, INSECURE, SECTIONS, encode, read_field_text
 from ..flags import subcommands
 from ..kubeconfig import reporting_errors
 from ..output import OUTPUT_FLAGS, OutputFormat
@@ -80,7 +80,7 @@ class Config(Verb):
         if self.arguments.has("flatten"):
             path = self.files.path_of(section, name)
             for field in filter(fields.get, FILE_FIELDS):
-                fields[f"{field}-data"] = encode(field_text(self.files.files, path, fields, field, name))
+                fields[f"{field}-data"] = encode(read_field_text(self.files.files, path, fields, field, name))
                 del fields[field]
         elif not self.arguments.has("raw"):
             return {field: HIDDEN.get(field, value) for field, value in fields.items()}

@@ -11,11 +11,11 @@ from ...api.document import Document, get
 from ...api.pod_state import is_finished
 from ...client.client import Reply
 from ...kernel.files import FileFault, Files
-from ...shell.commands.files import END_OF_ARCHIVE, packed, unpacked
+from ...shell.commands.files import END_OF_ARCHIVE, pack_tar, unpack_tar
 from ..parser import UsageError
 from ..pod_verb import PodVerb
 
-CANONICAL = "error: filespec must match the canonical format: [[namespace/]pod:]file/path"
+FILE_SPEC_ERROR = "error: filespec must match the canonical format: [[namespace/]pod:]file/path"
 
 
 class FileSpec(NamedTuple):
@@ -35,7 +35,7 @@ class Cp(PodVerb):
     def check(self) -> None:
         if len(self.arguments.words) != 2:
             raise UsageError("error: source and destination are required")
-        self.source, self.target_place = map(place_from, self.arguments.words)
+        self.source, self.target_place = map(parse_file_spec, self.arguments.words)
         if self.source.pod and self.target_place.pod:
             raise UsageError("error: one of src or dest must be a local file specification")
         if not self.source.pod and not self.target_place.pod:
@@ -68,7 +68,7 @@ class Cp(PodVerb):
             )
             return
         self.pod = pod["metadata"]["name"]
-        self.container = self.arguments.flags.get("container") or self.container_in(pod)
+        self.container = self.arguments.flags.get("container") or self.choose_container(pod)
         if self.source.pod:
             self.exec(self.pod, self.container, ["tar", "cf", "-", self.source.path], self.packed)
         else:
@@ -88,7 +88,7 @@ class Cp(PodVerb):
             command += ["-C", posixpath.dirname(path)]
         try:
             with self.printing():
-                archive = packed(self.files, source, posixpath.basename(path)) + END_OF_ARCHIVE
+                archive = pack_tar(self.files, source, posixpath.basename(path)) + END_OF_ARCHIVE
                 self.exec(self.pod, self.container, command, self.print_result, archive)
         except FileFault as fault:  # another line has removed it meanwhile
             self.print_error(f"error: open {self.source.path}: {str(fault).lower()}")
@@ -114,7 +114,7 @@ class Cp(PodVerb):
         """Write the files of an archive. Raises FileFault."""
         prefix = posixpath.normpath(self.source.path.lstrip("/"))
         target = self.local(self.target_place.path)
-        for name, content in unpacked(archive):
+        for name, content in unpack_tar(archive):
             path = posixpath.normpath(target + "/" + posixpath.normpath(name).removeprefix(prefix))
             self.files.make_directory(posixpath.dirname(path), True)
             if content is None:
@@ -123,12 +123,12 @@ class Cp(PodVerb):
                 self.files.write(path, content)
 
 
-def place_from(word: str) -> FileSpec:
+def parse_file_spec(word: str) -> FileSpec:
     """Parse `[[NAMESPACE/]POD:]PATH`. Raises UsageError."""
     pod, colon, path = word.partition(":")
     if not colon:
         return FileSpec("", "", word)
     namespace, _, name = pod.rpartition("/")
     if not name or "/" in namespace:
-        raise UsageError(CANONICAL)
+        raise UsageError(FILE_SPEC_ERROR)
     return FileSpec(namespace, name, path)

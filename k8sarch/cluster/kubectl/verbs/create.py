@@ -16,7 +16,7 @@ from ..verb import FILE_FLAGS, Reference
 TOKEN_FLAGS = ("duration", "audience", "bound-object-kind", "bound-object-name", "bound-object-uid")
 BOUND_KINDS = ("Node", "Pod", "Secret")
 # What follows "failed to create " for an object from flags, if not its kind and a colon. None: no such words.
-FAILURES = {
+FAILURE_PREFIXES = {
     **dict.fromkeys(("Namespace", "Role", "ClusterRole")),
     "Secret": "secret ",
     "ResourceQuota": "quota: ",
@@ -72,7 +72,7 @@ class Create(CreatingVerb):
             self.send_each(self.send, self.wanted)
         elif self.what == "token":
             account = Reference(ServiceAccount, self.name, self.namespace)
-            self.request("create", account, self.token_made, body=self.document, subresource="token")
+            self.request("create", account, self.on_token_reply, body=self.document, subresource="token")
         elif "from" in self.arguments.flags:
             self.read(*self.source, self.source_read)
         else:
@@ -87,18 +87,18 @@ class Create(CreatingVerb):
     def report_write(self, reply: Reply, target: Reference) -> None:
         """An object from flags has an error of its own."""
         kind = target.kind
-        words = FAILURES.get(kind.kind, f"{kind.singular}: ")
+        prefix = FAILURE_PREFIXES.get(kind.kind, f"{kind.singular}: ")
         if kind.kind == "Service":
-            words = f"{get(target.manifest or {}, 'spec.type')} service: "
-        if target.source or words is None:
+            prefix = f"{get(target.manifest or {}, 'spec.type')} service: "
+        if target.source or prefix is None:
             self.print_refusal(reply, when("creating", target.source))
         else:
-            self.print_failure(reply, f"failed to create {words}")
+            self.print_failure(reply, f"failed to create {prefix}")
 
     def token_request(self) -> Document:
         """Return the request of `create token NAME`. Raises UsageError."""
-        flags, life = self.arguments.flags, self.arguments.duration("duration")
-        spec: Document = {"expirationSeconds": life // seconds(1)} if life else {}
+        flags, duration = self.arguments.flags, self.arguments.duration("duration")
+        spec: Document = {"expirationSeconds": duration // seconds(1)} if duration else {}
         if self.arguments.values("audience"):
             spec["audiences"] = self.arguments.values("audience")
         bound = {
@@ -119,7 +119,7 @@ class Create(CreatingVerb):
             spec["boundObjectRef"] = {"apiVersion": "v1", **bound}
         return {"kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1", "spec": spec}
 
-    def token_made(self, reply: Reply, _: object) -> None:
+    def on_token_reply(self, reply: Reply, _: object) -> None:
         """Print the token."""
         if not reply.ok:
             self.print_failure(reply, "failed to create token: ")
@@ -132,16 +132,16 @@ class Create(CreatingVerb):
     def source_read(self, reply: Reply, _: object) -> None:
         """Create a Job from a CronJob."""
         if reply.ok:
-            self.make(Job, job_from(reply.body, self.name), "created")
+            self.make(Job, build_job(reply.body, self.name), "created")
         else:
             self.print_refusal(reply)
         self.request_done()
 
 
-def job_from(cron_job: Document, name: str) -> Document:
+def build_job(cron_job: Document, name: str) -> Document:
     """Return the Job that a CronJob would create."""
     template, metadata = cron_job["spec"]["jobTemplate"], cron_job["metadata"]
-    noted, labels = get(template, "metadata.annotations", {}), get(template, "metadata.labels")
+    annotations, labels = get(template, "metadata.annotations", {}), get(template, "metadata.labels")
     owner = {"apiVersion": "batch/v1", "kind": "CronJob", "name": metadata["name"], "uid": metadata["uid"]}
     return {
         "apiVersion": "batch/v1",
@@ -149,7 +149,7 @@ def job_from(cron_job: Document, name: str) -> Document:
         "metadata": {
             "name": name,
             **({"labels": labels} if labels else {}),
-            "annotations": {"cronjob.kubernetes.io/instantiate": "manual", **noted},
+            "annotations": {"cronjob.kubernetes.io/instantiate": "manual", **annotations},
             "ownerReferences": [{**owner, "controller": True}],
         },
         "spec": template["spec"],

@@ -12,10 +12,10 @@ from ...kernel.clock import ms
 from ..generators import pairs
 from ..parser import UsageError
 from ..pod_verb import PodVerb
-from ..verb import REQUEST_TIMEOUT, Reference, how_to_enter, is_shell
+from ..verb import REQUEST_TIMEOUT, Reference, exec_hint, is_shell
 
-POLL = ms(500)
-COLLECTIONS_MAX = 120  # a minute
+POLL_PERIOD = ms(500)
+POLLS_MAX = 120  # a minute
 PROFILES: dict[str, Document] = {  # name → the security context of the new container
     "legacy": {},
     "baseline": {},
@@ -64,7 +64,7 @@ class Debug(PodVerb):
             raise UsageError("error: NAME is required for debug")
         if words[0].startswith(("node/", "nodes/", "no/")):
             raise UsageError("error: nodes cannot be debugged here: a container sees nothing of its machine")
-        self.images = pairs(self.arguments.separated("set-image"), "--set-image")
+        self.images = pairs(self.arguments.comma_values("set-image"), "--set-image")
         self.polls = 0
         self.set_pod(words[0].removeprefix("pod/").removeprefix("pods/").removeprefix("po/"))
 
@@ -83,10 +83,10 @@ class Debug(PodVerb):
                 "patch", target, self.added, container["name"], patch, options, "ephemeralcontainers"
             )
 
-    def new_container(self, present: list[Document]) -> Document:
+    def new_container(self, existing: list[Document]) -> Document:
         name = self.arguments.flags.get("container")
         if not name:
-            name = f"debugger-{len(present) + 1}"
+            name = f"debugger-{len(existing) + 1}"
             if not self.arguments.has("quiet"):
                 self.output(f"Defaulting debug container name to {name}.")
         return {"name": name, "imagePullPolicy": "IfNotPresent", "terminationMessagePolicy": "File"}
@@ -100,7 +100,7 @@ class Debug(PodVerb):
         if arguments.command:
             result.pop("args", None)
             result["args" if arguments.has("arguments-only") else "command"] = arguments.command
-        if variables := pairs(arguments.separated("env"), "--env"):
+        if variables := pairs(arguments.comma_values("env"), "--env"):
             result["env"] = [{"name": key, "value": value} for key, value in variables.items()]
         if context := PROFILES[flags.get("profile", "legacy")]:
             result["securityContext"] = context
@@ -110,12 +110,12 @@ class Debug(PodVerb):
         """Create a copy. A debug container is in one without labels and probes. Raises UsageError."""
         has, flags = self.arguments.has, self.arguments.flags
         keeps_all = not {"container", "image"} & flags.keys()  # kubectl only changes images then
-        kept = [part for part in ("labels", "annotations", *PROBES) if keeps_all or has(f"keep-{part}")]
-        dropped = [f"{probe}Probe" for probe in PROBES if probe not in kept]
+        kept_parts = [part for part in ("labels", "annotations", *PROBES) if keeps_all or has(f"keep-{part}")]
+        dropped = [f"{probe}Probe" for probe in PROBES if probe not in kept_parts]
         containers = {
-            each["name"]: {key: value for key, value in each.items() if key not in dropped}
-            | {"image": self.images.get(each["name"]) or self.images.get("*") or each["image"]}
-            for each in pod["spec"]["containers"]
+            container["name"]: {key: value for key, value in container.items() if key not in dropped}
+            | {"image": self.images.get(container["name"]) or self.images.get("*") or container["image"]}
+            for container in pod["spec"]["containers"]
         }
         spec = {key: value for key, value in pod["spec"].items() if key != "ephemeralContainers"}
         name = flags.get("container", "")
@@ -131,7 +131,7 @@ class Debug(PodVerb):
             )
         if not has("same-node"):
             spec.pop("nodeName", None)
-        metadata = {part: value for part, value in pod["metadata"].items() if part in kept}
+        metadata = {part: value for part, value in pod["metadata"].items() if part in kept_parts}
         document = {
             "apiVersion": "v1",
             "kind": "Pod",
@@ -146,15 +146,15 @@ class Debug(PodVerb):
             self.print_refusal(reply)
         elif self.arguments.has("stdin") and name:
             pod, command = reply.body["metadata"]["name"], self.arguments.command
-            part = "containerStatuses" if "copy-to" in self.arguments.flags else "ephemeralContainerStatuses"
-            statuses = get(reply.body, ("status", part)) or []
-            if any(each["name"] == name and get(each, "state.running") for each in statuses):
+            field = "containerStatuses" if "copy-to" in self.arguments.flags else "ephemeralContainerStatuses"
+            statuses = get(reply.body, ("status", field)) or []
+            if any(status["name"] == name and get(status, "state.running") for status in statuses):
                 shell = command[0] if is_shell(command) else "sh"
-                self.output(how_to_enter(pod, self.namespace, name, shell))
-            elif self.polls < COLLECTIONS_MAX:
+                self.output(exec_hint(pod, self.namespace, name, shell))
+            elif self.polls < POLLS_MAX:
                 self.polls += 1
                 self.pending += 1
-                self.terminal.after(POLL, self.poll, (pod, name), self.because)
+                self.terminal.after(POLL_PERIOD, self.poll, (pod, name), self.because)
             else:
                 self.print_error("error: timed out waiting for the condition")
         self.request_done()

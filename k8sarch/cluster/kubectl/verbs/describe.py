@@ -11,7 +11,7 @@ from ...api.selectors import format_selector, selector_of
 from ...client.client import Reply
 from ..descriptions import Related, built_in_kind, description
 from ..parser import UsageError
-from ..verb import FILE_FLAGS, REQUEST_TIMEOUT, Verb, in_version
+from ..verb import FILE_FLAGS, REQUEST_TIMEOUT, Verb, with_api_version
 
 WITHOUT_EVENTS = (
     "Secret",
@@ -65,7 +65,7 @@ class Describe(Verb):
                     argument=(number, target.kind, target.name),
                     because=self.because,
                     timeout=REQUEST_TIMEOUT,
-                    options=in_version(target.kind, None),
+                    options=with_api_version(target.kind, None),
                 )
 
     def list_kind(self, number: int, kind: type[Resource], prefix: str, missing: Reply | None = None) -> None:
@@ -74,7 +74,7 @@ class Describe(Verb):
         self.client.list(
             kind.plural,
             None if self.everywhere else self.namespace_for(kind),
-            in_version(kind, self.selectors),
+            with_api_version(kind, self.selectors),
             then=self.listed,
             argument=(number, prefix, missing),
             because=self.because,
@@ -100,7 +100,7 @@ class Describe(Verb):
         if not reply.ok:
             self.print_refusal(reply)
         else:
-            matching = [each for each in reply.body["items"] if each["metadata"]["name"].startswith(prefix)]
+            matching = [item for item in reply.body["items"] if item["metadata"]["name"].startswith(prefix)]
             for document in matching:
                 self.collect(number, document)
             if missing is not None and not matching:
@@ -136,11 +136,11 @@ class Describe(Verb):
     def finish_request(self) -> None:
         """After the last reply, print everything."""
         if self.pending == 1:
-            found = [each for part in self.found for each in part]
+            objects = [described for part in self.found for described in part]
             texts = []
             with self.printing():
-                for each in found:
-                    texts.append(description(each.document, each.related, self.terminal.now))
+                for described in objects:
+                    texts.append(description(described.document, described.related, self.terminal.now))
             if texts:
                 self.output(self.gap.join(texts))
             elif not self.has_failed:
@@ -153,8 +153,12 @@ def related_lists(document: Document) -> dict[str, tuple[str | None, dict[str, s
     """The lists of related objects: resource → (namespace, list options)."""
     metadata, kind = document["metadata"], built_in_kind(document)
     name, namespace = metadata["name"], metadata.get("namespace")
-    about = {"name": name, "kind": document["kind"], **({"namespace": namespace} if namespace else {})}
-    selector = ",".join(f"involvedObject.{field}={value}" for field, value in about.items())
+    involved_object = {
+        "name": name,
+        "kind": document["kind"],
+        **({"namespace": namespace} if namespace else {}),
+    }
+    selector = ",".join(f"involvedObject.{field}={value}" for field, value in involved_object.items())
     lists: dict[str, tuple[str | None, dict[str, str]]] = {"events": (namespace, {"fieldSelector": selector})}
     if kind == "Node":
         lists["pods"] = (None, {"fieldSelector": f"spec.nodeName={name},{RUNNING}"})

@@ -17,7 +17,7 @@ from ..printers import yaml_text
 from ..verb import Reference
 from .apply import APPLY_FLAGS, Apply
 
-TROUBLE = 2  # the exit code after an error; that of a difference is 1
+ERROR_EXIT_CODE = 2  # the exit code after an error; that of a difference is 1
 PAIRS_PER_UNIT = 4  # of equal lines, which difflib compares
 
 
@@ -26,7 +26,7 @@ class Diff(Apply):
 
     usage = "kubectl diff -f FILE|-k FOLDER [--server-side]"
     flags = (*APPLY_FLAGS, "show-managed-fields")
-    exit_code = TROUBLE
+    exit_code = ERROR_EXIT_CODE
 
     def prepare(self) -> None:
         self.arguments.flags["dry-run"] = "server"
@@ -37,15 +37,15 @@ class Diff(Apply):
         try:
             super().check()
         except UsageError as error:
-            raise UsageError(error.text, TROUBLE) from error
+            raise UsageError(error.text, ERROR_EXIT_CODE) from error
 
     def send(self, target: Reference) -> None:
         if target.name and self.arguments.has("server-side"):
-            self.fetch(target, self.found_for_server)
+            self.fetch(target, self.on_live_reply)
         else:
             super().send(target)
 
-    def found_for_server(self, reply: Reply, target: Reference) -> None:
+    def on_live_reply(self, reply: Reply, target: Reference) -> None:
         self.send_manifest(target, reply.body if reply.ok else None)
         self.request_done()
 
@@ -68,7 +68,7 @@ class Diff(Apply):
         if not self.has_failed:
             with self.printing():
                 for name, pair in sorted(self.found_pairs.items()):
-                    self.compare(name, *masked(*pair))
+                    self.compare(name, *mask_secret_values(*pair))
             if self.printed and not self.has_failed:
                 self.has_failed, self.exit_code = True, 1
         super().end()
@@ -77,10 +77,12 @@ class Diff(Apply):
         """Print the difference of one object."""
         if not self.format.shows_managed_fields:
             live, merged = live and without(live, MANAGED_FIELDS), without(merged, MANAGED_FIELDS)
-        before, after = ([] if each is None else yaml_text(each).splitlines() for each in (live, merged))
+        before, after = (
+            [] if document is None else yaml_text(document).splitlines() for document in (live, merged)
+        )
         if before == after:
             return
-        hunks = list(hunks_of(before, after))
+        hunks = list(diff_hunks(before, after))
         old, new = (f"/tmp/{folder}-{self.because[0]}/{name}" for folder in ("LIVE", "MERGED"))
         self.output(f"diff -u -N {old} {new}")
         stamp = micro_timestamp(self.terminal.world.now).replace("T", " ").replace("Z", "000 +0000")
@@ -102,7 +104,7 @@ class MeteredMatcher(SequenceMatcher[str]):
         return super().find_longest_match(alo, ahi, blo, bhi)
 
 
-def hunks_of(before: list[str], after: list[str]) -> Iterator[str]:
+def diff_hunks(before: list[str], after: list[str]) -> Iterator[str]:
     """Yield the lines of a unified diff after its header, as `difflib.unified_diff` does."""
     charge(len(before) + len(after))
     for group in MeteredMatcher(None, before, after).get_grouped_opcodes():
@@ -125,11 +127,11 @@ def file_name(kind: type[Resource], document: Document) -> str:
     return f"{version}.{kind.kind}.{metadata.get('namespace', '')}.{metadata['name']}"
 
 
-def masked(live: Document | None, merged: Document) -> tuple[Document | None, Document]:
+def mask_secret_values(live: Document | None, merged: Document) -> tuple[Document | None, Document]:
     """Hide the values of a Secret, but show which of them differ."""
     if merged.get("kind") != "Secret":
         return live, merged
-    old, new = (dict((each or {}).get("data") or {}) for each in (live, merged))
+    old, new = (dict((document or {}).get("data") or {}) for document in (live, merged))
     for key in {**old, **new}:
         differs = key in old and key in new and old[key] != new[key]
         if key in old:

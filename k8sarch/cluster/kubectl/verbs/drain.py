@@ -13,8 +13,8 @@ from ..parser import Arguments
 from ..verb import DRY_RUNS, TIMEOUT_MAX, Reference, reference
 from .cordon import Cordon
 
-POLL = seconds(1)
-RETRY_TOO_MANY = seconds(5)
+POLL_PERIOD = seconds(1)
+EVICTION_RETRY_DELAY = seconds(5)
 MIRROR = "kubernetes.io/config.mirror"
 DAEMONS = "DaemonSet-managed Pods"
 UNMANAGED = "Pods that declare no controller"
@@ -72,7 +72,7 @@ class Drain(Cordon):
         else:
             why = problems[0] if len(problems) == 1 else f"[{', '.join(problems)}]"
             if self.remaining:
-                pods = (f"pod/{each.name}" for each in self.remaining)
+                pods = (f"pod/{pod.name}" for pod in self.remaining)
                 self.notice(
                     "\n".join(
                         (f'There are pending pods in node "{node}" when an error occurred: {why}', *pods)
@@ -85,13 +85,13 @@ class Drain(Cordon):
     def listed(self, reply: Reply, _: object) -> None:
         """Evict the pods, or report why this is not allowed."""
         if reply.ok:
-            pods = [each for each in map(Pod, reply.body["items"]) if not self.is_skipped(each.document)]
-            evicted, self.problems, warnings = filtered(pods, self.arguments)
+            pods = [pod for pod in map(Pod, reply.body["items"]) if not self.is_skipped(pod.document)]
+            to_evict, self.problems, warnings = filter_pods(pods, self.arguments)
             if not self.problems:
                 if warnings:
                     self.warn("; ".join(warnings))
                 self.deadline = self.terminal.now + self.time_limit
-                self.remaining = {reference(Pod, each.document): each.uid for each in evicted}
+                self.remaining = {reference(Pod, pod.document): pod.uid for pod in to_evict}
                 for pod in list(self.remaining):
                     self.pending += 1
                     self.evict(pod)
@@ -107,13 +107,13 @@ class Drain(Cordon):
 
     def evict(self, pod: Reference) -> None:
         """Send the eviction of one pod, or with --disable-eviction its deletion."""
-        is_evicted = not self.arguments.has("disable-eviction")
-        if is_evicted or self.dry_run == "client":
+        uses_eviction = not self.arguments.has("disable-eviction")
+        if uses_eviction or self.dry_run == "client":
             self.output(f"evicting pod {pod.namespace}/{pod.name}{DRY_RUNS[self.dry_run]}")
         options = {**self.options, **self.write_options}
         if self.terminal.now >= self.deadline:
-            self.problems.append(f"{when_evicting(pod)}: {self.timeout_message}")
-        elif self.dry_run != "client" and is_evicted:
+            self.problems.append(f"{eviction_error_prefix(pod)}: {self.timeout_message}")
+        elif self.dry_run != "client" and uses_eviction:
             metadata = {"name": pod.name, "namespace": pod.namespace}
             body = {
                 "apiVersion": "policy/v1",
@@ -129,21 +129,21 @@ class Drain(Cordon):
     def evicted(self, reply: Reply, pod: Reference) -> None:
         """Handle the reply to an eviction. If there were too many requests, retry later."""
         if reply.reason == "TooManyRequests":
-            self.notice(f"{when_evicting(pod)} (will retry after 5s): {reply.message}")
+            self.notice(f"{eviction_error_prefix(pod)} (will retry after 5s): {reply.message}")
             self.flush()
-            self.terminal.after(RETRY_TOO_MANY, self.evict, pod, self.because)
+            self.terminal.after(EVICTION_RETRY_DELAY, self.evict, pod, self.because)
             return
         if not reply.ok and reply.reason != "NotFound":
-            self.problems.append(f"{when_evicting(pod)}: {reply.message}")
+            self.problems.append(f"{eviction_error_prefix(pod)}: {reply.message}")
         elif self.dry_run == "none":
-            self.fetch(pod, self.pod_checked)
+            self.fetch(pod, self.on_pod_check_reply)
         self.request_done()
 
     def check_again(self, pod: Reference) -> None:
-        self.fetch(pod, self.pod_checked)
+        self.fetch(pod, self.on_pod_check_reply)
         self.request_done()
 
-    def pod_checked(self, reply: Reply, pod: Reference) -> None:
+    def on_pod_check_reply(self, reply: Reply, pod: Reference) -> None:
         """The pod is gone if it was not found or has another uid. Otherwise check again after a second."""
         if reply.reason == "NotFound" or (reply.ok and reply.body["metadata"]["uid"] != self.remaining[pod]):
             del self.remaining[pod]
@@ -161,7 +161,7 @@ class Drain(Cordon):
                 f'pod "{pod.name}" has DeletionTimestamp older than {self.skip_after} seconds, skipping'
             )
         else:
-            self.terminal.after(POLL, self.check_again, pod, self.because)
+            self.terminal.after(POLL_PERIOD, self.check_again, pod, self.because)
             return
         self.request_done()
 
@@ -172,13 +172,13 @@ class Drain(Cordon):
         return f"global timeout reached: {hours}{minutes}{total % 60}s"
 
 
-def when_evicting(pod: Reference) -> str:
+def eviction_error_prefix(pod: Reference) -> str:
     return f'error when evicting pods/"{pod.name}" -n "{pod.namespace}"'
 
 
-def filtered(pods: list[Pod], arguments: Arguments) -> tuple[list[Pod], list[str], list[str]]:
+def filter_pods(pods: list[Pod], arguments: Arguments) -> tuple[list[Pod], list[str], list[str]]:
     """Return the pods to evict, why that is not allowed, and warnings about what the flags allow."""
-    evicted: list[Pod] = []
+    to_evict: list[Pod] = []
     errors: dict[str, list[str]] = {}  # message → the keys of its pods
     warnings: dict[str, list[str]] = {}
     for pod in pods:
@@ -200,11 +200,11 @@ def filtered(pods: list[Pod], arguments: Arguments) -> tuple[list[Pod], list[str
         elif warning:
             warnings.setdefault(warning, []).append(pod.key)
         if not is_daemon:
-            evicted.append(pod)
-    return evicted, listed(errors), listed(warnings)
+            to_evict.append(pod)
+    return to_evict, format_messages(errors), format_messages(warnings)
 
 
-def listed(messages: dict[str, list[str]]) -> list[str]:
+def format_messages(messages: dict[str, list[str]]) -> list[str]:
     return [f"{text}: {', '.join(keys)}" for text, keys in messages.items()]
 
 

@@ -28,7 +28,7 @@ class Events(Verb):
         self.types = list(
             dict.fromkeys(filter(None, self.arguments.flags.get("types", "").lower().split(",")))
         )
-        if any(each not in ("normal", "warning") for each in self.types):
+        if any(type_ not in ("normal", "warning") for type_ in self.types):
             raise UsageError("error: valid --types are Normal or Warning")
         self.options = {}
         if "for" in self.arguments.flags:
@@ -53,7 +53,7 @@ class Events(Verb):
         """Print the events."""
         if reply.ok:
             with self.printing():
-                self.show_events([Event(each) for each in reply.body["items"]])
+                self.show_events([Event(item) for item in reply.body["items"]])
             if self.arguments.has("watch"):
                 self.flush()
                 options = {**self.options, "resourceVersion": reply.body["metadata"]["resourceVersion"]}
@@ -71,22 +71,26 @@ class Events(Verb):
     def show_events(self, events: list[Event]) -> None:
         """Print a table."""
         charge(12 * len(events))
-        shown = [each for each in events if not self.types or each.type.lower() in self.types]
-        shown.sort(key=lambda each: each.last_timestamp or each.event_time or "")
+        shown = [event for event in events if not self.types or event.type.lower() in self.types]
+        shown.sort(key=lambda event: event.last_timestamp or event.event_time or "")
         if self.format.shows_objects and shown:
-            listed = {"apiVersion": "v1", "kind": "EventList", "items": [each.document for each in shown]}
-            self.output(self.format.formatted([{**listed, "metadata": {}}]))
+            event_list = {
+                "apiVersion": "v1",
+                "kind": "EventList",
+                "items": [event.document for event in shown],
+            }
+            self.output(self.format.formatted([{**event_list, "metadata": {}}]))
             return
         rows = [
-            [each.namespace] * self.everywhere
+            [event.namespace] * self.everywhere
             + [
-                last_seen_cell(each, self.terminal.now),
-                each.type,
-                each.reason,
-                f"{each.involved_kind}/{each.involved_name}",
-                each.message.strip(),
+                last_seen_cell(event, self.terminal.now),
+                event.type,
+                event.reason,
+                f"{event.involved_kind}/{event.involved_name}",
+                event.message.strip(),
             ]
-            for each in shown
+            for event in shown
         ]
         if not rows and not self.arguments.has("watch"):
             where = "" if self.everywhere else f" in {self.namespace} namespace"

@@ -47,7 +47,7 @@ class Exec(PodVerb):
                 f"error: cannot exec into a container in a completed pod; current phase is {phase}"
             )
             return
-        container = self.container_in(pod)
+        container = self.choose_container(pod)
         if not container:
             return
         name, arguments = pod["metadata"]["name"], self.arguments

@@ -14,12 +14,12 @@ from ...api.jsonpath import text_of
 from ...api.other_versions import OTHER_VERSIONS
 from ...apiserver.openapi import openapi_document
 from ...kernel.cost import charge
-from ..parser import DISCOVERED, UsageError, kind_named
+from ..parser import DISCOVERED, UsageError, resolve_kind
 from .cluster_info import ClusterInfo
 
 WIDTH = 76
 ENUM_SHOWN = 4
-KEEP: dict[str, Any] = dict.fromkeys(
+WRAP_OPTIONS: dict[str, Any] = dict.fromkeys(
     ("break_long_words", "break_on_hyphens", "expand_tabs", "replace_whitespace"), False
 )
 Schema = dict[str, Any]
@@ -42,15 +42,15 @@ class Explain(ClusterInfo):
         self.custom = DISCOVERED.get()
         word, *self.fields = self.arguments.words[0].removesuffix(".").split(".")
         try:
-            self.kind = kind_named(word)
+            self.kind = resolve_kind(word)
         except UsageError as error:
             raise UsageError(error.text.removeprefix("error: ")) from error
         version = self.arguments.flags.get("api-version", self.kind.api_version)
-        known = (self.kind, *self.custom, *(each.kind for each in OTHER_VERSIONS))
-        found = [each for each in known if (each.kind, each.api_version) == (self.kind.kind, version)]
-        if not found:
+        kinds = (self.kind, *self.custom, *(other.kind for other in OTHER_VERSIONS))
+        matches = [kind for kind in kinds if (kind.kind, kind.api_version) == (self.kind.kind, version)]
+        if not matches:
             raise UsageError(f'error: couldn\'t find resource for "{version}, Resource={self.kind.plural}"')
-        self.kind = found[0]
+        self.kind = matches[0]
         group = self.kind.group().split(".")
         if self.fields[: len(group)] == group:  # as in deployments.apps.spec
             self.fields = self.fields[len(group) :]
@@ -58,40 +58,41 @@ class Explain(ClusterInfo):
     def text(self) -> str:
         """The description. A missing field is an error."""
         group, _, version = self.kind.api_version.rpartition("/")
-        place = f"apis/{self.kind.api_version}" if group else "api/v1"
-        schemas = schemas_at(f"/openapi/v3/{place}", self.custom)
+        api_path = f"apis/{self.kind.api_version}" if group else "api/v1"
+        schemas = load_schemas(f"/openapi/v3/{api_path}", self.custom)
         schema = next(
-            each
-            for name, each in schemas.items()
-            if name.endswith(f".{version}.{self.kind.kind}") and "x-kubernetes-group-version-kind" in each
+            candidate
+            for name, candidate in schemas.items()
+            if name.endswith(f".{version}.{self.kind.kind}")
+            and "x-kubernetes-group-version-kind" in candidate
         )
         head = f"GROUP:      {group}\n" if group else ""
         head += f"KIND:       {self.kind.kind}\nVERSION:    {version}\n\n"
         for field in self.fields:
-            found = field_in(schema, field, schemas)
+            found = find_field(schema, field, schemas)
             if found is None:
                 self.print_error(f'error: field "{self.fields[-1]}" does not exist')
                 return head.removesuffix("\n")
             schema = found
         if self.fields:
-            values = [f"    {text_of(each)}\n" for each in schema.get("enum") or ()]
+            values = [f"    {text_of(value)}\n" for value in schema.get("enum") or ()]
             allowed = "".join(("ENUM:\n", *values)) if values else ""
             head += f"FIELD: {self.fields[-1]} <{type_of(schema, schemas)}>\n{allowed}\n\n"
-        about = "\n".join(descriptions(schema, schemas)) or "<empty>"
-        head += f"DESCRIPTION:\n{indented(about, WIDTH, 4)}\n    \n"
+        description = "\n".join(descriptions(schema, schemas)) or "<empty>"
+        head += f"DESCRIPTION:\n{wrap_and_indent(description, WIDTH, 4)}\n    \n"
         if self.arguments.has("recursive"):
             lines = tree(schema, schemas, ())
             return head + ("FIELDS:\n" + "".join(lines) if lines else "")
         rows = [
-            field_text(name, each, name in needed, schemas)
-            for fields, needed in structures(schema, schemas)
-            for name, each in sorted(fields.items())
+            field_text(name, field_schema, name in required, schemas)
+            for fields, required in structures(schema, schemas)
+            for name, field_schema in sorted(fields.items())
         ]
         return head + ("FIELDS:\n" + "\n".join(rows) if rows else "")
 
 
 @lru_cache(maxsize=4)
-def schemas_at(path: str, custom: tuple[type[CustomResource], ...]) -> dict[str, Schema]:
+def load_schemas(path: str, custom: tuple[type[CustomResource], ...]) -> dict[str, Schema]:
     """The schemas of a group and version by name."""
     return orjson.loads(openapi_document(path, custom))["components"]["schemas"]
 
@@ -101,30 +102,34 @@ def resolved(schema: Schema, schemas: dict[str, Schema]) -> Schema:
     return schemas[schema["$ref"].rpartition("/")[2]] if "$ref" in schema else schema
 
 
-def inner(schema: Schema) -> list[Schema]:
+def subschemas(schema: Schema) -> list[Schema]:
     """The schemas that a field's schema consists of: its definition, or that of its items."""
     parts = [*schema.get("allOf", ()), schema.get("items"), schema.get("additionalProperties")]
-    return [each for each in parts if isinstance(each, dict)]
+    return [part for part in parts if isinstance(part, dict)]
 
 
 def structures(schema: Schema, schemas: dict[str, Schema]) -> list[tuple[dict[str, Schema], frozenset[str]]]:
     """The fields of a schema, and which of them are required."""
-    found = resolved(schema, schemas)
-    charge(2 + len(found.get("required") or ()) // 10)
-    own = [(found["properties"], frozenset(found.get("required") or ()))] if found.get("properties") else []
-    return own + [each for part in inner(found) for each in structures(part, schemas)]
+    definition = resolved(schema, schemas)
+    charge(2 + len(definition.get("required") or ()) // 10)
+    own = (
+        [(definition["properties"], frozenset(definition.get("required") or ()))]
+        if definition.get("properties")
+        else []
+    )
+    return own + [structure for part in subschemas(definition) for structure in structures(part, schemas)]
 
 
-def field_in(schema: Schema, name: str, schemas: dict[str, Schema]) -> Schema | None:
+def find_field(schema: Schema, name: str, schemas: dict[str, Schema]) -> Schema | None:
     """The schema of a field, or None if there is no such field."""
     return next((fields[name] for fields, _ in structures(schema, schemas) if name in fields), None)
 
 
 def descriptions(schema: Schema, schemas: dict[str, Schema]) -> list[str]:
     """The description of a field, and then that of its type."""
-    found = resolved(schema, schemas)
-    own = [found["description"]] if found.get("description") else []
-    return own + [text for part in inner(found) for text in descriptions(part, schemas)]
+    definition = resolved(schema, schemas)
+    own = [definition["description"]] if definition.get("description") else []
+    return own + [text for part in subschemas(definition) for text in descriptions(part, schemas)]
 
 
 def type_of(schema: Schema, schemas: dict[str, Schema]) -> str:
@@ -143,32 +148,34 @@ def type_of(schema: Schema, schemas: dict[str, Schema]) -> str:
 
 def field_text(name: str, schema: Schema, is_required: bool, schemas: dict[str, Schema]) -> str:
     """One field in the list of fields."""
-    about = indented(schema.get("description") or "<no description>", WIDTH, 4)
+    description = wrap_and_indent(schema.get("description") or "<no description>", WIDTH, 4)
     mark = " -required-" if is_required else ""
-    return f"  {name}\t<{type_of(schema, schemas)}>{mark}\n{enumeration(schema, '  ')}{about}\n"
+    return f"  {name}\t<{type_of(schema, schemas)}>{mark}\n{format_enum(schema, '  ')}{description}\n"
 
 
 def tree(schema: Schema, schemas: dict[str, Schema], outer: tuple[int, ...]) -> list[str]:
     """The names and types of all fields, and of theirs. `outer`: the structures around them, by identity."""
     lines, indent = [], "  " * (len(outer) + 1)
-    for fields, needed in structures(schema, schemas):
-        for name, each in sorted(fields.items()) if id(fields) not in outer else ():
+    for fields, required in structures(schema, schemas):
+        for name, field_schema in sorted(fields.items()) if id(fields) not in outer else ():
             charge(3)
-            mark = " -required-" if name in needed else ""
-            lines.append(f"{indent}{name}\t<{type_of(each, schemas)}>{mark}\n{enumeration(each, indent)}")
-            lines += tree(each, schemas, (*outer, id(fields)))
+            mark = " -required-" if name in required else ""
+            lines.append(
+                f"{indent}{name}\t<{type_of(field_schema, schemas)}>{mark}\n{format_enum(field_schema, indent)}"
+            )
+            lines += tree(field_schema, schemas, (*outer, id(fields)))
     return lines
 
 
-def enumeration(schema: Schema, indent: str) -> str:
+def format_enum(schema: Schema, indent: str) -> str:
     """The first values that a field may have, on a line of their own."""
     values = schema.get("enum") or ()
     shown = [*map(text_of, values[:ENUM_SHOWN]), *(["...."] if len(values) > ENUM_SHOWN else [])]
     return f"{indent}enum: {', '.join(shown)}\n" if shown else ""
 
 
-def indented(text: str, width: int, indent: int) -> str:
+def wrap_and_indent(text: str, width: int, indent: int) -> str:
     """The text in lines of a width."""
     charge(len(text) // 2 + 10 * (1 + text.count("\n")))
-    lines = [part for line in text.split("\n") for part in wrap(line, width, **KEEP) or [""]]
+    lines = [part for line in text.split("\n") for part in wrap(line, width, **WRAP_OPTIONS) or [""]]
     return "\n".join(" " * indent + line for line in lines)

@@ -56,7 +56,7 @@ class Expose(CreatingVerb):
     def process(self, document: Document, kind: type[Resource], name: str) -> None:
         with self.printing():
             service = service_for(kind, document, self.port, self.arguments.flags)
-            self.make(Service, self.overridden(service), "exposed")
+            self.make(Service, self.apply_overrides(service), "exposed")
 
 
 def service_for(

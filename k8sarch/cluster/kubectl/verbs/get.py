@@ -16,7 +16,7 @@ from ..output import OUTPUT_FLAGS
 from ..parser import UsageError
 from ..printers import aligned, full_name, table
 from ..stream import Stream
-from ..verb import FILE_FLAGS, SELECTORS, Verb, in_version
+from ..verb import FILE_FLAGS, SELECTORS, Verb, with_api_version
 
 NO_TYPE = (
     'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of '
@@ -27,7 +27,7 @@ NO_TYPE = (
     "See 'kubectl get -h' for help and examples"
 )
 SUBRESOURCES = ("status", "scale", "resize")
-SORTED_MAX = 300  # characters of a value that decide its place
+SORT_KEY_LENGTH_MAX = 300  # characters of a value that decide its place
 COLUMNS = ("custom-columns", "custom-columns-file")
 
 
@@ -49,13 +49,15 @@ class Get(Verb):
         arguments = self.arguments
         if not arguments.words and not self.has_files:
             raise UsageError(NO_TYPE)
-        part = arguments.flags.get("subresource", "status")
-        if part not in SUBRESOURCES:
+        subresource = arguments.flags.get("subresource", "status")
+        if subresource not in SUBRESOURCES:
             raise UsageError(
-                f'error: invalid subresource value: "{part}". Must be one of [{" ".join(SUBRESOURCES)}]'
+                f'error: invalid subresource value: "{subresource}". Must be one of [{" ".join(SUBRESOURCES)}]'
             )
-        self.columns = columns_in(self.format.name, self.format.text) if self.format.name in COLUMNS else []
-        self.order = path_of(arguments.flags["sort-by"]) if arguments.flags.get("sort-by") else None
+        self.columns = (
+            parse_columns(self.format.name, self.format.text) if self.format.name in COLUMNS else []
+        )
+        self.order = parse_jsonpath(arguments.flags["sort-by"]) if arguments.flags.get("sort-by") else None
         self.set_targets(arguments.words, needs_name=False)
         self.everywhere = arguments.has("all-namespaces")
         self.form = {"as": TABLE} if self.format.name in ("", "wide") else {}
@@ -74,7 +76,7 @@ class Get(Verb):
         if self.is_watching and len(self.wanted) > 1:
             raise UsageError(
                 "error: you may only specify a single resource type"
-                if len({each.kind for each in self.wanted}) > 1
+                if len({target.kind for target in self.wanted}) > 1
                 else "error: watch is only supported on individual resources and resource collections - "
                 f"{len(self.wanted)} resources were found"
             )
@@ -83,8 +85,8 @@ class Get(Verb):
         self.found: list[tuple[type[Resource], Document] | None] = [None] * len(self.wanted)
         for number, target in enumerate(self.wanted):
             if target.name:
-                part = self.arguments.flags.get("subresource")
-                self.request("get", target, self.answered, number, options=self.form, subresource=part)
+                subresource = self.arguments.flags.get("subresource")
+                self.request("get", target, self.answered, number, options=self.form, subresource=subresource)
             else:
                 self.request("list", target, self.answered, number, options={**self.selectors, **self.form})
 
@@ -109,7 +111,7 @@ class Get(Verb):
         options = {**self.selectors, **self.form, "resourceVersion": body["metadata"]["resourceVersion"]}
         if target.name:
             options["fieldSelector"] = f"metadata.name={target.name}"
-        Stream(self, kind.plural, target.namespace, in_version(kind, options), self.changed_to)
+        Stream(self, kind.plural, target.namespace, with_api_version(kind, options), self.changed_to)
 
     def changed_to(self, type_: str, document: Document, stream: Stream) -> None:
         """Print an object that has changed."""
@@ -124,51 +126,53 @@ class Get(Verb):
         for kind, body in filter(None, self.found):
             is_object = "name" in body["metadata"]  # a custom resource can have fields like those of a list
             columns[kind] = [] if is_object else body.get("columnDefinitions", [])
-            found = [body] if is_object else body["rows"] if "rows" in body else body["items"]
-            grouped.setdefault(kind, []).extend(found)
+            items = [body] if is_object else body["rows"] if "rows" in body else body["items"]
+            grouped.setdefault(kind, []).extend(items)
         if self.order:
-            grouped = {kind: self.in_order(found, self.order) for kind, found in grouped.items()}
-        shown = [(kind, found) for kind, found in grouped.items() if found]
-        documents = [document for _, found in shown for document in found]
+            grouped = {kind: self.in_order(items, self.order) for kind, items in grouped.items()}
+        shown = [(kind, items) for kind, items in grouped.items() if items]
+        documents = [document for _, items in shown for document in items]
         is_quiet = self.has_failed or self.is_watching or self.arguments.has("ignore-not-found")
         if self.columns:
             self.show_columns(documents)
         elif self.format.shows_objects and self.is_watching:
-            for each in documents:
+            for document in documents:
                 self.show(
-                    self.wanted[0].kind, {"type": self.event, "object": each} if self.event else each, ""
+                    self.wanted[0].kind,
+                    {"type": self.event, "object": document} if self.event else document,
+                    "",
                 )
         elif self.format.shows_objects:
             is_single = len(self.wanted) == 1 and bool(self.wanted[0].name)
             if documents or not (is_single or self.arguments.has("ignore-not-found")):
                 self.output(self.format.formatted(documents, is_single))
         elif self.format.name == "name":
-            names = [full_name(kind, each["metadata"]["name"]) for kind, found in shown for each in found]
+            names = [full_name(kind, item["metadata"]["name"]) for kind, items in shown for item in items]
             if names:
                 self.output("\n".join(names))
         elif shown:
-            self.output("\n\n".join(self.table_of(kind, columns[kind], rows) for kind, rows in shown))
+            self.output("\n\n".join(self.format_table(kind, columns[kind], rows) for kind, rows in shown))
         elif not is_quiet:
             self.notice(self.nothing())
 
     def in_order(self, found: list[Document], path: list[jsonpath.Node]) -> list[Document]:
         """Sort objects, or the rows of a Table. Raises UsageError."""
-        objects = [each.get("object", each) if self.form else each for each in found]
-        values = [next(iter(jsonpath.values_at(path[0].value, each)), None) for each in objects]
+        objects = [item.get("object", item) if self.form else item for item in found]
+        values = [next(iter(jsonpath.values_at(path[0].value, document)), None) for document in objects]
         if found and all(value is None for value in values):
             if self.form:
                 return []
-            text = relaxed(self.arguments.flags["sort-by"])
+            text = normalize_jsonpath(self.arguments.flags["sort-by"])
             raise UsageError(f'error: couldn\'t find any field with path "{text}" in the list of objects')
         return [
-            each for _, each in sorted(zip(values, found, strict=True), key=lambda pair: sort_key(pair[0]))
+            item for _, item in sorted(zip(values, found, strict=True), key=lambda pair: sort_key(pair[0]))
         ]
 
     def show_columns(self, documents: list[Document]) -> None:
         """Print a table of the chosen columns."""
         rows = [
-            [jsonpath.rendered(path, each, missing="<none>", gap=",") for _, path in self.columns]
-            for each in documents
+            [jsonpath.render_template(path, document, missing="<none>", gap=",") for _, path in self.columns]
+            for document in documents
         ]
         is_first, self.has_header = not self.has_header, self.is_watching
         header = (
@@ -177,9 +181,9 @@ class Get(Verb):
         if header or rows:
             self.output(aligned([*header, *rows], self.widths))
 
-    def table_of(self, kind: type[Resource], columns: list[Document], rows: list[Document]) -> str:
+    def format_table(self, kind: type[Resource], columns: list[Document], rows: list[Document]) -> str:
         """Return the table of one kind. If there are several kinds, the names include the kind."""
-        several = len({each.kind for each in self.wanted}) > 1 or self.arguments.has("show-kind")
+        shows_kind = len({target.kind for target in self.wanted}) > 1 or self.arguments.has("show-kind")
         is_first = not self.has_header
         self.has_header = self.is_watching
         return table(
@@ -189,34 +193,34 @@ class Get(Verb):
             self.everywhere and kind.namespaced,
             self.arguments.has("show-labels"),
             is_first and not self.arguments.has("no-headers"),
-            full_name(kind, "") if several else "",
+            full_name(kind, "") if shows_kind else "",
             self.widths,
-            self.arguments.separated("label-columns"),
+            self.arguments.comma_values("label-columns"),
             self.event,
         )
 
     def nothing(self) -> str:
         """Return the message for an empty result."""
-        if self.everywhere or not any(each.kind.namespaced for each in self.wanted):
+        if self.everywhere or not any(target.kind.namespaced for target in self.wanted):
             return "No resources found"
         return f"No resources found in {self.namespace} namespace."
 
 
-def relaxed(path: str) -> str:
+def normalize_jsonpath(path: str) -> str:
     """Return a JSONPath with the braces and the first dot, which a flag can leave out."""
     return "{." + path.removeprefix("{").removesuffix("}").removeprefix(".") + "}"
 
 
-def path_of(text: str) -> list[jsonpath.Node]:
+def parse_jsonpath(text: str) -> list[jsonpath.Node]:
     """Parse a JSONPath of a flag. Raises UsageError."""
     charge(10 + len(text))
     try:
-        return jsonpath.parse_template(relaxed(text))
+        return jsonpath.parse_template(normalize_jsonpath(text))
     except jsonpath.Invalid as error:
         raise UsageError(f"error: error parsing jsonpath {text}, {error}") from error
 
 
-def columns_in(format: str, text: str) -> list[tuple[str, list[jsonpath.Node]]]:
+def parse_columns(format: str, text: str) -> list[tuple[str, list[jsonpath.Node]]]:
     """Parse custom columns: HEADER:PATH,… or a file with a line of headers and one of paths. Raises
     UsageError."""
     if not text:
@@ -228,7 +232,7 @@ def columns_in(format: str, text: str) -> list[tuple[str, list[jsonpath.Node]]]:
                 f"error: number of headers ({len(headers.split())}) and field specifications "
                 f"({len(paths.split())}) don't match"
             )
-        return list(zip(headers.split(), map(path_of, paths.split()), strict=True))
+        return list(zip(headers.split(), map(parse_jsonpath, paths.split()), strict=True))
     columns = []
     for column in text.split(","):
         name, colon, path = column.partition(":")
@@ -236,7 +240,7 @@ def columns_in(format: str, text: str) -> list[tuple[str, list[jsonpath.Node]]]:
             raise UsageError(
                 f"error: unexpected custom-columns spec: {column}, expected <header>:<json-path-expr>"
             )
-        columns.append((name, path_of(path)))
+        columns.append((name, parse_jsonpath(path)))
     return columns
 
 
@@ -244,7 +248,7 @@ def sort_key(value: Any) -> tuple[int, Any]:
     """Missing values come first, then numbers and quantities, then texts."""
     if value is None or isinstance(value, int | float):
         return value is not None, 1000 * (value or 0)
-    text = jsonpath.text_of(value)[:SORTED_MAX]
+    text = jsonpath.text_of(value)[:SORT_KEY_LENGTH_MAX]
     charge(5 + len(text) // 10)
     try:
         return 1, thousandths(text)

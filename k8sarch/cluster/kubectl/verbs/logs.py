@@ -124,7 +124,7 @@ class Logs(PodVerb):
         if self.arguments.has("all-containers"):
             names = [name for part in LOGGED for name, kind in containers_of(pod) if kind == part]
         else:
-            names = [name for name in (self.container_in(pod),) if name]
+            names = [name for name in (self.choose_container(pod),) if name]
         for name in names:
             prefix = f"[pod/{pod['metadata']['name']}/{name}] " if self.arguments.has("prefix") else ""
             if self.arguments.has("follow"):

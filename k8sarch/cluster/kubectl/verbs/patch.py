@@ -36,7 +36,7 @@ class Patch(Verb):
             raise UsageError(
                 "error: must specify --patch or --patch-file containing the contents of the patch"
             )
-        self.content = patch_in(text)
+        self.content = parse_patch(text)
         self.set_targets(self.arguments.words)
 
     def begin(self) -> None:
@@ -46,8 +46,8 @@ class Patch(Verb):
         if self.arguments.has("local"):
             super().visit(target)
         else:
-            part = self.arguments.flags.get("subresource")
-            self.request("get", target, self.handle_read, target, subresource=part)
+            subresource = self.arguments.flags.get("subresource")
+            self.request("get", target, self.handle_read, target, subresource=subresource)
 
     def process(self, document: Document, kind: type[Resource], name: str) -> None:
         patch = self.recorded(self.content) if isinstance(self.content, dict) else self.content
@@ -55,11 +55,13 @@ class Patch(Verb):
             with self.printing():
                 self.report(kind, document, patched(kind.kind, document, patch, self.type))
             return
-        options, part = (
+        options, subresource = (
             {**self.write_options, "patchType": self.type},
             self.arguments.flags.get("subresource"),
         )
-        self.request("patch", reference(kind, document), self.patched, (kind, document), patch, options, part)
+        self.request(
+            "patch", reference(kind, document), self.patched, (kind, document), patch, options, subresource
+        )
 
     def patched(self, reply: Reply, asked: tuple[type[Resource], Document]) -> None:
         """Handle the reply for one object."""
@@ -67,8 +69,10 @@ class Patch(Verb):
         if reply.ok:
             self.report(kind, before, reply.body)
         elif reply.reason == "UnsupportedMediaType" and issubclass(kind, CustomResource):
-            what = f"{kind.api_version}, Kind={kind.kind}"
-            self.print_failure(reply, f"application/strategic-merge-patch+json is not supported by {what}: ")
+            type_name = f"{kind.api_version}, Kind={kind.kind}"
+            self.print_failure(
+                reply, f"application/strategic-merge-patch+json is not supported by {type_name}: "
+            )
         else:
             self.print_refusal(reply)
         self.request_done()
@@ -81,7 +85,7 @@ class Patch(Verb):
             self.show(kind, after, "patched (no change)" if is_same else "patched")
 
 
-def patch_in(text: str) -> Any:
+def parse_patch(text: str) -> Any:
     """Parse a patch. Raises UsageError."""
     if text.lstrip().startswith("{"):
         if problem := find_json_error(text):  # kubectl sends the text as it is

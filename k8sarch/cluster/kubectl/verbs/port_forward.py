@@ -12,7 +12,7 @@ from ...api.resources import Pod, Service
 from ...api.times import EPOCH
 from ...client.client import Reply
 from ...shell.commands.network import EMPTY, HttpResponse
-from ..local_port import LocalRequest, is_free, reply_from
+from ..local_port import LocalRequest, is_port_free, parse_http_response
 from ..parser import UsageError
 from ..pod_verb import PodVerb
 from ..verb import REQUEST_TIMEOUT, Reference
@@ -55,13 +55,13 @@ class PortForward(PodVerb):
             return
         self.pod = pod
         try:
-            pairs = [self.pair(word) for word in self.arguments.words[1:]]
+            pairs = [self.parse_port_pair(word) for word in self.arguments.words[1:]]
         except UsageError as error:
             self.print_error(error.text)
             return
         self.ports = {}
         for local, remote in pairs:
-            if is_free(local, self.terminal) and local not in self.ports:
+            if is_port_free(local, self.terminal) and local not in self.ports:
                 self.ports[local] = remote
                 for address in ("127.0.0.1", "[::1]"):
                     self.output(f"Forwarding from {address}:{local} -> {remote}")
@@ -75,10 +75,10 @@ class PortForward(PodVerb):
             self.pending += 1  # until it is ended
             self.flush()
         else:
-            listed = " ".join(f"{{{local} {remote}}}" for local, remote in pairs)
-            self.print_error(f"error: unable to listen on any of the requested ports: [{listed}]")
+            port_list = " ".join(f"{{{local} {remote}}}" for local, remote in pairs)
+            self.print_error(f"error: unable to listen on any of the requested ports: [{port_list}]")
 
-    def pair(self, word: str) -> tuple[int, int]:
+    def parse_port_pair(self, word: str) -> tuple[int, int]:
         """Return the local port and the port of the pod for `LOCAL:REMOTE`. Raises UsageError."""
         parts = word.split(":")
         local, remote = parts if len(parts) == 2 else (parts[0], parts[0])
@@ -129,7 +129,7 @@ class PortForward(PodVerb):
     def answered(self, reply: Reply, asked: LocalRequest) -> None:
         """Return the response of the pod. An error ends the command."""
         if reply.ok:
-            asked.answer(reply_from(reply.body["response"]))
+            asked.answer(parse_http_response(reply.body["response"]))
             return
         asked.answer(HttpResponse(error=EMPTY))
         if self not in self.terminal.running:
@@ -152,19 +152,19 @@ class PortForward(PodVerb):
 def service_port(service: Document, wanted: str) -> Document:
     """Return the port of a Service with this number or name. Raises UsageError."""
     name = service["metadata"]["name"]
-    found = next(
+    port = next(
         (
-            each
-            for each in get(service, "spec.ports") or ()
-            if wanted in (str(each["port"]), each.get("name"))
+            entry
+            for entry in get(service, "spec.ports") or ()
+            if wanted in (str(entry["port"]), entry.get("name"))
         ),
         None,
     )
-    if found is None and wanted.isdecimal():
+    if port is None and wanted.isdecimal():
         raise UsageError(f"error: Service {name} does not have a service port {wanted}")
-    if found is None:
+    if port is None:
         raise UsageError(f"error: Service '{name}' does not have a named port '{wanted}'")
-    return found
+    return port
 
 
 def named_port(pod: Document, wanted: str) -> str:

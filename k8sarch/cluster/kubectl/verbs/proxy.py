@@ -9,16 +9,16 @@ import re
 from typing import Any
 
 from ...api.errors import StatusError
-from ...apiserver.direct_reads import indented
+from ...apiserver.direct_reads import format_json
 from ...client.client import Reply
 from ...shell.commands.network import HttpResponse
-from ..local_port import LocalRequest, is_free, reply_from
+from ..local_port import LocalRequest, is_port_free, parse_http_response
 from ..parser import UsageError
 from ..raw_request import RawRequest
 from ..verb import Verb
 
 PORT = 8001
-REJECTED = re.compile(r"/api/.*/pods/.*/(exec|attach)")  # the default of --reject-paths
+REJECTED_PATHS = re.compile(r"/api/.*/pods/.*/(exec|attach)")  # the default of --reject-paths
 
 
 class Proxy(Verb):
@@ -30,7 +30,7 @@ class Proxy(Verb):
     def check(self) -> None:
         port = self.arguments.number("port")
         self.port = PORT if port is None else port
-        if not is_free(self.port, self.terminal):
+        if not is_port_free(self.port, self.terminal):
             raise UsageError(f"error: listen tcp 127.0.0.1:{self.port}: bind: address already in use")
 
     def begin(self) -> None:
@@ -42,22 +42,22 @@ class Proxy(Verb):
     def serve(self, asked: LocalRequest) -> None:
         """Send a request to the API server, or refuse it."""
         request = asked.request
-        if REJECTED.match(request.path):
+        if REJECTED_PATHS.match(request.path):
             asked.answer(HttpResponse(403, "Forbidden"))
             return
         try:
             raw = RawRequest(self, self.answered, asked)
             raw.send(request.method, request.path, request.content, request.media)
         except StatusError as error:
-            asked.answer(HttpResponse(error.code, indented(error.status())))
+            asked.answer(HttpResponse(error.code, format_json(error.status())))
 
     def answered(self, reply: Reply, body: Any, asked: LocalRequest) -> None:
         """Return the answer of the API server."""
         if isinstance(body, str):
             asked.answer(HttpResponse(reply.code, body))
         elif "response" in body and "kind" not in body:
-            asked.answer(reply_from(body["response"]))
+            asked.answer(parse_http_response(body["response"]))
         elif reply.ok or "metadata" in body:
-            asked.answer(HttpResponse(reply.code, indented(body)))
+            asked.answer(HttpResponse(reply.code, format_json(body)))
         else:  # not from a server
             asked.answer(HttpResponse(502))

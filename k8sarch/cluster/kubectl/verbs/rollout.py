@@ -137,20 +137,20 @@ class Rollout(Verb):
 
     def list_revisions(self, kind: type[Resource], document: Document) -> None:
         """Ask for the objects that hold the earlier templates."""
-        holder = ReplicaSet if kind is Deployment else BY_KIND["ControllerRevision"]
+        revision_kind = ReplicaSet if kind is Deployment else BY_KIND["ControllerRevision"]
         options = {"labelSelector": format_selector(selector_of(document))}
-        target = Reference(holder, "", document["metadata"]["namespace"])
-        self.request("list", target, self.revisions_listed, (kind, document), options=options)
+        target = Reference(revision_kind, "", document["metadata"]["namespace"])
+        self.request("list", target, self.on_revisions_reply, (kind, document), options=options)
 
-    def revisions_listed(self, reply: Reply, asked: tuple[type[Resource], Document]) -> None:
+    def on_revisions_reply(self, reply: Reply, asked: tuple[type[Resource], Document]) -> None:
         """Print the revisions, or go back to one."""
         kind, document = asked
         if reply.ok:
             revisions = {
-                number: each
-                for each in reply.body["items"]
-                if isinstance(number := number_of(each), int)
-                if (Resource(each).controller or {}).get("uid") == document["metadata"]["uid"]
+                number: item
+                for item in reply.body["items"]
+                if isinstance(number := revision_number(item), int)
+                if (Resource(item).controller or {}).get("uid") == document["metadata"]["uid"]
             }
             with self.printing():
                 (self.show_history if self.action == "history" else self.undo)(kind, document, revisions)
@@ -167,13 +167,14 @@ class Rollout(Verb):
             for number in [self.revision] if self.revision else sorted(revisions):
                 self.show(kind, revisions[number], "")
         elif self.revision:
-            found = template_of(revisions[self.revision])
+            pod_template = template_of(revisions[self.revision])
             if kind is Deployment and get(revisions[self.revision], CAUSE):
-                found = replaced(found, CAUSE, get(revisions[self.revision], CAUSE))
-            self.output(f"{name} with revision #{self.revision}\n{described(found)}\n")
+                pod_template = replaced(pod_template, CAUSE, get(revisions[self.revision], CAUSE))
+            self.output(f"{name} with revision #{self.revision}\n{describe_template(pod_template)}\n")
         elif revisions:
             rows = [
-                f"{number:<10}{get(each, CAUSE) or '<none>'}" for number, each in sorted(revisions.items())
+                f"{number:<10}{get(revision, CAUSE) or '<none>'}"
+                for number, revision in sorted(revisions.items())
             ]
             self.output("\n".join((f"{name} ", "REVISION  CHANGE-CAUSE", *rows, "")))
         else:
@@ -191,17 +192,19 @@ class Rollout(Verb):
         if wanted not in revisions:
             raise UsageError(f"error: unable to find specified revision {wanted} in history")
         source = revisions[wanted]
-        found = template_of(source)
+        pod_template = template_of(source)
         if self.dry_run == "client":
             self.show(
-                kind, document, f"{'' if kind is Deployment else 'will roll back to '}{described(found)}\n"
+                kind,
+                document,
+                f"{'' if kind is Deployment else 'will roll back to '}{describe_template(pod_template)}\n",
             )
         elif get(document, "spec.paused"):
             raise UsageError(
                 "error: you cannot rollback a paused deployment; resume it first with "
                 "'kubectl rollout resume' and try again"
             )
-        elif without(found, HASH) == document["spec"]["template"]:
+        elif without(pod_template, HASH) == document["spec"]["template"]:
             skipped = f"skipped rollback (current template already matches revision {self.revision})"
             self.show(kind, document, skipped)
         elif kind is Deployment:
@@ -210,7 +213,7 @@ class Rollout(Verb):
             self.change(kind, document, source.get("data") or {}, "rolled back")
 
 
-def number_of(revision: Document) -> int | str:
+def revision_number(revision: Document) -> int | str:
     """Return the number of a revision; a text if it has none."""
     return revision.get("revision") or int_or_string(
         get(revision, ("metadata", "annotations", REVISION), "0")
@@ -221,20 +224,20 @@ def template_of(revision: Document) -> Document:
     """Return the pod template in a revision. Raises UsageError."""
     if "spec" in revision:  # a ReplicaSet
         return revision["spec"]["template"]
-    found = get(revision, "data.spec.template")
-    if not isinstance(found, dict):
+    pod_template = get(revision, "data.spec.template")
+    if not isinstance(pod_template, dict):
         raise UsageError(f"error: unable to parse history {revision['metadata']['name']}")
-    return conformed("PodTemplate", {"template": without(found, ("$patch",))})[0]["template"]
+    return conformed("PodTemplate", {"template": without(pod_template, ("$patch",))})[0]["template"]
 
 
-def described(pod_template: Document) -> str:
+def describe_template(pod_template: Document) -> str:
     return "\n".join(template(prepared({"spec": {"template": pod_template}})))
 
 
 def rollback_patch(deployment: Document, replica_set: Document) -> list[Document]:
     """Return the JSON patch that gives a Deployment the template and the annotations of a ReplicaSet."""
-    own, earlier = (get(each, "metadata.annotations", {}) for each in (deployment, replica_set))
-    annotations = {key: value for key, value in own.items() if key in NOT_COPIED}
+    current, earlier = (get(document, "metadata.annotations", {}) for document in (deployment, replica_set))
+    annotations = {key: value for key, value in current.items() if key in NOT_COPIED}
     annotations |= {key: value for key, value in earlier.items() if key not in NOT_COPIED}
     return [
         {"op": "replace", "path": "/spec/template", "value": without(replica_set["spec"]["template"], HASH)},

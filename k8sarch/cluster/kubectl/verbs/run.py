@@ -16,9 +16,9 @@ from ...kernel.clock import ms
 from ..creating_verb import CREATE_FLAGS, OVERRIDE_FLAGS, CreatingVerb
 from ..generators import pairs
 from ..parser import UsageError
-from ..verb import REQUEST_TIMEOUT, TIMEOUT_MAX, Reference, how_to_enter, is_shell
+from ..verb import REQUEST_TIMEOUT, TIMEOUT_MAX, Reference, exec_hint, is_shell
 
-POLL = ms(500)
+POLL_PERIOD = ms(500)
 
 
 class Run(CreatingVerb):
@@ -70,7 +70,7 @@ class Run(CreatingVerb):
         metadata = {"name": self.name, "labels": self.labels}
         if annotations := pairs(self.arguments.values("annotations"), "annotation"):
             metadata["annotations"] = annotations
-        self.document = self.overridden(
+        self.document = self.apply_overrides(
             {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
         )
 
@@ -146,7 +146,7 @@ class Run(CreatingVerb):
             self.request_done()
         elif self.has_shell and get(reply.body, "status.phase") == "Running":
             shell = self.command[0] if self.command else "sh"
-            self.output(how_to_enter(self.name, self.namespace, self.name, shell))
+            self.output(exec_hint(self.name, self.namespace, self.name, shell))
             self.request_done()
         elif is_finished(reply.body):
             statuses = get(reply.body, "status.containerStatuses") or [{}]
@@ -154,7 +154,7 @@ class Run(CreatingVerb):
             self.has_failed = bool(self.exit_code)
             self.ask("get", "log", self.on_log_reply)
         elif self.terminal.world.now < self.deadline:
-            self.terminal.after(POLL, self.poll, None, self.because)
+            self.terminal.after(POLL_PERIOD, self.poll, None, self.because)
         else:
             self.print_error("error: timed out waiting for the condition")
             self.remove()

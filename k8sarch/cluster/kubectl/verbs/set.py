@@ -27,7 +27,7 @@ RESULT_MESSAGES = {
     "serviceaccount": "serviceaccount updated",
     "subject": "subjects updated",
 }
-FAILURES = {  # what precedes the refusal of a patch
+FAILURE_PREFIXES = {  # what precedes the refusal of a patch
     "image": "failed to patch image update to pod template: ",
     "env": "failed to patch env update to pod template: ",
     "resources": "failed to patch resources update to pod template ",
@@ -78,8 +78,8 @@ class Set(Verb):
             return
         if self.what in ("selector", "serviceaccount"):
             if not words:
-                one = "one selector" if self.what == "selector" else "serviceaccount"
-                raise UsageError(f"error: {one} is required")
+                argument = "one selector" if self.what == "selector" else "serviceaccount"
+                raise UsageError(f"error: {argument} is required")
             *words, self.value = words
             self.set_targets(words)
             return
@@ -136,90 +136,99 @@ class Set(Verb):
             self.update(document, kind, name)
 
     def report_write(self, reply: Reply, target: Reference) -> None:
-        if self.what in FAILURES:
-            self.print_failure(reply, FAILURES[self.what])
+        if self.what in FAILURE_PREFIXES:
+            self.print_failure(reply, FAILURE_PREFIXES[self.what])
         else:
             self.print_refusal(reply)
 
     def update(self, document: Document, kind: type[Resource], name: str) -> None:
         """Change an object. Like kubectl, print nothing if its containers stay the same."""
-        known, operation = "" if issubclass(kind, CustomResource) else kind.kind, RESULT_MESSAGES[self.what]
+        kind_name, operation = (
+            "" if issubclass(kind, CustomResource) else kind.kind,
+            RESULT_MESSAGES[self.what],
+        )
         if self.what == "selector":
-            if known != "Service":
+            if kind_name != "Service":
                 raise UsageError("error: setting a selector is only supported for Services")
             labels = dict(pair.partition("=")[::2] for pair in self.value.split(","))
             selector = dict.fromkeys(get(document, "spec.selector", {})) | labels
             self.change(kind, document, {"spec": {"selector": selector}}, operation)
             return
         if self.what == "subject":
-            if not known.endswith("RoleBinding"):
+            if not kind_name.endswith("RoleBinding"):
                 raise UsageError(
                     "error: setting subjects is only supported for RoleBinding/ClusterRoleBinding"
                 )
-            present = document.get("subjects") or []
-            if added := missing_from(self.subjects, present):
-                self.change(kind, document, {"subjects": present + added}, operation)
+            existing = document.get("subjects") or []
+            if added := missing_from(self.subjects, existing):
+                self.change(kind, document, {"subjects": existing + added}, operation)
             return
-        if known not in POD_SPECS:
+        if kind_name not in POD_SPECS:
             raise UsageError(
                 f"error: {kind.plural}/{name} the object is not a pod or does not have a pod template: "
                 f"*{kind.api_version.rpartition('/')[2]}.{kind.kind}"
             )
-        path = POD_SPECS[known]
+        path = POD_SPECS[kind_name]
         if self.what == "serviceaccount":
             self.change(kind, document, replaced({}, path, {"serviceAccountName": self.value}), operation)
             return
         pod = get(document, path, {})
         fields = ("containers", "initContainers") if self.what == "image" else ("containers",)
-        containers = [each for field in fields for each in pod.get(field) or ()]
+        containers = [container for field in fields for container in pod.get(field) or ()]
         if self.arguments.has("list"):
             self.show_variables(kind, name, containers)
             return
-        wanted = len(self.changes) + len(self.taken) + sum(map(len, self.amounts.values()))
+        change_count = len(self.changes) + len(self.taken) + sum(map(len, self.amounts.values()))
         prefix = self.arguments.flags.get("prefix", "")
-        work = (1 + len(containers)) * wanted * (3 + len(prefix) // 100)
+        work = (1 + len(containers)) * change_count * (3 + len(prefix) // 100)
         self.work += work
         if self.work > WORK_MAX:
             raise TooExpensive
         charge(work)
-        change = {"image": self.with_image, "env": self.with_variables, "resources": self.with_amounts}
-        named = self.arguments.flags.get("containers", "*")[:NAME_MAX]
+        patch_builders = {
+            "image": self.build_image_patch,
+            "env": self.build_env_patch,
+            "resources": self.build_resources_patch,
+        }
+        name_pattern = self.arguments.flags.get("containers", "*")[:NAME_MAX]
         if self.what == "image":
             self.report_unknown(containers)
-        elif self.what == "resources" and not any(fnmatchcase(each["name"], named) for each in containers):
-            raise UsageError(f"error: unable to find container named {named}")
+        elif self.what == "resources" and not any(
+            fnmatchcase(container["name"], name_pattern) for container in containers
+        ):
+            raise UsageError(f"error: unable to find container named {name_pattern}")
         changes: Document = {}
         for field in fields:
             changed = [
                 patch
-                for each in pod.get(field) or ()
-                if self.what == "image" or fnmatchcase(each["name"], named)
-                if (patch := change[self.what](each))
+                for container in pod.get(field) or ()
+                if self.what == "image" or fnmatchcase(container["name"], name_pattern)
+                if (patch := patch_builders[self.what](container))
             ]
             if changed:
-                order = [{"name": each["name"]} for each in pod[field]]
+                order = [{"name": container["name"]} for container in pod[field]]
                 changes |= {f"$setElementOrder/{field}": order, field: changed}
         if changes:
             self.change(kind, document, replaced({}, path, changes), operation)
 
     def report_unknown(self, containers: list[Document]) -> None:
         """Print an error for each container that the line names, and the object lacks."""
-        names = [each["name"] for each in containers]
+        names = [container["name"] for container in containers]
         unknown = [name for change in self.changes if (name := change.partition("=")[0]) not in (*names, "*")]
         for name in unknown:
             self.print_error(f'error: unable to find container named "{name}"')
 
-    def with_image(self, container: Document) -> Document | None:
+    def build_image_patch(self, container: Document) -> Document | None:
         """The patch that gives a container its new image."""
         images = dict(change.split("=", 1) for change in self.changes)
-        wanted = images.get(container["name"], images.get("*"))
-        if wanted is None or wanted == container.get("image"):
+        image = images.get(container["name"], images.get("*"))
+        if image is None or image == container.get("image"):
             return None
-        return {"name": container["name"], "image": wanted}
+        return {"name": container["name"], "image": image}
 
-    def with_variables(self, container: Document) -> Document | None:
+    def build_env_patch(self, container: Document) -> Document | None:
         """The patch that sets and removes variables of a container."""
-        known = {each["name"]: each for each in container.get("env") or ()}
+        existing = {variable["name"]: variable for variable in container.get("env") or ()}
         prefix = self.arguments.flags.get("prefix", "")
         wanted = [
             {"name": name, "value": value}
@@ -227,43 +236,43 @@ class Set(Verb):
             if equals
         ]
         entries: list[Document] = []
-        for each in (*wanted, *self.taken):
-            each = {**each, "name": prefix + each["name"]}
-            old = known.get(each["name"], {})
-            if old and old != each and self.arguments.flags.get("overwrite") == "false":
+        for variable in (*wanted, *self.taken):
+            variable = {**variable, "name": prefix + variable["name"]}
+            old = existing.get(variable["name"], {})
+            if old and old != variable and self.arguments.flags.get("overwrite") == "false":
                 raise UsageError(
-                    f"error: '{each['name']}' already has a value ({old.get('value', '')}), and "
+                    f"error: '{variable['name']}' already has a value ({old.get('value', '')}), and "
                     "--overwrite is false"
                 )
-            if old != each:
-                entries.append({**dict.fromkeys(old.keys() - each.keys()), **each})
+            if old != variable:
+                entries.append({**dict.fromkeys(old.keys() - variable.keys()), **variable})
         for change in self.changes:
             name = change.removesuffix("-")
-            if "=" not in change and name in known:
+            if "=" not in change and name in existing:
                 entries.append({"name": name, "$patch": "delete"})
-        names = {**known, **{each["name"]: each for each in entries}}
-        order = [{"name": name} for name, each in names.items() if "$patch" not in each]
+        names = {**existing, **{entry["name"]: entry for entry in entries}}
+        order = [{"name": name} for name, entry in names.items() if "$patch" not in entry]
         return {"name": container["name"], "$setElementOrder/env": order, "env": entries} if entries else None
 
-    def with_amounts(self, container: Document) -> Document | None:
+    def build_resources_patch(self, container: Document) -> Document | None:
         """The patch that sets the limits and requests of a container."""
-        present = container.get("resources") or {}
+        current = container.get("resources") or {}
         if all(
-            (present.get(flag) or {}) | wanted == present.get(flag) for flag, wanted in self.amounts.items()
+            (current.get(flag) or {}) | wanted == current.get(flag) for flag, wanted in self.amounts.items()
         ):
             return None
         return {"name": container["name"], "resources": self.amounts}
 
     def show_variables(self, kind: type[Resource], name: str, containers: list[Document]) -> None:
         """Print the environment of the containers."""
-        for each in containers:
+        for container in containers:
             rows = [
-                f"# {one['name']} from {reference_text(one['valueFrom'])}"
-                if one.get("valueFrom")
-                else f"{one['name']}={one.get('value', '')}"
-                for one in each.get("env") or ()
+                f"# {variable['name']} from {reference_text(variable['valueFrom'])}"
+                if variable.get("valueFrom")
+                else f"{variable['name']}={variable.get('value', '')}"
+                for variable in container.get("env") or ()
             ]
-            self.output("\n".join((f"# {kind.kind} {name}, container {each['name']}", *rows)))
+            self.output("\n".join((f"# {kind.kind} {name}, container {container['name']}", *rows)))
 
 
 def reference_text(source: Document) -> str:

@@ -98,21 +98,23 @@ class Wait(Verb):
             return document is not None
         if self.what == "jsonpath":
             with self.printing():
-                found = jsonpath.rendered(self.template, document)
-                return found == self.value if self.value else bool(found)
+                text = jsonpath.render_template(self.template, document)
+                return text == self.value if self.value else bool(text)
             return True  # it is too expensive, and the command has failed
         conditions = get(document, "status.conditions")
         return isinstance(conditions, list) and any(  # a custom resource can have anything there
-            isinstance(each, dict)
-            and str(each.get("type", "")).lower() == self.name
-            and str(each.get("status", "")).lower() == self.value
-            and is_current(each, document)
-            for each in conditions
+            isinstance(condition, dict)
+            and str(condition.get("type", "")).lower() == self.name
+            and str(condition.get("status", "")).lower() == self.value
+            and is_current(condition, document)
+            for condition in conditions
         )
 
 
 def is_current(condition: Document, document: Document) -> bool:
     """Whether a condition is about the present generation of its object, as far as one can tell."""
-    seen = condition.get("observedGeneration", get(document, "status.observedGeneration"))
+    observed = condition.get("observedGeneration", get(document, "status.observedGeneration"))
     # A static pod reports 0, which upstream leaves out of the JSON.
-    return not seen or not isinstance(seen, int) or seen >= get(document, "metadata.generation", 0)
+    return (
+        not observed or not isinstance(observed, int) or observed >= get(document, "metadata.generation", 0)
+    )

@@ -5,7 +5,7 @@ from itertools import pairwise
 from ...cni.address_plan import DNS_SERVER
 from ...cni.names import LOOKUP_TIMEOUT
 from ...kernel.clock import seconds
-from ...shell.call import Call, NotSimulated, Outcome, Pause, count_of
+from ...shell.call import Call, NotSimulated, Outcome, Pause, parse_count
 from ...shell.dialects import BUSYBOX, BUSYBOX_USAGE, GETOPT, LETTERS_ONLY, Dialect
 from ...shell.options import Programs
 from .container import get_container
@@ -48,23 +48,23 @@ def look_up(call: Call) -> Outcome:
         return print_service_records(call)
     words = call.operands
     name = words[0] if words else "localhost"
-    full, addresses = get_container(call).look_up(name)
+    full_name, addresses = get_container(call).look_up(name)
     if get_container(call).has_old_nslookup:
         call.print(
             f"Server:    {DNS_SERVER}\nAddress 1: {DNS_SERVER} kube-dns.kube-system.svc.cluster.local\n\n"
         )
         if not addresses:
             return call.print_error(f"can't resolve '{name}'")
-        rows = [f"Address {place}: {address} {full}\n" for place, address in enumerate(addresses, 1)]
+        rows = [f"Address {number}: {address} {full_name}\n" for number, address in enumerate(addresses, 1)]
         call.print(f"Name:      {name}\n" + "".join(rows))
         return 0
     call.print(f"Server:\t\t{DNS_SERVER}\nAddress:\t{DNS_SERVER}:53\n\n")
     aliases = get_container(call).aliases(name)
-    call.print("".join(f"{one}\tcanonical name = {other}\n" for one, other in pairwise(aliases)))
+    call.print("".join(f"{alias}\tcanonical name = {target}\n" for alias, target in pairwise(aliases)))
     if not addresses and not aliases:
         call.print(f"** server can't find {name}: NXDOMAIN\n\n")
         return 1
-    call.print("".join(f"Name:\t{full}\nAddress: {address}\n" for address in addresses) + "\n")
+    call.print("".join(f"Name:\t{full_name}\nAddress: {address}\n" for address in addresses) + "\n")
     return 0
 
 
@@ -77,16 +77,16 @@ def asks_for_services(call: Call) -> bool:
 def print_service_records(call: Call) -> Outcome:
     """nslookup, dig and host, for the record type SRV"""
     names = [word for word in call.operands if not word.startswith(("+", "@")) and word.lower() != "srv"]
-    full, records = get_container(call).service_records(names[0] if names else "")
+    full_name, records = get_container(call).service_records(names[0] if names else "")
     if call.name == "dig":
-        head = "" if "+short" in call.arguments else f"{full}.\t30\tIN\tSRV\t"
+        head = "" if "+short" in call.arguments else f"{full_name}.\t30\tIN\tSRV\t"
         call.print("".join(f"{head}{record}\n" for record in records))
         return 0
     if not records:
-        call.print(f"** server can't find {full}: NXDOMAIN\n")
+        call.print(f"** server can't find {full_name}: NXDOMAIN\n")
         return 1
-    words = " has SRV record " if call.name == "host" else "\tservice = "
-    call.print("".join(f"{full}{words}{record}\n" for record in records))
+    separator = " has SRV record " if call.name == "host" else "\tservice = "
+    call.print("".join(f"{full_name}{separator}{record}\n" for record in records))
     return 0
 
 
@@ -106,18 +106,18 @@ def dig(call: Call) -> Outcome:
         return print_service_records(call)
     words = [word for word in call.operands if not word.startswith(("+", "@")) and word not in ("hosts", "A")]
     name = words[0] if words else ""
-    full, addresses = get_container(call).look_up(name)
+    full_name, addresses = get_container(call).look_up(name)
     if call.name == "getent":
-        call.print("".join(f"{address:15} {full}\n" for address in addresses[:1]))
+        call.print("".join(f"{address:15} {full_name}\n" for address in addresses[:1]))
         return 0 if addresses else 2
     if call.name == "host":
         missing = f"Host {name} not found: 3(NXDOMAIN)\n"
-        call.print("".join(f"{full} has address {address}\n" for address in addresses) or missing)
+        call.print("".join(f"{full_name} has address {address}\n" for address in addresses) or missing)
         return int(not addresses)
     if "+short" in call.arguments:
         call.print("".join(f"{address}\n" for address in addresses))
         return 0
-    rows = "".join(f"{full}.\t30\tIN\tA\t{address}\n" for address in addresses)
+    rows = "".join(f"{full_name}.\t30\tIN\tA\t{address}\n" for address in addresses)
     status = "NOERROR" if addresses else "NXDOMAIN"
     call.print(
         f";; ->>HEADER<<- opcode: QUERY, status: {status}\n\n;; ANSWER SECTION:\n{rows}\n"
@@ -140,15 +140,15 @@ def ping(call: Call) -> Outcome:
     _, addresses = get_container(call).look_up(name)
     if not addresses:
         return call.print_error(f"bad address '{name}'")
-    most = count_of(options.get("c", ""), 0)
+    limit = parse_count(options.get("c", ""), 0)
     sent, received = call.memory or (0, 0)
     if sent == 0:
         call.print(f"PING {name} ({addresses[0]}): 56 data bytes\n")
-    if not most or sent < most:
-        is_there = get_container(call).reaches(addresses[0])
-        if is_there:
+    if not limit or sent < limit:
+        is_reachable = get_container(call).reaches(addresses[0])
+        if is_reachable:
             call.print(f"64 bytes from {addresses[0]}: seq={sent} ttl=62 time=0.312 ms\n")
-        return Pause(seconds(1), (sent + 1, received + is_there))
+        return Pause(seconds(1), (sent + 1, received + is_reachable))
     loss = 100 * (sent - received) // sent
     call.print(
         f"\n--- {name} ping statistics ---\n"

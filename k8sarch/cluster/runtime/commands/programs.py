@@ -6,7 +6,7 @@ from decimal import Decimal
 from ...etcdctl.command_line import version_of
 from ...kernel.clock import seconds
 from ...kernel.cost import charge
-from ...shell.call import MARK, Call, Outcome, Pause, count_of
+from ...shell.call import MARK, Call, Outcome, Pause, parse_count
 from ...shell.commands.control import succeed
 from ...shell.commands.network import serve_on
 from ...shell.commands.system import name_of
@@ -27,10 +27,10 @@ MISSING_SCRIPT = {  # interpreter → its error and exit code
     "php": ("Could not open input file: {}", 1),
     "ruby": ("ruby: No such file or directory -- {} (LoadError)", 1),
 }
-PRINTED = re.compile(r"console\.log\(([\"'`])(.*?)\1\)")
-STAYS = re.compile(r"setInterval|listen\(")  # what keeps a script of Node.js running
+CONSOLE_LOG = re.compile(r"console\.log\(([\"'`])(.*?)\1\)")
+KEEPS_RUNNING = re.compile(r"setInterval|listen\(")  # what keeps a script of Node.js running
 PI_DIGITS_MAX = 5_000
-CACHE_GROWTH = 10  # MiB in a second
+CACHE_MIB_PER_SECOND = 10  # MiB in a second
 APT = Dialect(
     unknown="E: Command line option {word} is not understood in combination with the other options",
     unknown_letter="E: Command line option '{name}' [from {word}] is not understood in combination with the "
@@ -133,7 +133,7 @@ def ask_postgres(call: Call) -> Outcome:
     if not get_container(call).image.is_known:
         return serve(call)
     options = call.options
-    host, port = options.get("host", ""), count_of(options.get("port", ""), 5432)
+    host, port = options.get("host", ""), parse_count(options.get("port", ""), 5432)
     is_up = not isinstance(get_container(call).server_at(host, port), str)
     call.print(
         f"{host or '/var/run/postgresql'}:{port} - {'accepting connections' if is_up else 'no response'}\n"
@@ -190,10 +190,10 @@ def run_interpreter(call: Call) -> Outcome:
         script = " ".join(call.arguments[1:])
         if call.memory is None:
             charge(script.count("console.log(") * len(script) // 40)
-            call.print("".join(f"{match[1]}\n" for match in PRINTED.findall(script)))
-            if PRINTED.sub("", script).strip("; \n"):
+            call.print("".join(f"{match[1]}\n" for match in CONSOLE_LOG.findall(script)))
+            if CONSOLE_LOG.sub("", script).strip("; \n"):
                 call.print_error(f"{MARK} Of a script, only console.log of a constant text is simulated.")
-        return serve_on(call, 0) if STAYS.search(script) else 0
+        return serve_on(call, 0) if KEEPS_RUNNING.search(script) else 0
     return serve(call) if call.arguments else 0
 
 
@@ -238,14 +238,14 @@ def hello(call: Call) -> int:
 def cache(call: Call) -> Outcome:
     """cache, the program of the image of this name. `call.memory`: the MiB that it uses"""
     used = call.memory or 0
-    limit = count_of(call.task.environment().get("CACHE_SIZE", ""), 0)
+    limit = parse_count(call.task.environment().get("CACHE_SIZE", ""), 0)
     call.task.ports = get_container(call).image.ports
-    call.print(f"GET /products/{used // CACHE_GROWTH + 1} 200\n")
-    if limit and used + CACHE_GROWTH > limit:
+    call.print(f"GET /products/{used // CACHE_MIB_PER_SECOND + 1} 200\n")
+    if limit and used + CACHE_MIB_PER_SECOND > limit:
         call.print(f"{used} MiB are full, forgetting old pages from now on\n")
         return Pause(None, used)
-    call.host.allocate(CACHE_GROWTH * MEBIBYTE, 0)
-    return Pause(seconds(1), used + CACHE_GROWTH)
+    call.host.allocate(CACHE_MIB_PER_SECOND * MEBIBYTE, 0)
+    return Pause(seconds(1), used + CACHE_MIB_PER_SECOND)
 
 
 @PROGRAMS.register(
@@ -272,12 +272,16 @@ def list_processes(call: Call) -> int:
         words = task.command.arguments if task.command is not None and task.number != call.task.number else []
         words = words if words and task.is_replaced else [task.name, *task.arguments[:100]]
         charge(3 + len(words) // 4)
-        shown = " ".join(word[:200] for word in words[:100])[:200]
-        shown = " ".join([call.name, *call.arguments]) if task.number == call.task.number else shown
+        command_line = " ".join(word[:200] for word in words[:100])[:200]
+        command_line = (
+            " ".join([call.name, *call.arguments]) if task.number == call.task.number else command_line
+        )
         if is_short:
-            rows.append(f"{task.number:5} {name_of(call.host.user.id):8}  0:00 {shown}")
+            rows.append(f"{task.number:5} {name_of(call.host.user.id):8}  0:00 {command_line}")
         else:
-            rows.append(f"{task.number:7} ?        00:00:00 {shown.split()[0] if shown.strip() else '-'}")
+            rows.append(
+                f"{task.number:7} ?        00:00:00 {command_line.split()[0] if command_line.strip() else '-'}"
+            )
     call.print("".join(f"{row}\n" for row in rows))
     return 0
 
@@ -299,7 +303,10 @@ def allocate(call: Call) -> Outcome:
     units = {"": 1, "B": 1, "K": 2**10, "M": 2**20, "G": 2**30}
     amount = re.match(r"(\d{1,9})([KMGB]?)", options.get("vm-bytes", "").upper())
     size = int(amount[1]) * units[amount[2]] if amount else 0
-    workers, cpus = min(count_of(options.get("m", ""), 1), 999), min(count_of(options.get("c", ""), 0), 999)
+    workers, cpus = (
+        min(parse_count(options.get("m", ""), 1), 999),
+        min(parse_count(options.get("c", ""), 0), 999),
+    )
     if get_container(call).image.name == "polinux/stress":
         call.print("stress: info: [1] dispatching hogs: 0 cpu, 0 io, 1 vm, 0 hdd\n")
     call.host.allocate(size * workers, 1_000 * cpus)

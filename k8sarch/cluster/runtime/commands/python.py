@@ -40,7 +40,7 @@ class Unknown(Exception):
     """The script uses a feature that is not simulated."""
 
 
-class Ended(Exception):
+class ScriptExit(Exception):
     """Ends the script with this exit status."""
 
     def __init__(self, status: int) -> None:
@@ -144,7 +144,7 @@ class Interpreter:
             case ast.Assign([ast.Name(name)], value):
                 self.assign(name, self.value(value))
             case ast.AugAssign(ast.Name(name), operator, value):
-                self.assign(name, combined(operator, self.names.get(name, 0), self.value(value)))
+                self.assign(name, apply_operator(operator, self.names.get(name, 0), self.value(value)))
             case ast.If(test, body, otherwise):
                 blocks.append(Block(body if self.value(test) else otherwise))
             case ast.While(_, body):
@@ -171,11 +171,11 @@ class Interpreter:
         charge(NODE_COST)
         match node:
             case ast.Constant(value) if isinstance(value, str | int | float | None):
-                return bounded(value)
+                return limit_size(value)
             case ast.Name(name) if name in self.names:
                 return self.names[name]
             case ast.BinOp(left, operator, right):
-                return combined(operator, self.value(left), self.value(right))
+                return apply_operator(operator, self.value(left), self.value(right))
             case ast.UnaryOp(ast.Not(), operand):
                 return not self.value(operand)
             case ast.UnaryOp(ast.USub(), operand):
@@ -224,7 +224,7 @@ class Interpreter:
             case "exit" | "sys.exit" | "quit" | "os._exit":
                 if isinstance(first, str):
                     self.print(first + "\n")
-                raise Ended(1 if isinstance(first, str) else int(first or 0) & 255)
+                raise ScriptExit(1 if isinstance(first, str) else int(first or 0) & 255)
             case "time.sleep":
                 self.pause += int(min(max(float(first or 0), 0), 10**9) * 1_000_000)
                 return None
@@ -241,13 +241,13 @@ class Interpreter:
             case "str" if len(values) == 1:
                 return text_of(first)
             case "int" | "str" | "float" | "len" | "bool" | "abs":
-                return bounded(getattr(builtins, name)(*values))
+                return limit_size(getattr(builtins, name)(*values))
             case "sum" | "min" | "max" | "list":
                 count = len(first) if isinstance(first, str | list | range) else 0
                 charge(count // (2 if name == "list" else 15))
                 if name == "sum" and isinstance(values[-1], list) and len(values) > 1:
                     charge(count * size_of(values) // 1_000)  # each addition copies the list
-                return bounded(getattr(builtins, name)(*values))
+                return limit_size(getattr(builtins, name)(*values))
             case "sys.stdout.flush" | "random.seed":
                 return None
         if isinstance(function, ast.Attribute) and function.attr in (
@@ -260,7 +260,7 @@ class Interpreter:
             target = self.value(function.value)
             if isinstance(target, str):
                 charge(len(target) * (100 + len(first if isinstance(first, str) else "")) // 2_000)
-                return bounded(getattr(target, function.attr)(*values))
+                return limit_size(getattr(target, function.attr)(*values))
         raise Unknown
 
 
@@ -294,7 +294,7 @@ def text_of(value: Any) -> str:
     return str(value)[:TEXT_MAX]
 
 
-def combined(operator: ast.operator, left: Any, right: Any) -> Any:
+def apply_operator(operator: ast.operator, left: Any, right: Any) -> Any:
     """Return the result of a binary operator, within bounds."""
     if isinstance(operator, ast.Mod) and isinstance(left, str):
         charge(left.count("%") + len(left) // 100)
@@ -312,7 +312,7 @@ def combined(operator: ast.operator, left: Any, right: Any) -> Any:
     if isinstance(operator, ast.Pow):
         if abs(right) > 64:
             raise Unknown
-        return bounded(left**right)
+        return limit_size(left**right)
     operations = {
         ast.Add: lambda: left + right,
         ast.Sub: lambda: left - right,
@@ -323,10 +323,10 @@ def combined(operator: ast.operator, left: Any, right: Any) -> Any:
     }
     if type(operator) not in operations:
         raise Unknown
-    return bounded(operations[type(operator)]())
+    return limit_size(operations[type(operator)]())
 
 
-def bounded(value: Any) -> Any:
+def limit_size(value: Any) -> Any:
     """Return a value, or the beginning of a long text. Raises Unknown if it is a number that is too large."""
     if isinstance(value, complex) or (isinstance(value, int) and abs(value) > NUMBER_MAX):
         raise Unknown
@@ -395,7 +395,7 @@ def evaluate(call: Call, text: str = "", arguments: list[str] | None = None) -> 
         if call.task.progress is None:
             call.task.progress = Script(text, arguments or [])
         return Interpreter(call, call.task.progress).run()
-    except Ended as ended:
+    except ScriptExit as ended:
         return ended.status
     except (SyntaxError, TypeError, ValueError, LookupError, ArithmeticError) as error:
         message = f"{type(error).__name__}: {error}".encode(errors="replace").decode()

@@ -16,15 +16,15 @@ import orjson
 from ...kernel.clock import Instant, seconds
 from ...kernel.cost import charge, charge_bytes
 from ...kernel.files import FileFault, Files
-from ...shell.call import Call, count_of
-from ...shell.commands.lines import joined, lines_of
+from ...shell.call import Call, parse_count
+from ...shell.commands.lines import joined, split_lines
 from ...shell.dialects import Dialect
 from ...shell.options import Programs
 from ...shell.patterns import matches
 from ..container_config import ContainerConfig
 from .container import get_container
 
-DATA = "/data/dump.rdb"
+SNAPSHOT_PATH = "/data/dump.rdb"
 EXPIRES = "\0expires"  # the key of the snapshot file that lists when the others expire
 PORT = 6379
 KEYS_MAX = 10_000
@@ -40,9 +40,9 @@ SETTINGS = {
     "requirepass": "",
 }
 WRONG_TYPE = "WRONGTYPE Operation against a key holding the wrong kind of value\n"
-FOR_LISTS = ("LPUSH", "RPUSH", "LRANGE", "LLEN")
-FOR_STRINGS = ("GET", "INCR", "DECR", "INCRBY", "APPEND")
-ARGUMENTS = {  # command → minimum number of arguments
+LIST_COMMANDS = ("LPUSH", "RPUSH", "LRANGE", "LLEN")
+STRING_COMMANDS = ("GET", "INCR", "DECR", "INCRBY", "APPEND")
+ARGUMENTS_MIN = {  # command → minimum number of arguments
     "GET": 1, "SET": 2, "DEL": 1, "EXISTS": 1, "INCR": 1, "DECR": 1, "INCRBY": 2, "APPEND": 2, "KEYS": 1,
     "LPUSH": 2, "RPUSH": 2, "LRANGE": 3, "LLEN": 1, "CONFIG": 2, "TYPE": 1,
 }  # fmt: skip
@@ -68,11 +68,11 @@ def redis_client(call: Call) -> int:
     """redis-cli"""
     options, words = call.options, call.operands
     host, port = options.get("h") or "127.0.0.1", options.get("p") or str(PORT)
-    server = get_container(call).server_at(host, count_of(port, 0))
+    server = get_container(call).server_at(host, parse_count(port, 0))
     if isinstance(server, str):
         call.tasks.write(call.task, 2, f"Could not connect to Redis at {host}:{port}: {server}\n")
         return 1
-    commands = [words] if words else [line.split() for line in lines_of(call.read()) if line.strip()]
+    commands = [words] if words else [line.split() for line in split_lines(call.read()) if line.strip()]
     files = server[0]
     before = load_data(files)
     data = dict(before)
@@ -116,11 +116,11 @@ class Lifetimes:
                 self.ends.pop(key, None)
             case ["SET", value, "EX" | "ex", time] | ["SETEX", time, value]:
                 self.data[key] = value
-                self.expire(key, self.now + seconds(count_of(time, 0)))
+                self.expire(key, self.now + seconds(parse_count(time, 0)))
                 return "OK"
             case ["EXPIRE", time]:
                 exists = key in self.data
-                self.expire(key, self.now + seconds(count_of(time, 0)))
+                self.expire(key, self.now + seconds(parse_count(time, 0)))
                 return str(int(exists))
             case ["PERSIST"]:
                 return str(int(self.ends.pop(key, None) is not None))
@@ -138,7 +138,7 @@ class Lifetimes:
 
 def load_data(files: Files) -> dict[str, Any]:
     """Return the strings and lists in the snapshot file by key. A damaged file has none."""
-    text = files.content(DATA) or "{}"
+    text = files.content(SNAPSHOT_PATH) or "{}"
     charge(len(text) // 15)
     try:
         data = orjson.loads(text)
@@ -153,8 +153,8 @@ def save(files: Files, data: dict[str, Any]) -> None:
     """Write the snapshot file. Raises FileFault."""
     if len(data) > KEYS_MAX:
         raise FileFault("too many keys")
-    files.make_directory(posixpath.dirname(DATA), True)
-    files.write(DATA, orjson.dumps(data).decode())
+    files.make_directory(posixpath.dirname(SNAPSHOT_PATH), True)
+    files.write(SNAPSHOT_PATH, orjson.dumps(data).decode())
 
 
 def execute(server: tuple[Files, ContainerConfig], data: dict[str, Any], words: list[str]) -> str:
@@ -162,7 +162,7 @@ def execute(server: tuple[Files, ContainerConfig], data: dict[str, Any], words: 
     charge(5 + len(words))
     files, config = server
     name, arguments = words[0].upper(), words[1:]
-    if len(arguments) < ARGUMENTS.get(name, 0):
+    if len(arguments) < ARGUMENTS_MIN.get(name, 0):
         return f"ERR wrong number of arguments for '{name.lower()}' command\n"
     if name == "PING":
         return arguments[0] if arguments else "PONG"
@@ -181,9 +181,9 @@ def apply_command(data: dict[str, Any], name: str, arguments: list[str]) -> str:
     key = arguments[0] if arguments else ""
     value = data.get(key)
     charge(len(value or "") // 40)
-    if value is not None and name in (FOR_STRINGS if isinstance(value, list) else FOR_LISTS):
+    if value is not None and name in (STRING_COMMANDS if isinstance(value, list) else LIST_COMMANDS):
         return WRONG_TYPE
-    if name in FOR_LISTS:
+    if name in LIST_COMMANDS:
         items = value or []
         if name in ("LPUSH", "RPUSH"):
             items = [*arguments[:0:-1], *items] if name == "LPUSH" else [*items, *arguments[1:]]
@@ -193,10 +193,10 @@ def apply_command(data: dict[str, Any], name: str, arguments: list[str]) -> str:
         first, last = (int(word) if re.fullmatch(r"-?\d{1,9}", word) else 0 for word in arguments[1:3])
         return "\n".join(items[slice(*slice_bounds(first, last, len(items)))])
     if name in ("INCR", "DECR", "INCRBY"):
-        by = arguments[1] if name == "INCRBY" else "1" if name == "INCR" else "-1"
-        if not all(re.fullmatch(r"-?\d{1,18}", word) for word in (value or "0", by)):
+        increment = arguments[1] if name == "INCRBY" else "1" if name == "INCR" else "-1"
+        if not all(re.fullmatch(r"-?\d{1,18}", word) for word in (value or "0", increment)):
             return "ERR value is not an integer or out of range\n"
-        data[key] = str(int(value or 0) + int(by))
+        data[key] = str(int(value or 0) + int(increment))
         return data[key]
     match name:
         case "SET" if len(arguments) > 2:
@@ -250,7 +250,7 @@ def read_settings(files: Files, config: ContainerConfig) -> dict[str, str]:
         files.read(path) if files.is_file(path) else "",
     )
     charge(len(text) // 20 + 3 * text.count("\n"))
-    lines = [line.partition(" ")[::2] for line in lines_of(text) if line[:1] not in ("", "#")]
+    lines = [line.partition(" ")[::2] for line in split_lines(text) if line[:1] not in ("", "#")]
     lines += [(word[2:], value) for word, value in pairwise(words) if word[:2] == "--"]
     return {name.lower(): normalize_setting(value.strip()) for name, value in lines}
 

@@ -1,7 +1,7 @@
 """The server of an image, and the stand-in for any program that is not simulated."""
 
 from ...kernel.binary import StartError
-from ...shell.call import MARK, Call, NotSimulated, Outcome, Pause, count_of
+from ...shell.call import MARK, Call, NotSimulated, Outcome, Pause, parse_count
 from ...shell.commands.network import serve_on
 from ...shell.dialects import BUSYBOX
 from ...shell.options import Programs, Syntax
@@ -82,7 +82,7 @@ def web_server(call: Call) -> Outcome:
     call.task.variables["WEB_ROOT"] = call.path(options.get("h", "."))
     if "f" not in options:
         return in_background(call, "-f")
-    return serve_on(call, count_of(port, 80))
+    return serve_on(call, parse_count(port, 80))
 
 
 def in_background(call: Call, *arguments: str) -> list[str]:

@@ -42,14 +42,14 @@ def mysql(call: Call) -> int:
     if isinstance(server, str):
         problem = f"ERROR 2003 (HY000): Can't connect to MySQL server on '{host}:{port or 3306}' ({server})"
         return refuse(call, problem, 1)
-    env, given = (
+    env, password = (
         dict(server[1].env),
         options.get("password") or call.task.environment().get("MYSQL_PWD") or "",
     )
     names = ("MYSQL_ROOT_PASSWORD", "MARIADB_ROOT_PASSWORD") if user == "root" else ("MYSQL_PASSWORD",)
-    known = next((env[name] for name in names if name in env), "")
-    if given != known:
-        word = "YES" if given else "NO"
+    expected_password = next((env[name] for name in names if name in env), "")
+    if password != expected_password:
+        word = "YES" if password else "NO"
         return refuse(
             call,
             f"ERROR 1045 (28000): Access denied for user '{user}'@'{call.host.ip}' (using password: {word})",
@@ -57,8 +57,8 @@ def mysql(call: Call) -> int:
         )
     for query in read_queries(call, options.get("execute")):
         if query.lower() == "show databases":
-            own = [env[name] for name in ("MYSQL_DATABASE", "MARIADB_DATABASE") if name in env]
-            databases = ("information_schema", "mysql", "performance_schema", "sys", *own)
+            configured = [env[name] for name in ("MYSQL_DATABASE", "MARIADB_DATABASE") if name in env]
+            databases = ("information_schema", "mysql", "performance_schema", "sys", *configured)
             call.print("".join(f"{name}\n" for name in ("Database", *sorted(databases))))
         elif constant := CONSTANT.match(query):
             text = constant[1].strip("'")
@@ -87,9 +87,9 @@ def psql(call: Call) -> int:
     if isinstance(server, str):
         where = f'server at "{host or "localhost"}", port {port or 5432}'
         return refuse(call, f"psql: error: connection to {where} failed: {server}", 2)
-    known = dict(server[1].env).get("POSTGRES_PASSWORD", "")
+    expected_password = dict(server[1].env).get("POSTGRES_PASSWORD", "")
     is_trusted = host in ("", "localhost") or host.startswith("127.")
-    if not is_trusted and call.task.environment().get("PGPASSWORD", "") != known:
+    if not is_trusted and call.task.environment().get("PGPASSWORD", "") != expected_password:
         user = options.get("username") or "root"
         return refuse(call, f'psql: error: FATAL:  password authentication failed for user "{user}"', 2)
     for query in read_queries(call, options.get("command")):

@@ -15,7 +15,7 @@ from ..image import Image
 
 WORK_TIME = seconds(2)  # of a container that runs to completion
 # official images that start a shell, which ends at once without a terminal
-SYSTEMS = ("almalinux", "amazonlinux", "archlinux", "eclipse-temurin", "oraclelinux", "photon", "rust")
+SHELL_IMAGES = ("almalinux", "amazonlinux", "archlinux", "eclipse-temurin", "oraclelinux", "photon", "rust")
 
 
 def unknown_image(name: str, runs_to_completion: bool) -> Image:
@@ -27,7 +27,7 @@ def unknown_image(name: str, runs_to_completion: bool) -> Image:
         exits=WORK_TIME if runs_to_completion else None,
         program=name.rpartition("/")[2],
         prints=(f"{MARK} {assumption(name, runs_to_completion)}",),
-        command=("sh",) if name in SYSTEMS else (),
+        command=("sh",) if name in SHELL_IMAGES else (),
         tools="busybox bash curl",
         is_known=False,
     )

@@ -15,11 +15,11 @@ from ..call import Call
 from ..dialects import BUSYBOX, Dialect
 from ..escapes import unescape
 from ..options import Programs
-from ..patterns import Pattern, regular, search
+from ..patterns import Pattern, compile_regex, search
 from ..task import TEXT_BYTES
-from .awk_parser import PLACES, AwkFault, Node, Parser, Rule
-from .lines import Last, mapped, state_of
-from .sed import substituted, with_controls
+from .awk_parser import LVALUES, AwkFault, Node, Parser, Rule
+from .lines import LastResult, map_lines, saved_state
+from .sed import expand_controls, substitute
 
 TEXT_MAX = 65_536  # characters of one value, and of what is printed for one line
 STORED_MAX = 1_048_576  # bytes of all variables
@@ -90,7 +90,7 @@ def awk(call: Call) -> int:
         return call.print_error("usage: awk [-F fs] [-v name=value] 'program' [file...]", 2)
     try:
         rules = Parser(words.pop(0) if program is None else program).rules()
-        return Interpreter(rules, state_of(call) or State()).run(call, settings, words)
+        return Interpreter(rules, saved_state(call) or State()).run(call, settings, words)
     except AwkFault as fault:
         return call.print_error(str(fault), 2)
 
@@ -103,7 +103,7 @@ def number_of(value: Value) -> float:
     return float(match[0]) if match else 0.0
 
 
-def whole_of(value: Value) -> int:
+def integer_of(value: Value) -> int:
     number = number_of(value)
     return int(number) if math.isfinite(number) else 0
 
@@ -124,7 +124,7 @@ def is_true(value: Value) -> bool:
     return bool(number_of(value) if is_number(value) else value)
 
 
-def concatenated(texts: list[str], separator: str = "") -> str:
+def concatenate(texts: list[str], separator: str = "") -> str:
     """Join texts. Raises AwkFault if the result would be too long."""
     length = sum(map(len, texts)) + len(separator) * len(texts)
     if length > TEXT_MAX:
@@ -133,7 +133,7 @@ def concatenated(texts: list[str], separator: str = "") -> str:
     return separator.join(texts)
 
 
-def formatted(template: str, values: list[Value]) -> str:
+def sprintf(template: str, values: list[Value]) -> str:
     """Return the result of sprintf."""
     parts: list[str] = []
     at, unused = 0, values[::-1]
@@ -144,13 +144,13 @@ def formatted(template: str, values: list[Value]) -> str:
         if kind in "s%":
             text = "%" if kind == "%" else f"%{flags}s" % text_of(value)
         elif kind == "c":
-            text = value[:1] if isinstance(value, str) else chr(whole_of(value) % 256)
+            text = value[:1] if isinstance(value, str) else chr(integer_of(value) % 256)
         else:
-            text = directive[0] % (whole_of(value) if kind in "diouxX" else number_of(value))
+            text = directive[0] % (integer_of(value) if kind in "diouxX" else number_of(value))
         charge_bytes(len(text))
         parts += (template[at : directive.start()], text)
         at = directive.end()
-    return concatenated([*parts, template[at:]])
+    return concatenate([*parts, template[at:]])
 
 
 class Interpreter:
@@ -167,16 +167,16 @@ class Interpreter:
         """Run the program for the named inputs. Raises AwkFault and Unfinished."""
         state = self.state
         if not self.variables:
-            for name, _, value in (each.partition("=") for each in settings):
+            for name, _, value in (setting.partition("=") for setting in settings):
                 self.store("", name, Input(unescape(value)))
             if any("ENVIRON" in word for word in call.arguments):
                 for name, value in call.task.environment().items():
                     self.store("ENVIRON", name, Input(value))
             state.heading = self.apply("BEGIN")
         results: list[str | None] = []
-        if state.status is None and any(rule.first != "BEGIN" for rule in self.rules) or state_of(call):
+        if state.status is None and any(rule.first != "BEGIN" for rule in self.rules) or saved_state(call):
             results = [
-                each for *_, part in mapped(call, names, self.read, state=state).files for each in part
+                result for *_, part in map_lines(call, names, self.read, state=state).files for result in part
             ]
         call.print(state.heading + "".join(filter(None, results)) + self.apply("END"))
         return state.status or 0
@@ -184,7 +184,7 @@ class Interpreter:
     def read(self, line: str, number: int, _: int) -> str:
         """Return what the rules print for a line."""
         if self.state.status is not None:
-            return Last()
+            return LastResult()
         self.variables.update(NR=number_of(self.variables["NR"]) + 1, FNR=float(number))
         self.set_field(0, line)
         return self.apply(None)
@@ -234,11 +234,11 @@ class Interpreter:
 
     def locate(self, place: Node) -> tuple[str, str] | int:
         """Return the array and key of a variable or element, or the number of a field."""
-        if place[0] not in PLACES:
+        if place[0] not in LVALUES:
             raise AwkFault("a variable is needed here")
         if place[0] != "field":
             return ("", place[1]) if place[0] == "variable" else (place[1], self.text(place[2]))
-        number = whole_of(self.evaluate(place[1]))
+        number = integer_of(self.evaluate(place[1]))
         if not 0 <= number <= FIELDS_MAX:
             raise AwkFault(f"there is no field {number}")
         return number
@@ -259,7 +259,7 @@ class Interpreter:
         if isinstance(place, int):
             self.set_field(place, text_of(value))
         elif place == ("", "NF"):
-            self.set_fields(min(max(whole_of(value), 0), FIELDS_MAX), self.state.fields[1:])
+            self.set_fields(min(max(integer_of(value), 0), FIELDS_MAX), self.state.fields[1:])
         else:
             self.store(*place, value)
         return value
@@ -277,7 +277,7 @@ class Interpreter:
         """Make the line anew from this many fields."""
         charge(count // 5)
         fields = fields[:count] + [""] * (count - len(fields))
-        self.state.fields = [concatenated(fields, text_of(self.variables["OFS"])), *fields]
+        self.state.fields = [concatenate(fields, text_of(self.variables["OFS"])), *fields]
 
     def split(self, text: str, separator: str) -> list[str]:
         """Split at blanks, at one character, or at a regular expression."""
@@ -304,7 +304,7 @@ class Interpreter:
 
     def pattern(self, source: str) -> Pattern:
         if source not in self.patterns:
-            self.patterns[source] = regular(with_controls(source))
+            self.patterns[source] = compile_regex(expand_controls(source))
         return self.patterns[source]
 
     def source(self, node: Node) -> str:
@@ -323,21 +323,21 @@ class Interpreter:
                 return float(search(self.pattern(source), self.state.fields[0]) is not None)
             case ("join" | "list" as kind, parts):
                 separator = text_of(self.variables["SUBSEP"]) if kind == "list" else ""
-                return concatenated([self.text(part) for part in parts], separator)
+                return concatenate([self.text(part) for part in parts], separator)
             case ("unary", "!", operand):
                 return float(not self.holds(operand))
             case ("unary", sign, operand):
-                return calculated(sign, 0.0, self.evaluate(operand))
+                return calculate(sign, 0.0, self.evaluate(operand))
             case ("binary", sign, left, right):
                 return self.combine(sign, left, right)
             case ("in", key, array):
                 return float(self.text(key) in self.state.arrays.get(array, ()))
             case ("assign", sign, target, source):
                 value, place = self.evaluate(source), self.locate(target)
-                return self.put(place, calculated(sign, self.get(place), value) if sign else value)
+                return self.put(place, calculate(sign, self.get(place), value) if sign else value)
             case ("count", sign, target):
                 before = number_of(self.get(place := self.locate(target)))
-                self.put(place, calculated(sign, before, 1.0))
+                self.put(place, calculate(sign, before, 1.0))
                 return before
             case ("if", condition, chosen, other):
                 return self.evaluate(chosen if self.holds(condition) else other)
@@ -354,11 +354,11 @@ class Interpreter:
             return float(
                 (search(self.pattern(self.source(right)), self.text(left)) is None) == (sign == "!~")
             )
-        one, other = self.evaluate(left), self.evaluate(right)
+        left_value, right_value = self.evaluate(left), self.evaluate(right)
         if sign in ARITHMETIC:
-            return calculated(sign, one, other)
-        convert = number_of if is_number(one) and is_number(other) else text_of
-        return float(COMPARISONS[sign](convert(one), convert(other)))
+            return calculate(sign, left_value, right_value)
+        convert = number_of if is_number(left_value) and is_number(right_value) else text_of
+        return float(COMPARISONS[sign](convert(left_value), convert(right_value)))
 
     def execute(self, node: Node) -> None:
         """Execute a statement that is no expression."""
@@ -367,8 +367,8 @@ class Interpreter:
                 for statement in statements:
                     self.evaluate(statement)
             case ("print", items):
-                between, end = (text_of(self.variables[name]) for name in ("OFS", "ORS"))
-                self.print(concatenated([self.text(item) for item in items or [WHOLE_LINE]], between) + end)
+                separator, end = (text_of(self.variables[name]) for name in ("OFS", "ORS"))
+                self.print(concatenate([self.text(item) for item in items or [WHOLE_LINE]], separator) + end)
             case ("printf", items):
                 self.print(text_of(self.function("sprintf", items or [WHOLE_LINE])))
             case ("loop", condition, step, body):
@@ -386,7 +386,7 @@ class Interpreter:
             case ("delete", ("element", array, key)):
                 self.delete(array, self.text(key))
             case ("exit", status):
-                self.state.status = whole_of(self.evaluate(status))
+                self.state.status = integer_of(self.evaluate(status))
                 raise Jump("exit")
             case (keyword,):
                 raise Jump(keyword)
@@ -410,9 +410,7 @@ class Interpreter:
         first, *rest = arguments or [WHOLE_LINE]
         if name in ("sub", "gsub"):
             pattern, place = self.pattern(self.source(first)), self.locate((*rest, WHOLE_LINE)[1])
-            text, count = substituted(
-                text_of(self.get(place)), pattern, self.text(rest[0]), 1, name == "gsub"
-            )
+            text, count = substitute(text_of(self.get(place)), pattern, self.text(rest[0]), 1, name == "gsub")
             if count:
                 self.put(place, text)
             return float(count)
@@ -425,13 +423,13 @@ class Interpreter:
             case "length":
                 return float(len(text))
             case "int":
-                return float(whole_of(value))
+                return float(integer_of(value))
             case "tolower" | "toupper":
                 return text.lower() if name == "tolower" else text.upper()
             case "index":
                 return float(text.find(self.text(rest[0])) + 1)
             case "substr":
-                start, *length = (whole_of(self.evaluate(argument)) for argument in rest)
+                start, *length = (integer_of(self.evaluate(argument)) for argument in rest)
                 return text[max(start - 1, 0) : max(start - 1 + length[0], 0) if length else None]
             case "match":
                 spans = search(self.pattern(self.source(rest[0])), text) or {0: -1, 1: -2}
@@ -446,10 +444,10 @@ class Interpreter:
                     charge(2)
                     self.store(rest[0][1], str(number), Input(part))
                 return float(len(parts))
-        return formatted(text, [self.evaluate(argument) for argument in rest])
+        return sprintf(text, [self.evaluate(argument) for argument in rest])
 
 
-def calculated(sign: str, left: Value, right: Value) -> float:
+def calculate(sign: str, left: Value, right: Value) -> float:
     """Return the result of an arithmetic operator."""
     try:
         return ARITHMETIC[sign](number_of(left), number_of(right))

@@ -45,7 +45,7 @@ KEYWORDS = (
     "delete",
 )
 NOT_SIMULATED = ("function", "getline", "do", "nextfile", "|", ">>")
-PLACES = ("variable", "element", "field")  # the nodes to which a value can be assigned
+LVALUES = ("variable", "element", "field")  # the nodes to which a value can be assigned
 
 
 class AwkFault(ValueError):
@@ -72,12 +72,12 @@ class Parser:
     def take(self) -> str:
         """Return the next token, and go past it."""
         charge(2)
-        taken = self.token
-        blank = BLANK.match(self.text, self.at + len(taken))
+        token = self.token
+        blank = BLANK.match(self.text, self.at + len(token))
         self.at = blank.end() if blank else self.at
-        found = TOKEN.match(self.text, self.at)
-        self.token = found[0] if found else ""
-        return taken
+        match = TOKEN.match(self.text, self.at)
+        self.token = match[0] if match else ""
+        return token
 
     def sees(self, token: str) -> bool:
         """Go past a token if it is next."""
@@ -231,11 +231,11 @@ class Parser:
             return "unary", self.take(), self.expression(UNARY, is_printed)
         if self.token in ("++", "--"):
             operator, place = self.take()[0], self.primary()
-            if place[0] not in PLACES:
+            if place[0] not in LVALUES:
                 raise self.unexpected()
             return "assign", operator, place, ("number", 1.0)
         node = self.primary()
-        if node[0] in PLACES and least < FIELD:
+        if node[0] in LVALUES and least < FIELD:
             if self.token in ("++", "--"):
                 return "count", self.take()[0], node
             if self.token in ASSIGNMENTS:
@@ -244,8 +244,8 @@ class Parser:
 
     def primary(self) -> Node:
         token = self.token
-        if token[:1] == "/" and (found := PATTERN.match(self.text, self.at)):
-            self.token = found[0]
+        if token[:1] == "/" and (match := PATTERN.match(self.text, self.at)):
+            self.token = match[0]
             return "pattern", self.take()[1:-1]
         if token[:1] == '"' and len(token) > 1:
             return "text", unescape(self.take()[1:-1].replace('\\"', '"'))

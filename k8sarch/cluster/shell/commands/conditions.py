@@ -4,7 +4,7 @@ Source: POSIX.1-2017, test; bash(1), Conditional Expressions.
 """
 
 from ..call import Call
-from ..patterns import BadPattern, matches, regular, search
+from ..patterns import BadPattern, compile_regex, matches, search
 
 UNARY = (
     "-a", "-e", "-f", "-d", "-s", "-r", "-w", "-x", "-L", "-h", "-p", "-S", "-z", "-n", "-t", "-b", "-c",
@@ -68,7 +68,7 @@ class Condition:
         if operator == "!=":
             return not (matches(right, left) if self.is_double else left == right)
         if operator == "=~":
-            found = search(regular(right), left)
+            found = search(compile_regex(right), left)
             if found is None:
                 return False
             groups = [left[found.get(2 * group, 0) : found.get(2 * group + 1, 0)] for group in range(10)]

@@ -88,8 +88,8 @@ def shell(call: Call) -> Outcome:
 
 def read_flags(call: Call, prefix: str = "") -> str:
     """Return which of the flags e, u and x a command sets, or with the prefix "+", which it clears."""
-    named = [LONG_OPTIONS.get(name) for name in call.options.getlist(f"{prefix}o")]
-    return "".join(flag for flag in "eux" if f"{prefix}{flag}" in call.options or flag in named)
+    long_flags = [LONG_OPTIONS.get(name) for name in call.options.getlist(f"{prefix}o")]
+    return "".join(flag for flag in "eux" if f"{prefix}{flag}" in call.options or flag in long_flags)
 
 
 def run_script(call: Call) -> Outcome:
@@ -180,13 +180,13 @@ def leave_function(call: Call) -> int:
 def leave_loop(call: Call) -> int:
     """break and continue"""
     frame, count = call.task.frames[-1], max(read_number(call, 1), 1)
-    loops = [place for place, block in enumerate(frame.blocks) if block.again]
+    loops = [index for index, block in enumerate(frame.blocks) if block.again]
     if not loops:
         return 0
-    place = loops[-min(count, len(loops))]
-    while len(frame.blocks) > place + 1:
+    index = loops[-min(count, len(loops))]
+    while len(frame.blocks) > index + 1:
         call.tasks.leave(call.task, frame.blocks.pop())
-    block = frame.blocks[place]
+    block = frame.blocks[index]
     block.status = 0
     frame.at = block.end if call.name == "break" else block.again
     return 0
@@ -245,8 +245,8 @@ def set_options(call: Call) -> int:
     if call.operands or "--" in call.arguments:
         call.task.arguments = call.operands
     enabled, disabled = read_flags(call), read_flags(call, "+")
-    kept = "".join(flag for flag in call.task.options if flag not in enabled + disabled)
-    call.task.options = kept + enabled
+    unchanged = "".join(flag for flag in call.task.options if flag not in enabled + disabled)
+    call.task.options = unchanged + enabled
     return 0
 
 
@@ -268,9 +268,9 @@ def read_variable(call: Call) -> int:
     names = names or ["REPLY"]
     rest = (line or "").strip(" \t")
     separators = call.task.value("IFS")
-    for place, name in enumerate(names):
+    for index, name in enumerate(names):
         charge_bytes(len(rest))
-        if place == len(names) - 1:
+        if index == len(names) - 1:
             value, rest = rest, ""
         elif separators and separators.strip():
             value, _, rest = rest.partition(separators[0])
@@ -330,12 +330,12 @@ def wait(call: Call) -> Outcome:
     tasks, task = call.tasks, call.task
     if task.signals and call.memory is not None:
         return 143
-    wanted = [int(word) for word in call.operands if word.isdecimal() and len(word) < 10]
-    children = wanted or [other.number for other in tasks.tasks.values() if other.parent == task.number]
+    pids = [int(word) for word in call.operands if word.isdecimal() and len(word) < 10]
+    children = pids or [other.number for other in tasks.tasks.values() if other.parent == task.number]
     task.waits = [number for number in dict.fromkeys(children) if number in tasks.tasks]
     if task.waits:
         return Pause(None)
-    return tasks.statuses.pop(wanted[-1], 127) if wanted else 0
+    return tasks.statuses.pop(pids[-1], 127) if pids else 0
 
 
 @CONTROL.register_unparsed("let")
@@ -392,7 +392,7 @@ def run_limited(call: Call) -> Outcome:
             call.tasks.signal(call.memory, "KILL" if options.get("s") in ("KILL", "9") else "TERM")
             return 124 if call.name == "timeout" else 143
         return call.tasks.statuses.pop(call.memory, 0)
-    limit = duration_of(words[0]) if words else None
+    limit = parse_duration(words[0]) if words else None
     if limit is None or len(words) < 2:
         return call.print_error("invalid time interval", 125)
     code = (Simple((), tuple((Text(word, True),) for word in words[1:]), ()),)
@@ -402,14 +402,14 @@ def run_limited(call: Call) -> Outcome:
     return Pause(limit, child.number)
 
 
-def duration_of(text: str) -> int | None:
+def parse_duration(text: str) -> int | None:
     """Return a duration such as 5, 0.5, 2m or 1h in microseconds, or None if the text is not a duration."""
     unit = {"s": 1, "m": 60, "h": 3_600, "d": 86_400}.get(text[-1:], 0)
     digits = text[:-1] if unit else text
     if not digits.replace(".", "", 1).isdecimal() or not digits.isascii() or len(digits) > 12:
         return None
-    whole, _, part = digits.partition(".")
-    return (int(whole or 0) * 1_000_000 + int(part[:6].ljust(6, "0"))) * (unit or 1)
+    whole, _, fraction = digits.partition(".")
+    return (int(whole or 0) * 1_000_000 + int(fraction[:6].ljust(6, "0"))) * (unit or 1)
 
 
 @EXTERNAL.register("sleep", dialect=GNU_OR_NO_OPTIONS)
@@ -419,7 +419,7 @@ def sleep(call: Call) -> Outcome:
         return 0
     if call.operands == ["infinity"] or call.operands == ["inf"]:
         return Pause(None)
-    durations = [duration_of(argument) for argument in call.operands]
+    durations = [parse_duration(argument) for argument in call.operands]
     if not durations:
         return call.print_error("missing operand")
     if None in durations:

@@ -6,16 +6,16 @@ from tarfile import DIRTYPE, HeaderError, TarInfo
 
 from ...kernel.cost import charge
 from ...kernel.files import FULL_DISK, FileFault, Files
-from ..call import INPUTS_MAX, MARK, Call, NotSimulated, Outcome, Pause, count_of
+from ..call import INPUTS_MAX, MARK, Call, NotSimulated, Outcome, Pause, parse_count
 from ..dialects import GNU, GNU_OR_USAGE, Dialect
-from ..expansion import LETTERS_MAX
+from ..expansion import EXPANSION_CHARS_MAX
 from ..options import Programs, Syntax
 from ..patterns import matches
-from .text import all_of
+from .text import run_in_sequence
 
 DEPTH_MAX = 99
 UNITS = {"": 1, "K": 1_024, "M": 1_024**2, "G": 1_024**3, "T": 1_024**4}
-DISK_SPEED = 500_000_000  # bytes a second
+DISK_BYTES_PER_SECOND = 500_000_000  # bytes a second
 END_OF_ARCHIVE = "\0" * 1_024
 MEMBER_COST = 50  # of the header of a file in an archive
 BINARY = "\x7fELF\n"  # the content of a program that was copied from an unknown image
@@ -71,7 +71,7 @@ def list_files(call: Call) -> int:
             call.print(format_entry(call, path, name, options))
         else:
             status = call.print_error(f"{name}: No such file or directory", 1 if call.host.is_busybox else 2)
-    for place, name in enumerate(folders):
+    for index, name in enumerate(folders):
         path = call.path(name)
         entries = call.files.names(path)
         if "a" not in options and "A" not in options:
@@ -79,7 +79,7 @@ def list_files(call: Call) -> int:
         elif "a" in options:
             entries = [".", "..", *entries]
         if len(names) > 1:
-            call.print(("\n" if place else "") + f"{name}:\n")
+            call.print(("\n" if index else "") + f"{name}:\n")
         if "l" in options:
             call.print(f"total {4 * len(entries)}\n")
         call.print(
@@ -102,13 +102,13 @@ def format_entry(call: Call, path: str, name: str, options: dict[str, str]) -> s
     date = call.host.date(0).strftime("%b %e %H:%M")
     kind, links = ("drwxr-xr-x", 2) if is_folder else ("-rw-r--r--", 1)
     user, group = "root", "root"
-    place, within = call.files.find(path)
+    mount, inner_path = call.files.find(path)
     owner = call.host.user.owner
-    if place.path and not place.is_read_only and owner is not None:  # a volume with an fsGroup
+    if mount.path and not mount.is_read_only and owner is not None:  # a volume with an fsGroup
         kind, group = "drwxrwsrwx" if is_folder else kind, str(owner or "root")
-        user = str(call.host.user.id or "root") if within != place.folder else user
-    shown = short_size(size) if "h" in options else size
-    return f"{kind}    {links} {user:8} {group:8} {shown:>9} {date} {name}\n"
+        user = str(call.host.user.id or "root") if inner_path != mount.folder else user
+    size_text = short_size(size) if "h" in options else size
+    return f"{kind}    {links} {user:8} {group:8} {size_text:>9} {date} {name}\n"
 
 
 @FILES.register("mkdir", "-m|--mode= -p|--parents", lacks="-vZ context verbose")
@@ -199,20 +199,20 @@ def copy(call: Call) -> Outcome:
         return call.print_error("missing file operand")
     *sources, target = names
     for source in sources:
-        path, into = call.path(source), call.path(target)
-        if call.files.is_directory(into):
-            into = posixpath.join(into, posixpath.basename(path))
+        path, destination = call.path(source), call.path(target)
+        if call.files.is_directory(destination):
+            destination = posixpath.join(destination, posixpath.basename(path))
         if not call.files.exists(path):
             if call.host.is_known:
                 return call.print_error(f"can't stat '{source}': No such file or directory")
             call.print_error(f"{MARK} The image is not known here. We pretend that it has {source}.")
-            call.files.write(into, BINARY if posixpath.dirname(path).endswith("bin") else "")
+            call.files.write(destination, BINARY if posixpath.dirname(path).endswith("bin") else "")
             continue
         if call.files.is_directory(path) and call.name == "cp" and not {"r", "a"} & options.keys():
             return call.print_error(f"omitting directory '{source}'")
-        if into == path or into.startswith(path.rstrip("/") + "/"):
+        if destination == path or destination.startswith(path.rstrip("/") + "/"):
             return call.print_error(f"'{source}' and '{target}' are the same file")
-        copy_tree(call.files, path, call.files, into)
+        copy_tree(call.files, path, call.files, destination)
         if call.name == "mv":
             call.files.remove(path)
     return 0
@@ -268,17 +268,17 @@ def find(call: Call) -> Outcome:
                     call.print(name + "\n")
                 if deletes and not is_folder:
                     call.files.remove(path)
-            if is_folder and depth < count_of(options.get("maxdepth", ""), DEPTH_MAX):
+            if is_folder and depth < parse_count(options.get("maxdepth", ""), DEPTH_MAX):
                 names = call.files.names(path)[::-1]
                 charge(len(names) * len(name) // 100)
                 stack += [(f"{name.rstrip('/')}/{entry}", depth + 1) for entry in names]
     if not (action and matching):
         return status
     line = " ".join(action)
-    if len(matching) * len(line) + line.count("{}") * sum(map(len, matching)) > LETTERS_MAX:
+    if len(matching) * len(line) + line.count("{}") * sum(map(len, matching)) > EXPANSION_CHARS_MAX:
         return call.print_error("argument line too long")
     charge(len(matching) * (4 + 2 * len(action)))
-    return all_of(call, [[word.replace("{}", name) for word in action] for name in matching])
+    return run_in_sequence(call, [[word.replace("{}", name) for word in action] for name in matching])
 
 
 def is_found(call: Call, name: str, is_folder: bool, expression: list[str]) -> bool:
@@ -303,7 +303,7 @@ def is_found(call: Call, name: str, is_folder: bool, expression: list[str]) -> b
 def has_size(size: int, test: str) -> bool:
     """Whether a size passes a test of find, such as +100M. It is rounded up to the unit of the test."""
     unit = {**UNITS, "C": 1}.get(test[-1:].upper(), 512)
-    units, wanted = -(-size // unit), count_of(test[:20].strip("+-bckMG"), 0)
+    units, wanted = -(-size // unit), parse_count(test[:20].strip("+-bckMG"), 0)
     return {"+": units > wanted, "-": units < wanted}.get(test[:1], units == wanted)
 
 
@@ -409,8 +409,8 @@ def write_zeros(call: Call) -> Outcome:
             return call.print_error(f"error writing '{name}': No space left on device")
         call.files.enlarge(path, written)
         if written < total:
-            step = min(total - written, DISK_SPEED)
-            return Pause(step * 1_000_000 // DISK_SPEED, written + step)
+            step = min(total - written, DISK_BYTES_PER_SECOND)
+            return Pause(step * 1_000_000 // DISK_BYTES_PER_SECOND, written + step)
     call.tasks.write(call.task, 2, f"{count}+0 records in\n{count}+0 records out\n{total} bytes copied\n")
     return 0
 
@@ -456,10 +456,10 @@ def print_free_space(call: Call) -> int:
     free = max(call.host.free_disk(), 0)
     sizes = [FULL_DISK, FULL_DISK - free, free]
     is_short = "h" in call.options
-    shown = [short_size(size) if is_short else str(size // 1_024) for size in sizes]
+    size_texts = [short_size(size) if is_short else str(size // 1_024) for size in sizes]
     share = -(-100 * sizes[1] // FULL_DISK)
     head = ("Filesystem", "Size" if is_short else "1K-blocks", "Used", "Available", "Use%", "Mounted on")
-    for row in (head, ("overlay" if call.host.log else "/dev/sda1", *shown, f"{share}%", "/")):
+    for row in (head, ("overlay" if call.host.log else "/dev/sda1", *size_texts, f"{share}%", "/")):
         call.print("{:20} {:>10} {:>9} {:>9} {:>4} {}\n".format(*row))
     return 0
 
@@ -493,8 +493,8 @@ def count_blocks(call: Call, name: str, options: dict[str, str], depth: int = 0)
         )
     else:
         blocks = -(-call.files.size(path) // 4_096)
-    deepest = 0 if "s" in options else count_of(options.get("d", ""), DEPTH_MAX)
-    if not depth or (depth <= deepest and (is_folder or "a" in options)):
+    max_depth = 0 if "s" in options else parse_count(options.get("d", ""), DEPTH_MAX)
+    if not depth or (depth <= max_depth and (is_folder or "a" in options)):
         call.print(f"{short_size(4_096 * blocks) if 'h' in options else 4 * blocks}\t{name}\n")
     return blocks
 
@@ -532,7 +532,7 @@ def archive(call: Call) -> int:
                 if is_short:
                     return call.print_error("error exit delayed from previous errors")
                 return call.print_error("Exiting with failure status due to previous errors", 2)
-            text += packed(call.files, path, name.lstrip("/"))
+            text += pack_tar(call.files, path, name.lstrip("/"))
             if len(text) > INPUTS_MAX:
                 return call.print_error("write error: No space left on device")
         if any(name.startswith("/") for name in names):
@@ -546,7 +546,7 @@ def archive(call: Call) -> int:
         return 0
     text = call.read() if file == "-" else call.files.read(call.path(file))
     try:
-        members = unpacked(text)
+        members = unpack_tar(text)
     except HeaderError:
         return call.print_error("invalid tar magic")
     for name, content in members:
@@ -561,21 +561,21 @@ def archive(call: Call) -> int:
     return 0
 
 
-def packed(files: Files, path: str, name: str) -> str:
+def pack_tar(files: Files, path: str, name: str) -> str:
     """Return a file or a tree as the members of an archive."""
     charge(MEMBER_COST + len(name) // 10)
     member = TarInfo(name)
     if files.is_directory(path):
         member.type = DIRTYPE
         inner = [(posixpath.join(path, entry), posixpath.join(name, entry)) for entry in files.names(path)]
-        return member.tobuf().decode("latin-1") + "".join(packed(files, *pair) for pair in inner)
+        return member.tobuf().decode("latin-1") + "".join(pack_tar(files, *pair) for pair in inner)
     content = files.read(path).encode(errors="replace")
     member.size = len(content)
     padding = "\0" * (-len(content) % 512)
     return member.tobuf().decode("latin-1") + content.decode(errors="replace") + padding
 
 
-def unpacked(archive: str) -> list[tuple[str, str | None]]:
+def unpack_tar(archive: str) -> list[tuple[str, str | None]]:
     """Return the names and contents in an archive. The content of a directory is None. Raises HeaderError."""
     content, members, at = archive.encode(errors="replace"), [], 0
     while content[at : at + 1] not in (b"", b"\0"):

@@ -12,7 +12,7 @@ from ..task import TEXT_BYTES, size_of_memory
 LINES_MAX = 20_000
 
 
-def lines_of(text: str) -> list[str]:
+def split_lines(text: str) -> list[str]:
     """Return the lines without their line feeds."""
     charge(text.count("\n") // 5)
     return text.removesuffix("\n").split("\n") if text else []
@@ -24,12 +24,12 @@ def joined(lines: list[str]) -> str:
     return "\n".join(lines) + "\n" if lines else ""
 
 
-class Last(str):
+class LastResult(str):
     """The result of a line after which the rest of its file is skipped."""
 
 
 @dataclass(slots=True)
-class Mapped:
+class MapProgress:
     """`files`: the name, the lines and the results so far of each input. `has_more`: whether the standard
     input can go on. `bytes`: of the files and the results. `state`: what the command remembers between
     lines."""
@@ -50,34 +50,34 @@ class Mapped:
         return self.bytes + size_of_memory(self.state)
 
 
-def state_of(call: Call) -> Any:
+def saved_state(call: Call) -> Any:
     """Return the state that the command gave to `mapped` before it was interrupted, or None."""
     return call.task.progress and call.task.progress.state
 
 
-def mapped(
+def map_lines(
     call: Call,
     names: list[str],
     function: Callable[[str, int, int], str | None],
     is_stream: bool = False,
     state: Any = None,
-) -> Mapped:
+) -> MapProgress:
     """Call `function(line, its number from 1, number of lines)` for each line of the named inputs. With
     `is_stream`, the input is the lines that have arrived.
 
     Raises Unfinished after the cost of a slice. The command is then called again, so it must have no effect
     before it calls this function.
     """
-    progress: Mapped | None = call.task.progress
+    progress: MapProgress | None = call.task.progress
     if progress is None:
         text, has_more = call.some() if is_stream else ("", False)
         inputs = [("-", text)] if is_stream else call.inputs(names)
-        progress = Mapped([(name, lines_of(text), []) for name, text in inputs], has_more, 0, state)
+        progress = MapProgress([(name, split_lines(text), []) for name, text in inputs], has_more, 0, state)
         progress.bytes = sum(len(text) + TEXT_BYTES * text.count("\n") for _, text in inputs)
     call.task.progress = progress
     limit = meter.spent + SLICE_COST
     for _, lines, results in progress.files:
-        while len(results) < len(lines) and not (results and isinstance(results[-1], Last)):
+        while len(results) < len(lines) and not (results and isinstance(results[-1], LastResult)):
             if meter.spent > limit:
                 raise Unfinished
             charge(1)
@@ -90,5 +90,5 @@ def mapped(
 
 def print_mapped(call: Call, names: list[str], function: Callable[[str, int, int], str | None]) -> None:
     """Print the results of `mapped`, one on each line. Raises Unfinished."""
-    for _, _, results in mapped(call, names, function).files:
+    for _, _, results in map_lines(call, names, function).files:
         call.print(joined([result for result in results if result is not None]))

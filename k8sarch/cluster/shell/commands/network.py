@@ -10,10 +10,10 @@ from ...cni.connections import REFUSED, TIMED_OUT
 from ...cni.traces import Trace
 from ...kernel.clock import Duration, ms, seconds
 from ...kernel.cost import charge
-from ..call import Call, Later, Outcome, Pause, count_of
+from ..call import Call, Later, Outcome, Pause, parse_count
 from ..dialects import GETOPT, LETTERS_ONLY, Dialect
 from ..options import Programs
-from .control import duration_of
+from .control import parse_duration
 
 URL = re.compile(r"(?:(https?)://)?(?:[^/@]*@)?(\[[^]]*\]|[^/:?#]*)(?::(\d{1,5}))?([/?#].*)?$", re.DOTALL)
 REASONS = {
@@ -90,7 +90,7 @@ def split_url(url: str) -> tuple[str, int, str]:
     )
 
 
-def headers_in(lines: list[str]) -> Headers:
+def parse_headers(lines: list[str]) -> Headers:
     """Parse lines such as "Host: tea.example"."""
     pairs = [line.partition(":") for line in lines[:HEADERS_MAX]]
     return tuple((name.lower(), value.strip()) for name, colon, value in pairs if colon)
@@ -100,12 +100,14 @@ def send_request(
     call: Call, url: tuple[str, int, str], header: str, limit: Duration, method: str = "", content: str = ""
 ) -> Pause:
     """Send an HTTP request, and call the command again with the `HttpResponse` as its memory."""
-    headers = headers_in(header.splitlines())
+    headers = parse_headers(header.splitlines())
     values = dict(headers)
-    named, media = values.get("host", ""), values.get("content-type", "application/json")
+    host_header, content_type = values.get("host", ""), values.get("content-type", "application/json")
     token = values.get("authorization", "").removeprefix("Bearer ")
     method = method or ("POST" if content else "GET")
-    reply = call.host.fetch(HttpRequest(*url, named, token, method, content, media, limit, headers))
+    reply = call.host.fetch(
+        HttpRequest(*url, host_header, token, method, content, content_type, limit, headers)
+    )
     if isinstance(reply, HttpResponse) and reply.later:
         reply = reply.later
     if isinstance(reply, Later):
@@ -137,7 +139,7 @@ def wget(call: Call) -> Outcome:
     host, port, path = split_url(urls[0])
     reply = call.memory
     if reply is None:
-        limit = duration_of(options.get("T", "")) or seconds(900)
+        limit = parse_duration(options.get("T", "")) or seconds(900)
         content = options.get("post-data", "")
         header = "\n".join(options.getlist("header"))
         return send_request(call, (host, port, path), header, limit, content=content)
@@ -199,7 +201,7 @@ def curl(call: Call) -> Outcome:
     host, port, path = split_url(urls[0])
     reply = call.memory
     if reply is None:
-        limit = duration_of(options.get("m", "")) or seconds(135)
+        limit = parse_duration(options.get("m", "")) or seconds(135)
         content, header = options.get("d", ""), "\n".join(options.getlist("H"))
         if content.startswith("@"):
             content = call.read() if content == "@-" else call.files.read(call.path(content[1:]))
@@ -284,24 +286,24 @@ def netcat(call: Call) -> Outcome:
     options, words = call.options, call.operands
     if "l" in options:
         port = options.get("p") or next((word for word in words if word.isdecimal()), "")
-        return serve_on(call, count_of(port, 0))
+        return serve_on(call, parse_count(port, 0))
     if len(words) < 2 or not words[1].isdecimal() or len(words[1]) > 5:
         return call.print_error("usage: nc [-lvz] HOST PORT")
-    host, number = words[0], int(words[1])
+    host, port_number = words[0], int(words[1])
     reply = call.memory
     if reply is None:
-        reply = call.host.fetch(HttpRequest(host, number, "/"))
+        reply = call.host.fetch(HttpRequest(host, port_number, "/"))
         if isinstance(reply, Later):  # kubectl listens on the port
             reply = HttpResponse(address="127.0.0.1")
-        limit = duration_of(options.get("w", "")) or seconds(130)
+        limit = parse_duration(options.get("w", "")) or seconds(130)
         return Pause(limit if reply.error == TIMED_OUT else ms(2), reply)
     if reply.error == UNKNOWN_HOST:
         return call.print_error(f"bad address '{host}'")
     if reply.error not in ("", EMPTY, NO_FILE):
-        server = f"{host} ({reply.address}:{number}): " if "v" in options else ""
+        server = f"{host} ({reply.address}:{port_number}): " if "v" in options else ""
         return call.print_error(server + reply.error)
     if "v" in options:
-        call.tasks.write(call.task, 2, f"{host} ({reply.address}:{number}) open\n")
+        call.tasks.write(call.task, 2, f"{host} ({reply.address}:{port_number}) open\n")
     call.print("" if "z" in options else reply.text)
     return 0
 

@@ -10,11 +10,11 @@ from ...kernel.cost import charge, charge_bytes
 from ..call import Call
 from ..escapes import unescape
 from ..options import Programs
-from ..patterns import Pattern, regular, search
-from .lines import Last, mapped, state_of
+from ..patterns import Pattern, compile_regex, search
+from .lines import LastResult, map_lines, saved_state
 
 TEXT_MAX = 65_536  # characters of the pattern space, the hold space, and what is printed for one line
-BETWEEN = re.compile(r"(?:[\s;]++|#[^\n]*+)*+")
+SEPARATORS = re.compile(r"(?:[\s;]++|#[^\n]*+)*+")
 BLANK = re.compile(r"[ \t]*+")
 LINE_NUMBER = re.compile(r"\+?\d{1,9}|\$|", re.ASCII)
 FLAGS = re.compile(r"[gpiI\d]{0,12}", re.ASCII)
@@ -22,7 +22,7 @@ LABEL = re.compile(r"[^;\n]*+")
 REST = re.compile(r"(?:[^\\\n]|\\.)*+", re.DOTALL)
 REFERENCE = re.compile(r"&|\\.", re.DOTALL)
 CONTROLS = {"n": "\n", "t": "\t"}
-PLAIN = "=dDgGhHlnNpPqQx{}"  # the commands without an argument
+PLAIN_COMMANDS = "=dDgGhHlnNpPqQx{}"  # the commands without an argument
 
 Address = str | Pattern  # "12", "+3" or "$"; or what the line must contain
 SED = Programs()
@@ -81,8 +81,10 @@ def sed(call: Call) -> int:
         steps = Parser(script, "E" in options).steps()
     except SedFault as fault:
         return call.print_error(str(fault))
-    editor = Editor(call, steps, state_of(call) or State(), "n" in options, "i" in options or "s" in options)
-    for name, _, results in mapped(call, names, editor.edit, state=editor.state).files:
+    editor = Editor(
+        call, steps, saved_state(call) or State(), "n" in options, "i" in options or "s" in options
+    )
+    for name, _, results in map_lines(call, names, editor.edit, state=editor.state).files:
         charge_bytes(sum(len(result or "") for result in results))
         text = "".join(filter(None, results))
         if "i" in options and name != "-":
@@ -125,7 +127,7 @@ class Parser:
         """Read the whole script. Raises SedFault."""
         steps: list[Step] = []
         groups: list[Step] = []
-        self.read(BETWEEN)
+        self.read(SEPARATORS)
         while self.at < len(self.text):
             steps.append(step := self.step())
             if step.name == "{":
@@ -134,7 +136,7 @@ class Parser:
                 if not groups:
                     raise SedFault("unexpected }")
                 groups.pop().target = len(steps)
-            self.read(BETWEEN)
+            self.read(SEPARATORS)
         if groups:
             raise SedFault("unmatched {")
         labels = {"": len(steps), **{step.text: at for at, step in enumerate(steps) if step.name == ":"}}
@@ -156,7 +158,7 @@ class Parser:
         step = Step(self.character(), [address for address in addresses if address], is_inverted)
         if step.name in ("s", "y"):
             delimiter = self.character()
-            step.source, step.text = self.delimited(delimiter), self.delimited(delimiter)
+            step.source, step.text = self.read_delimited(delimiter), self.read_delimited(delimiter)
             if step.name == "s":
                 step.flags = self.read(FLAGS)
                 step.pattern = self.pattern(step.source, "i" in step.flags.lower())
@@ -167,7 +169,7 @@ class Parser:
             step.text = unescape(text.replace("\\\n", "\n"))
         elif step.name in (":", "b", "t", "T"):
             step.text = self.read(LABEL).strip()
-        elif not step.name or step.name not in PLAIN:
+        elif not step.name or step.name not in PLAIN_COMMANDS:
             raise SedFault(f"unsupported command {step.name}".strip())
         self.read(BLANK)
         if step.name != "{" and self.text[self.at : self.at + 1] not in ("", ";", "\n", "}", "#"):
@@ -176,17 +178,17 @@ class Parser:
 
     def address(self) -> Address:
         if self.sees("/"):
-            return self.pattern(self.delimited("/"), self.sees("I"))
+            return self.pattern(self.read_delimited("/"), self.sees("I"))
         if self.sees("\\"):
-            return self.pattern(self.delimited(self.character()), self.sees("I"))
+            return self.pattern(self.read_delimited(self.character()), self.sees("I"))
         return self.read(LINE_NUMBER)
 
     def pattern(self, text: str, ignore_case: bool) -> Pattern:
         if text:
-            self.last_pattern = regular(with_controls(text), self.is_extended, ignore_case)
+            self.last_pattern = compile_regex(expand_controls(text), self.is_extended, ignore_case)
         return self.last_pattern
 
-    def delimited(self, delimiter: str) -> str:
+    def read_delimited(self, delimiter: str) -> str:
         """Read up to a delimiter that is not escaped."""
         begin = self.at
         while self.at < len(self.text) and self.text[self.at] != delimiter:
@@ -215,7 +217,7 @@ class Editor:
         """Return what is printed for a line."""
         state = self.state
         if state.has_quit:
-            return Last()
+            return LastResult()
         state.number = number if self.is_separate else state.number + 1
         self.is_last = number == count and (self.is_separate or state.number == self.call.task.progress.count)
         self.output, self.appended, self.has_replaced = "", "", False
@@ -267,7 +269,7 @@ class Editor:
         match step.name:
             case "s":
                 first = int(re.sub(r"\D", "", step.flags) or 1)
-                state.space, count = substituted(
+                state.space, count = substitute(
                     state.space, step.pattern, step.text, first, "g" in step.flags
                 )
                 self.has_replaced = self.has_replaced or count > 0
@@ -308,9 +310,9 @@ class Editor:
         is_first = key not in state.ranges
         if is_first and not self.is_at(first) and (first, state.number) != ("0", 1):
             return False
-        began = state.ranges.setdefault(key, state.number)
+        first_line = state.ranges.setdefault(key, state.number)
         if isinstance(last, str) and last != "$":
-            is_over = state.number >= int(last) + began * last.startswith("+")
+            is_over = state.number >= int(last) + first_line * last.startswith("+")
         else:
             is_over = (not is_first or first == "0" or last == "$") and self.is_at(last)
         if is_over:
@@ -323,19 +325,19 @@ class Editor:
         return self.is_last if address == "$" else int(address) == self.state.number
 
 
-def with_controls(expression: str) -> str:
+def expand_controls(expression: str) -> str:
     r"""Replace \n and \t, which sed and awk also know within brackets."""
     charge(expression.count("\\"))
     return re.sub(r"\\.", lambda escape: CONTROLS.get(escape[0][1], escape[0]), expression)
 
 
-def substituted(line: str, pattern: Pattern, template: str, first: int, is_global: bool) -> tuple[str, int]:
+def substitute(line: str, pattern: Pattern, template: str, first: int, is_global: bool) -> tuple[str, int]:
     """Replace the match with the number `first`, and with `is_global` all later ones. Returns the new line,
     and the number of replacements."""
     parts: list[str] = []
-    at = copied = letters = matches = count = 0
+    at = copied = length = matches = count = 0
     end = -1  # of the last match
-    while at <= len(line) and letters < TEXT_MAX and (spans := search(pattern, line, at)):
+    while at <= len(line) and length < TEXT_MAX and (spans := search(pattern, line, at)):
         charge(3 + len(template) // 50)
         at = max(spans[1], spans[0] + 1)
         if spans[1] == end:
@@ -344,7 +346,7 @@ def substituted(line: str, pattern: Pattern, template: str, first: int, is_globa
         if matches >= first:
             text = expand_replacement(template, line, spans)
             parts += (line[copied : spans[0]], text)
-            copied, letters, count = end, letters + len(text), count + 1
+            copied, length, count = end, length + len(text), count + 1
             if not is_global:
                 break
     return ("".join(parts) + line[copied:])[:TEXT_MAX], count

@@ -8,7 +8,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from ...kernel.cost import charge
-from ..call import MARK, Call, NotSimulated, Outcome, count_of
+from ..call import MARK, Call, NotSimulated, Outcome, parse_count
 from ..dialects import (
     ALWAYS_STATUS_2,
     BUSYBOX,
@@ -23,13 +23,13 @@ from ..signals import signal_name
 from ..task import Task
 from .conditions import test
 from .control import EXTERNAL, fail, succeed
-from .lines import joined, lines_of
+from .lines import joined, split_lines
 
 if TYPE_CHECKING:
     from ..tasks import Tasks
 
 CLEAR_SCREEN = "\x1b[H\x1b[2J"
-MEMORY = 8 * 1024 * 1024  # KiB that `free` shows
+MEMORY_KIB = 8 * 1024 * 1024  # KiB that `free` shows
 KILL = Dialect(
     "{shell}: line 1: kill: {rest}: invalid signal specification",
     in_busybox=Dialect("{program}: bad signal name '{rest}'"),
@@ -61,15 +61,15 @@ def date(call: Call) -> int:
         return 0
     template = words[0][1:200].replace("\0", "") if words else "%a %b %e %H:%M:%S UTC %Y"
     charge(20 + len(template))
-    known = {
+    directives = {
         "%s": str(int(moment.timestamp())), "%N": f"{moment.microsecond:06}000", "%R": "%H:%M",
         "%T": "%H:%M:%S",
         "%F": "%Y-%m-%d", "%D": "%m/%d/%y", "%Z": "UTC", "%z": "+0000", "%n": "\n", "%t": "\t", "%%": "%%",
         "%e": f"{moment.day:2}", "%k": f"{moment.hour:2}", "%3N": f"{moment.microsecond // 1000:03}",
     }  # fmt: skip
-    text = re.sub(r"%3N|%.", lambda directive: known.get(directive[0], directive[0]), template)
-    usual = r"%(?![aAbBdHIjmMpSyYu%])"
-    call.print(moment.strftime(re.sub(usual, "%%", text)) + "\n")
+    text = re.sub(r"%3N|%.", lambda directive: directives.get(directive[0], directive[0]), template)
+    unsupported = r"%(?![aAbBdHIjmMpSyYu%])"
+    call.print(moment.strftime(re.sub(unsupported, "%%", text)) + "\n")
     return 0
 
 
@@ -84,7 +84,7 @@ def hostname(call: Call) -> int:
     options = call.options
     name = call.host.hostname
     if "f" in options:
-        hosts = (line.split() for line in lines_of(call.files.read("/etc/hosts")))
+        hosts = (line.split() for line in split_lines(call.files.read("/etc/hosts")))
         name = next((names[0] for _, *names in filter(None, hosts) if name in names), name)
     call.print((call.host.ip if "i" in options or "I" in options else name) + "\n")
     return 0
@@ -185,8 +185,8 @@ def kill_named(call: Call, tasks: Tasks, word: str) -> int:
     if not targets and call.name != "kill":
         return call.print_error(f"{word}: no process killed")
     signal = signal_name(call.options.get("signal", "TERM"))
-    reached = [target for target in targets if tasks.signal(target, signal)]
-    if not targets or reached != targets:
+    signalled = [target for target in targets if tasks.signal(target, signal)]
+    if not targets or signalled != targets:
         return call.print_error(f"can't kill pid {word}: No such process")
     return 0
 
@@ -208,8 +208,8 @@ def find_processes(call: Call) -> int:
     """pidof and pgrep"""
     words = call.operands
     charge(len(call.tasks.tasks))
-    wanted = frozenset(words)
-    numbers = [task.number for task in call.tasks.tasks.values() if wanted & set(program_names(task))]
+    names = frozenset(words)
+    numbers = [task.number for task in call.tasks.tasks.values() if names & set(program_names(task))]
     numbers = [number for number in numbers if number != call.task.number]
     separator = " " if call.name == "pidof" else "\n"
     call.print((separator.join(str(number) for number in numbers) + "\n") if numbers else "")
@@ -250,13 +250,13 @@ def uname(call: Call) -> int:
 @SYSTEM.register("tty", "-s|--silent|--quiet", dialect=ALWAYS_STATUS_2)
 def print_fixed(call: Call) -> int:
     """free, uptime, nproc and others that show a machine of 4 processors and 8 GiB"""
-    up, clock = call.tasks.now // 60_000_000, call.host.date(call.tasks.now)
+    uptime_minutes, clock = call.tasks.now // 60_000_000, call.host.date(call.tasks.now)
     texts = {
         "free": "              total        used        free      shared  buff/cache   available\n"
-        f"Mem:        {MEMORY}     1024000     6000000        1000     1364608     7000000\n",
+        f"Mem:        {MEMORY_KIB}     1024000     6000000        1000     1364608     7000000\n",
         "mount": "overlay on / type overlay (rw,relatime)\nproc on /proc type proc (rw,relatime)\n",
         "nproc": "4\n",
-        "uptime": f" {clock:%H:%M:%S} up {up} min,  0 users,  load average: 0.10, 0.08, 0.05\n",
+        "uptime": f" {clock:%H:%M:%S} up {uptime_minutes} min,  0 users,  load average: 0.10, 0.08, 0.05\n",
         "arch": "x86_64\n",
         "tty": "not a tty\n",
     }
@@ -303,7 +303,7 @@ def run_rest(call: Call) -> Outcome:
 def watch(call: Call) -> Outcome:
     """watch: every two seconds, or as -n says"""
     options, words = call.options, call.operands
-    period = max(count_of(options.get("n", ""), 2), 1)
+    period = max(parse_count(options.get("n", ""), 2), 1)
     command = " ".join(words)
     heading = shlex.quote(f"{CLEAR_SCREEN}Every {period}.0s: {command}\n")
     return ["sh", "-c", f"while true; do echo {heading}; {command}; sleep {period}; done"] if words else 1

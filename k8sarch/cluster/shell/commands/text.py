@@ -12,17 +12,17 @@ from typing import Any
 from ...kernel.clock import ms, seconds
 from ...kernel.cost import charge
 from ..arithmetic import combine
-from ..call import Call, NotSimulated, Outcome, Pause, count_of
+from ..call import Call, NotSimulated, Outcome, Pause, parse_count
 from ..code import Compiled, Simple, Text
 from ..dialects import ALWAYS_STATUS_2, GNU, GNU_OR_NO_OPTIONS, LETTERS_ONLY
 from ..escapes import unescape
-from ..expansion import LETTERS_MAX
+from ..expansion import EXPANSION_CHARS_MAX
 from ..options import Programs
-from ..patterns import Pattern, regular, search
+from ..patterns import Pattern, compile_regex, search
 from ..task import size_of_texts
 from .awk import AWK
 from .control import replace_by
-from .lines import LINES_MAX, joined, lines_of, mapped, print_mapped
+from .lines import LINES_MAX, joined, map_lines, print_mapped, split_lines
 from .sed import SED
 
 FORMAT = re.compile(r"%([-+ 0#]*+)(\*|\d{0,9})(?:\.(\d{0,9}))?([a-zA-Z%])")
@@ -38,13 +38,13 @@ TEXT = Programs()
 @TEXT.register_unparsed("echo")
 def echo(call: Call) -> int:
     """echo"""
-    words, feed, escapes = list(call.arguments), "\n", False
+    words, newline, escapes = list(call.arguments), "\n", False
     while words and re.fullmatch(r"-[neE]+", words[0]):
         option = words.pop(0)
-        feed = "" if "n" in option else feed
+        newline = "" if "n" in option else newline
         escapes = "e" in option or escapes
     text = " ".join(words)
-    call.print((unescape(text) if escapes else text) + feed)
+    call.print((unescape(text) if escapes else text) + newline)
     return 0
 
 
@@ -65,10 +65,10 @@ def printf(call: Call) -> int:
             flags, width, digits, kind = directive.groups()
             if kind == "%":
                 return "%"
-            size = count_of(values.pop() if width == "*" and values else width, 0)
+            size = parse_count(values.pop() if width == "*" and values else width, 0)
             value = values.pop() if values else ""
             if kind in "diouxXc":
-                number = count_of(value, 0) * (-1 if value.startswith("-") else 1)
+                number = parse_count(value, 0) * (-1 if value.startswith("-") else 1)
                 status = status or int(bool(value) and not value.lstrip("+-").isdecimal() and kind != "c")
                 text = {"o": f"{number:o}", "x": f"{number:x}", "X": f"{number:X}", "c": value[:1]}.get(
                     kind, f"{number:+d}" if "+" in flags else str(number)
@@ -83,7 +83,7 @@ def printf(call: Call) -> int:
             else:
                 value = unescape(value) if kind == "b" else value
                 text = value[: int(digits or 0)] if digits is not None else value
-            size = min(size, WIDTH_MAX) if letters < LETTERS_MAX else 0
+            size = min(size, WIDTH_MAX) if letters < EXPANSION_CHARS_MAX else 0
             letters += size
             if "-" in flags:
                 return text.ljust(size)
@@ -91,7 +91,7 @@ def printf(call: Call) -> int:
 
         output.append(FORMAT.sub(replace, template))
         letters += len(output[-1])
-        if not values or len(values) == count or len(output) > LINES_MAX or letters > LETTERS_MAX:
+        if not values or len(values) == count or len(output) > LINES_MAX or letters > EXPANSION_CHARS_MAX:
             break
     call.print("".join(output))
     return status
@@ -133,19 +133,19 @@ def head(call: Call) -> Outcome:
     """head"""
     options, names = call.options, call.operands
     if not names and "c" not in options:
-        wanted = count_of(options.get("n", ""), 10) if call.memory is None else call.memory
+        remaining = parse_count(options.get("n", ""), 10) if call.memory is None else call.memory
         text, has_more = call.some()
-        lines = lines_of(text)[:wanted]
+        lines = split_lines(text)[:remaining]
         call.print(joined(lines))
-        return Pause(0, wanted - len(lines)) if has_more and len(lines) < wanted else 0
+        return Pause(0, remaining - len(lines)) if has_more and len(lines) < remaining else 0
     inputs = call.inputs(names)
     for name, text in inputs:
         if len(inputs) > 1:
             call.print(f"==> {name} <==\n")
         if "c" in options:
-            call.print(text[: count_of(options["c"], 0)])
+            call.print(text[: parse_count(options["c"], 0)])
         else:
-            call.print(joined(lines_of(text)[: count_of(options.get("n", ""), 10)]))
+            call.print(joined(split_lines(text)[: parse_count(options.get("n", ""), 10)]))
     return 0
 
 
@@ -169,11 +169,11 @@ def tail(call: Call) -> Outcome:
         if len(inputs) > 1:
             call.print(f"==> {name} <==\n")
         if "c" in options:
-            size = count_of(options["c"], 0)
+            size = parse_count(options["c"], 0)
             call.print(text[-size:] if size else "")
             continue
-        lines = lines_of(text)
-        number = count_of(count, 10)
+        lines = split_lines(text)
+        number = parse_count(count, 10)
         call.print(
             joined(
                 lines[max(number - 1, 0) :] if count.startswith("+") else lines[-number:] if number else []
@@ -193,8 +193,8 @@ def follow(call: Call, names: list[str], sizes: dict[str, int]) -> Pause:
     for name in names:
         path = call.path(name)
         text = call.files.content(path) or ""
-        seen = sizes.get(name, 0)
-        call.print(text[seen if len(text) >= seen else 0 :])
+        old_size = sizes.get(name, 0)
+        call.print(text[old_size if len(text) >= old_size else 0 :])
         sizes[name] = len(text)
     return Pause(seconds(1), sizes)
 
@@ -242,16 +242,16 @@ def grep(call: Call) -> Outcome:
         raise NotSimulated("more than one fixed string")
     expression = expression.replace("\n", "|" if is_extended else r"\|")
     if "F" not in options and call.name != "fgrep":
-        pattern = regular(expression, is_extended, "i" in options)
+        pattern = compile_regex(expression, is_extended, "i" in options)
     elif "i" in options:
         charge(len(expression))
-        pattern = regular(re.sub(r"([][(){}.*+?^$|\\])", r"\\\1", expression), True, True)
+        pattern = compile_regex(re.sub(r"([][(){}.*+?^$|\\])", r"\\\1", expression), True, True)
     else:
         pattern = Pattern(expression)
     if ("r" in options or "R" in options) and call.task.progress is None:
         words = [name for word in words or ["."] for name in list_files_below(call, word)]
 
-    def selected(line: str, *_: int) -> str | None:
+    def select_line(line: str, *_: int) -> str | None:
         spans = search(pattern, line)
         if spans is not None and "w" in options:
             edges = line[max(spans[0] - 1, 0) : spans[0]] + line[spans[1] : spans[1] + 1]
@@ -262,15 +262,15 @@ def grep(call: Call) -> Outcome:
             return None
         return line[spans[0] : spans[1]] if "o" in options and spans else line
 
-    inputs = mapped(call, words, selected, not words and options.keys().isdisjoint("ABCclmq"))
-    after = count_of(options.get("A", options.get("C", "")), 0)
-    before = count_of(options.get("B", options.get("C", "")), 0)
+    inputs = map_lines(call, words, select_line, not words and options.keys().isdisjoint("ABCclmq"))
+    after = parse_count(options.get("A", options.get("C", "")), 0)
+    before = parse_count(options.get("B", options.get("C", "")), 0)
     total = call.memory or 0
     for name, lines, results in inputs.files:
         charge(len(lines) // 20)
-        places = [place for place, result in enumerate(results) if result is not None]
-        places = places[: count_of(options.get("m", ""), len(places))]
-        count = len(places)
+        indexes = [index for index, result in enumerate(results) if result is not None]
+        indexes = indexes[: parse_count(options.get("m", ""), len(indexes))]
+        count = len(indexes)
         total += count
         prefix = (
             f"{name}:"
@@ -285,14 +285,14 @@ def grep(call: Call) -> Outcome:
             call.print(f"{name}\n" if count else "")
         else:
             if "o" not in options and (before or after):
-                places = add_context(places, before, after, len(lines))
-            charge(len(places) * (40 + len(prefix)) // 100)
-            shown = [
-                prefix + (f"{place + 1}:" if "n" in options else "") + (results[place] or lines[place])
-                for place in places
-                if results[place] or "o" not in options
+                indexes = add_context(indexes, before, after, len(lines))
+            charge(len(indexes) * (40 + len(prefix)) // 100)
+            output_lines = [
+                prefix + (f"{index + 1}:" if "n" in options else "") + (results[index] or lines[index])
+                for index in indexes
+                if results[index] or "o" not in options
             ]
-            call.print(joined(shown))
+            call.print(joined(output_lines))
     return Pause(0, total) if inputs.has_more else int(total == 0)
 
 
@@ -300,8 +300,8 @@ def add_context(places: list[int], before: int, after: int, count: int) -> list[
     """Return the places of these lines and of those near them, among `count` lines."""
     charge(len(places))
     near: list[int] = []
-    for place in places:
-        near += range(max(place - before, near[-1] + 1 if near else 0), min(place + after + 1, count))
+    for index in places:
+        near += range(max(index - before, near[-1] + 1 if near else 0), min(index + after + 1, count))
     return near
 
 
@@ -326,8 +326,8 @@ def list_files_below(call: Call, word: str) -> list[str]:
 def sort(call: Call) -> int:
     """sort"""
     options, names = call.options, call.operands
-    lines = [line for _, text in call.inputs(names) for line in lines_of(text)]
-    column = count_of(options.get("k", "").partition(",")[0].rstrip("nr"), 0)
+    lines = [line for _, text in call.inputs(names) for line in split_lines(text)]
+    column = parse_count(options.get("k", "").partition(",")[0].rstrip("nr"), 0)
     is_numeric = "n" in options or "h" in options or "n" in options.get("k", "")
 
     def key(line: str) -> Any:
@@ -354,7 +354,7 @@ def uniq(call: Call) -> int:
     groups: list[tuple[str, int]] = []
     for _, text in call.inputs(names):
         charge(text.count("\n"))
-        for line in lines_of(text):
+        for line in split_lines(text):
             if groups and groups[-1][0] == line:
                 groups[-1] = (line, groups[-1][1] + 1)
             else:
@@ -373,20 +373,20 @@ def cut(call: Call) -> int:
     """cut"""
     options, names = call.options, call.operands
     by_field = "f" in options
-    listed = (options.get("f") or options.get("c") or options.get("b") or "").split(",")
-    charge(3 * len(listed))
+    ranges = (options.get("f") or options.get("c") or options.get("b") or "").split(",")
+    charge(3 * len(ranges))
     spans = []
-    for part in listed:
+    for part in ranges:
         first, dash, last = part.partition("-")
-        begin = count_of(first, 1)
-        spans.append((begin - 1, count_of(last, LETTERS_MAX) if dash else begin))
+        begin = parse_count(first, 1)
+        spans.append((begin - 1, parse_count(last, EXPANSION_CHARS_MAX) if dash else begin))
     slices, end = [], 0
     for begin, stop in sorted(spans):  # in order and without overlap
         slices.append(slice(max(begin, end), stop))
         end = max(end, stop)
     delimiter = options.get("d") or "\t"
 
-    def kept(line: str, *_: int) -> str | None:
+    def cut_line(line: str, *_: int) -> str | None:
         charge(1 + len(slices) // 2 + len(line) // 25)
         if not by_field:
             return "".join(line[span] for span in slices)
@@ -395,20 +395,20 @@ def cut(call: Call) -> int:
         pieces = line.split(delimiter)
         return delimiter.join(piece for span in slices for piece in pieces[span])
 
-    print_mapped(call, names, kept)
+    print_mapped(call, names, cut_line)
     return 0
 
 
 def expand_set(text: str) -> str:
     """Return the characters of a set such as a-z or [:upper:]."""
-    named = {
+    classes = {
         "[:upper:]": "A-Z",
         "[:lower:]": "a-z",
         "[:digit:]": "0-9",
         "[:space:]": " \t\n\r",
         "[:alnum:]": "a-zA-Z0-9",
     }
-    for name, span in named.items():
+    for name, span in classes.items():
         text = text.replace(name, span)
 
     def span_of(ends: re.Match[str]) -> str:
@@ -431,28 +431,28 @@ def translate(call: Call) -> int:
     text = call.read()
     charge((len(first) + len(second)) // 2 + len(text) // (25 if text.isascii() else 4))
     if "d" in options:
-        is_kept, listed = "c" in options, frozenset(first)
+        is_kept, characters = "c" in options, frozenset(first)
         call.print(
             text.translate(
                 {
                     ord(character): None
                     for character in dict.fromkeys(text)
-                    if (character in listed) != is_kept
+                    if (character in characters) != is_kept
                 }
             )
         )
         return 0
     if second:
         text = text.translate(
-            {ord(character): second[min(place, len(second) - 1)] for place, character in enumerate(first)}
+            {ord(character): second[min(index, len(second) - 1)] for index, character in enumerate(first)}
         )
     if "s" in options:
         charge(len(text) // 6)
         squeezed = frozenset(second or first)
         text = "".join(
             character
-            for place, character in enumerate(text)
-            if place == 0 or character != text[place - 1] or character not in squeezed
+            for index, character in enumerate(text)
+            if index == 0 or character != text[index - 1] or character not in squeezed
         )
     call.print(text)
     return 0
@@ -474,15 +474,15 @@ def seq(call: Call) -> Outcome:
     if step == 0:
         return call.print_error("zero increment")
     separator = options.get("s", "\n")
-    left = range(first if call.memory is None else call.memory, last + (1 if step > 0 else -1), step)
+    remaining = range(first if call.memory is None else call.memory, last + (1 if step > 0 else -1), step)
     width = max(len(str(first)), len(str(last))) + len(separator)
     count = max(min(LINES_MAX, call.tasks.pipe_size // width), 1)  # what one call can print
-    charge(len(left[:count]) * (20 + width) // 100)
-    text = separator.join(map(str, left[:count]))
-    if len(left) > count:
+    charge(len(remaining[:count]) * (20 + width) // 100)
+    text = separator.join(map(str, remaining[:count]))
+    if len(remaining) > count:
         call.print(text + separator)
-        return Pause(0, left[count])
-    call.print(text + "\n" if left else "")
+        return Pause(0, remaining[count])
+    call.print(text + "\n" if remaining else "")
     return 0
 
 
@@ -500,7 +500,7 @@ def expr(call: Call) -> int:
     for operator, word in zip(words[1::2], words[2::2], strict=False):
         charge(5)
         if operator == ":":
-            spans = search(regular("^" + word, False), value)
+            spans = search(compile_regex("^" + word, False), value)
             value = "0" if spans is None else value[spans[2] : spans[3]] if 2 in spans else str(spans[1])
             continue
         is_number = all(re.fullmatch(r"-?\d{1,18}", text) for text in (value, word))
@@ -533,7 +533,7 @@ def base64_command(call: Call) -> int:
                 return call.print_error("invalid input")
             continue
         encoded = base64.b64encode(data).decode()
-        width = count_of(options.get("w", ""), 76) or len(encoded) or 1
+        width = parse_count(options.get("w", ""), 76) or len(encoded) or 1
         charge(len(encoded) // width // 3)
         call.print(joined([encoded[at : at + width] for at in range(0, len(encoded), width)]))
     return 0
@@ -561,26 +561,28 @@ def digest(call: Call) -> int:
 def xargs(call: Call) -> Outcome:
     """xargs: one command with all arguments, or one for each line (-I) or for some arguments (-n, -L)"""
     options, words = call.options, call.operands
-    text, command, mark = call.read(), words or ["echo"], options.get("I")
+    text, command, placeholder = call.read(), words or ["echo"], options.get("I")
     charge(len(text) // 20)
-    if mark:
-        lines = [line.strip() for line in lines_of(text) if line.strip()]
-        marks = sum(word.count(mark) for word in command)
-        if len(lines) * sum(map(len, command)) + marks * len(text) > LETTERS_MAX:
+    if placeholder:
+        lines = [line.strip() for line in split_lines(text) if line.strip()]
+        placeholder_count = sum(word.count(placeholder) for word in command)
+        if len(lines) * sum(map(len, command)) + placeholder_count * len(text) > EXPANSION_CHARS_MAX:
             return call.print_error("argument line too long")
         charge(len(lines) * (4 + 2 * len(command)))
-        return all_of(call, [[word.replace(mark, line) for word in command] for line in lines])
+        return run_in_sequence(
+            call, [[word.replace(placeholder, line) for word in command] for line in lines]
+        )
     values = text.split()
-    size = count_of(options.get("n") or options.get("L") or "", 0) or len(values) or 1
+    size = parse_count(options.get("n") or options.get("L") or "", 0) or len(values) or 1
     if not values:
         return 0 if "r" in options else command
-    if -(-len(values) // size) * sum(map(len, command)) + len(text) > LETTERS_MAX:
+    if -(-len(values) // size) * sum(map(len, command)) + len(text) > EXPANSION_CHARS_MAX:
         return call.print_error("argument line too long")
     charge(-(-len(values) // size) * (4 + 2 * len(command)) + 2 * len(values))
-    return all_of(call, [[*command, *values[at : at + size]] for at in range(0, len(values), size)])
+    return run_in_sequence(call, [[*command, *values[at : at + size]] for at in range(0, len(values), size)])
 
 
-def all_of(call: Call, commands: list[list[str]]) -> Outcome:
+def run_in_sequence(call: Call, commands: list[list[str]]) -> Outcome:
     """Run these commands one after the other."""
     if len(commands) < 2:
         return commands[0] if commands else 0
@@ -616,7 +618,7 @@ def print_path_part(call: Call) -> int:
 def reverse(call: Call) -> int:
     """tac and rev"""
     for _, text in call.inputs(call.operands):
-        lines = lines_of(text)
+        lines = split_lines(text)
         call.print(joined(lines[::-1] if call.name == "tac" else [line[::-1] for line in lines]))
     return 0
 

@@ -33,23 +33,23 @@ def print_version(run: Run) -> Steps:
     yield texts[output]
 
 
-PHASED = "--ignore-preflight-errors= --skip-phases= --kubeconfig="
+PHASE_FLAGS = "--ignore-preflight-errors= --skip-phases= --kubeconfig="
 NODE = (
-    f"{PHASED} --apiserver-advertise-address= --apiserver-bind-port= --certificate-key= --config= "
+    f"{PHASE_FLAGS} --apiserver-advertise-address= --apiserver-bind-port= --certificate-key= --config= "
     "--cri-socket= --node-name= --token="
 )
-IMAGES = "--config= --image-repository= --kubernetes-version="
-UPGRADE = f"{PHASED} --certificate-renewal --etcd-upgrade"
+IMAGE_FLAGS = "--config= --image-repository= --kubernetes-version="
+UPGRADE_FLAGS = f"{PHASE_FLAGS} --certificate-renewal --etcd-upgrade"
 COMMANDS = {
     "certs certificate-key": Command("Print a new key for --upload-certs", credentials.print_key),
-    "config images list": Command("List the images of a control plane", settings.list_images, IMAGES),
-    "config images pull": Command("Pull the images of a control plane", settings.pull_images, IMAGES),
+    "config images list": Command("List the images of a control plane", settings.list_images, IMAGE_FLAGS),
+    "config images pull": Command("Pull the images of a control plane", settings.pull_images, IMAGE_FLAGS),
     "config print init-defaults": Command("Print a configuration for init", settings.print_init_defaults),
     "config print join-defaults": Command("Print a configuration for join", settings.print_join_defaults),
     "init": Command(
         "Set up the first node of the control plane",
         init.start,
-        f"{NODE} {IMAGES} --apiserver-cert-extra-sans= --cert-dir= --control-plane-endpoint= "
+        f"{NODE} {IMAGE_FLAGS} --apiserver-cert-extra-sans= --cert-dir= --control-plane-endpoint= "
         "--pod-network-cidr= --service-cidr= --service-dns-domain= --skip-certificate-key-print "
         "--skip-token-print --token-ttl= --upload-certs",
         init.PHASES,
@@ -62,7 +62,10 @@ COMMANDS = {
         join.PHASES,
     ),
     "reset": Command(
-        "Undo init or join", reset.start, f"{PHASED} --cleanup-tmp-dir --cri-socket= --force|-f", reset.PHASES
+        "Undo init or join",
+        reset.start,
+        f"{PHASE_FLAGS} --cleanup-tmp-dir --cri-socket= --force|-f",
+        reset.PHASES,
     ),
     "token create": Command(
         "Create a bootstrap token",
@@ -75,10 +78,10 @@ COMMANDS = {
     "upgrade apply": Command(
         "Upgrade the first node of the control plane",
         upgrade.start_apply,
-        f"{UPGRADE} --force|-f --yes|-y",
+        f"{UPGRADE_FLAGS} --force|-f --yes|-y",
         upgrade.APPLY_PHASES,
     ),
-    "upgrade node": Command("Upgrade any other node", upgrade.start_node, UPGRADE, upgrade.NODE_PHASES),
+    "upgrade node": Command("Upgrade any other node", upgrade.start_node, UPGRADE_FLAGS, upgrade.NODE_PHASES),
     "upgrade plan": Command(
         "Show the possible upgrades", upgrade.plan, "--ignore-preflight-errors= --kubeconfig="
     ),
@@ -87,7 +90,7 @@ COMMANDS = {
 SUMMARIES = {
     "certs": "Check and renew certificates",
     "kubeconfig user": "Print a kubeconfig for another user",
-    **{name: each.summary for name, each in COMMANDS.items()},
+    **{name: command.summary for name, command in COMMANDS.items()},
 }
 LACKING_FLAGS = (
     "allow component-configs config discovery-file dry-run feature-gates output patches print-config rootfs "
@@ -103,7 +106,7 @@ KUBEADM = COBRA._replace(
     no_value_letter="error: flag needs an argument: '{name}' in {word}",
     hint=STACK_TRACE_HINT,
 )
-LISTS = (
+LIST_FLAGS = (
     "apiserver-cert-extra-sans",
     "discovery-token-ca-cert-hash",
     "ignore-preflight-errors",
@@ -123,7 +126,7 @@ def read_flags(call: Call, declared: str) -> dict[str, str]:
     options, _ = build_syntax(declared).parse(call, call.arguments)
     flags = {}
     for name, last_value in options.items():
-        value = ",".join(options.getlist(name)) if name in LISTS else last_value
+        value = ",".join(options.getlist(name)) if name in LIST_FLAGS else last_value
         flags[name] = value[: settings.VALUE_MAX].strip().replace("\n", ",")
     return flags
 
@@ -145,9 +148,9 @@ def kubeadm(call: Call) -> Outcome:
     command = COMMANDS[name]
     flags = read_flags(call, command.flags)
     if "help" in flags:
-        known = sorted(flag for flag in build_syntax(command.flags).spellings if flag.startswith("--"))
+        long_flags = sorted(flag for flag in build_syntax(command.flags).spellings if flag.startswith("--"))
         call.print(f"{command.summary}\n\nUsage:\n  kubeadm {name} [flags]\n")
-        for title, lines in (("Phases", list(command.phases)), ("Flags", known)):
+        for title, lines in (("Phases", list(command.phases)), ("Flags", long_flags)):
             call.print("\n  ".join((f"\n{title}:", *lines)) + "\n" if lines else "")
         return 0
     try:

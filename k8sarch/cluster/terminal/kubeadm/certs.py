@@ -42,7 +42,7 @@ CERTIFICATES = {  # name → authority, what kubeadm calls it
 }
 CONFIG = '"kubeadm-config" ConfigMap in namespace "kube-system"'
 UPLOAD = "'kubeadm init phase upload-config kubeadm --config your-config-file'"
-DONE = (
+RENEWED_MESSAGE = (
     "Done renewing certificates. You must restart the kube-apiserver, kube-controller-manager, "
     "kube-scheduler and etcd, so that they can use the new certificates."
 )
@@ -58,12 +58,12 @@ def certs(call: Call, words: list[str]) -> int:
     try:
         match words:
             case ["check-expiration"]:
-                call.print(preface(machine, "check-expiration") + expirations(machine))
+                call.print(preface(machine, "check-expiration") + format_expirations(machine))
             case ["renew", name] if name in ("all", *CERTIFICATES):
                 call.print(preface(machine, "renew"))
                 for line in renew(machine, list(CERTIFICATES) if name == "all" else [name]):
                     call.print(f"{line}\n")
-                call.print(f"\n{DONE}\n" if name == "all" else "")
+                call.print(f"\n{RENEWED_MESSAGE}\n" if name == "all" else "")
             case ["renew"]:
                 rows = [[f"  {name}", f"Renew the {text}"] for name, (_, text) in CERTIFICATES.items()]
                 rows.insert(1, ["  all", "Renew all available certificates"])
@@ -84,12 +84,12 @@ def kubeconfig_user(call: Call, flags: dict[str, str]) -> int:
     if not name:
         return fail(call, 'required flag(s) "client-name" not set')
     try:
-        life = parse_duration(period[:40])
+        lifetime = parse_duration(period[:40])
     except ValueError:
         return fail(call, f'invalid argument "{period}" for "--validity-period" flag: time: invalid duration')
     profile = Profile(name, tuple(filter(None, flags.get("org", "").split(","))))
     try:
-        pair = sign(files.content, profile, "user", clock_of(host_of(call).machine), life)
+        pair = sign(files.content, profile, "user", clock_of(host_of(call).machine), lifetime)
         credentials = {"token": flags["token"]} if flags.get("token") else embed(*pair)
         call.print(kubeconfig_text(files.content, load_endpoint(files, ADMIN_CONF).url, name, credentials))
     except (TLSError, UnicodeError) as error:
@@ -131,8 +131,8 @@ def renew(machine: Machine, names: list[str]) -> Iterator[str]:
         yield f"{long_name} renewed"
         is_renewed = True
     with suppress(TLSError):
-        present = filter(None, (read_certificate(files, name) for name in CERTIFICATES))
-        if is_renewed and all(now < certificate.end for certificate in present):
+        certificates = filter(None, (read_certificate(files, name) for name in CERTIFICATES))
+        if is_renewed and all(now < certificate.end for certificate in certificates):
             machine.world.record_state_change(machine.name, CertificatesRenewed(machine.name))
 
 
@@ -158,26 +158,30 @@ def preface(machine: Machine, command: str) -> str:
     return "".join(f"[{command}] {line}\n" for line in lines) + "\n"
 
 
-def expirations(machine: Machine) -> str:
+def format_expirations(machine: Machine) -> str:
     """The tables of certificates and authorities."""
-    own = [["CERTIFICATE", "EXPIRES", "RESIDUAL TIME", "CERTIFICATE AUTHORITY", "EXTERNALLY MANAGED"]]
-    own += [expiration_row(machine, name, authority) for name, (authority, _) in CERTIFICATES.items()]
+    certificates = [
+        ["CERTIFICATE", "EXPIRES", "RESIDUAL TIME", "CERTIFICATE AUTHORITY", "EXTERNALLY MANAGED"]
+    ]
+    certificates += [
+        expiration_row(machine, name, authority) for name, (authority, _) in CERTIFICATES.items()
+    ]
     authorities = [["CERTIFICATE AUTHORITY", "EXPIRES", "RESIDUAL TIME", "EXTERNALLY MANAGED"]]
     for name in sorted({authority for authority, _ in CERTIFICATES.values()}):
         *cells, _, external = expiration_row(machine, name, name)
         authorities.append([*cells, external])
-    return f"{aligned(own)}\n\n{aligned(authorities)}\n"
+    return f"{aligned(certificates)}\n\n{aligned(authorities)}\n"
 
 
 def expiration_row(machine: Machine, name: str, authority: str) -> list[str]:
     certificate = read_certificate(machine.files, name)
     if certificate is None:
         return [f"!MISSING! {name}", "", "", "", ""]
-    date, left = (
+    date, residual = (
         f"{to_datetime(certificate.end):%b %d, %Y %H:%M} UTC",
         short_duration(certificate.end - clock_of(machine)),
     )
-    return [name, date, left, authority, "yes" if is_external(machine.files, authority) else "no"]
+    return [name, date, residual, authority, "yes" if is_external(machine.files, authority) else "no"]
 
 
 def short_duration(duration: Duration) -> str:

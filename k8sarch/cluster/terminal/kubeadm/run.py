@@ -93,14 +93,14 @@ class Run:
             wanted = self.flags["phase"] = "/".join(self.words[1:length]).removesuffix("/all") or '""'
             del self.words[:length]
         for name in filter(None, (wanted, *self.values("skip-phases"))):
-            if not any(name in (each, each.partition("/")[0]) for each in phases):
+            if not any(name in (phase, phase.partition("/")[0]) for phase in phases):
                 raise KubeadmError(f"invalid phase name: {name}")
         for name, step in phases.items():
             if wanted in ("", name, name.partition("/")[0]):
                 yield partial(Run.enter_phase, name=name, step=step)
 
     def enter_phase(self, name: str, step: Step) -> Steps:
-        if not any(each in (name, name.partition("/")[0]) for each in self.values("skip-phases")):
+        if not any(skipped in (name, name.partition("/")[0]) for skipped in self.values("skip-phases")):
             self.phase = name
             yield step
 
@@ -113,19 +113,19 @@ class Run:
             call.print(f"{self.steps.pop(0)}\n")
         if not self.steps or isinstance(step, str):
             return 0
-        following: list[Step] = []
+        next_steps: list[Step] = []
         try:
-            following.extend(step(self) or ())
+            next_steps.extend(step(self) or ())
         except Waiting:
             return Pause(ANSWER_TIMEOUT + seconds(1), self)
         except (ValueError, FileFault) as error:
             if isinstance(error, NotYet) and now < self.since + error.timeout:
                 self.answers, self.attempts = [], self.attempts + 1
                 return Pause(min(ms(250) * self.attempts, seconds(5)), self)
-            call.print("".join(f"{each}\n" for each in following if isinstance(each, str)))
+            call.print("".join(f"{line}\n" for line in next_steps if isinstance(line, str)))
             self.write(self.rollback)
             return fail(call, f"error execution phase {self.phase}: {error}" if self.phase else str(error))
-        self.steps[:1] = following
+        self.steps[:1] = next_steps
         self.answers, self.attempts, self.since = [], 0, now
         return Pause(ms(1), self)
 

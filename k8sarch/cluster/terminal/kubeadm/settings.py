@@ -59,17 +59,17 @@ ARGUMENTS = {
 def leaves(value: Any, path: str = "") -> Iterator[tuple[str, str]]:
     """Yield the path and the text of each setting. That of an extra argument is NAME=VALUE."""
     if path in ARGUMENTS and value:
-        if not isinstance(value, list) or not all(isinstance(each, dict) for each in value):
+        if not isinstance(value, list) or not all(isinstance(argument, dict) for argument in value):
             raise KubeadmError(
                 f"json: cannot unmarshal object into Go struct field {path} of type []v1beta4.Arg"
             )
-        yield from ((path, f"{each.get('name', '')}={each.get('value', '')}") for each in value)
+        yield from ((path, f"{argument.get('name', '')}={argument.get('value', '')}") for argument in value)
     elif isinstance(value, dict):
-        for key, each in value.items():
-            yield from leaves(each, f"{path}.{key}".lstrip(".")[:200])
+        for key, child in value.items():
+            yield from leaves(child, f"{path}.{key}".lstrip(".")[:200])
     elif isinstance(value, list):
-        for each in value:
-            yield from leaves(each, path)
+        for child in value:
+            yield from leaves(child, path)
     elif value is not None:
         yield path, str(value).lower() if isinstance(value, bool) else str(value)
 
@@ -99,12 +99,12 @@ def read_documents(run: Run, text: str) -> None:
 
 
 def read_document(run: Run, document: Document) -> None:
-    found: dict[str, str] = {}
+    flags: dict[str, str] = {}
     for path, text in leaves(document):
         if path in FIELDS:
-            found[FIELDS[path]] = f"{found.get(FIELDS[path], '')},{text}".lstrip(",")[:VALUE_MAX]
+            flags[FIELDS[path]] = f"{flags.get(FIELDS[path], '')},{text}".lstrip(",")[:VALUE_MAX]
         elif ARGUMENTS.get(path) == "kubelet":
-            found["kubelet-args"] = f"{found.get('kubelet-args', '')} --{text}".lstrip()[:VALUE_MAX]
+            flags["kubelet-args"] = f"{flags.get('kubelet-args', '')} --{text}".lstrip()[:VALUE_MAX]
         elif path in ARGUMENTS:
             name, _, value = text[:VALUE_MAX].partition("=")
             run.config = run.config._replace(
@@ -113,10 +113,10 @@ def read_document(run: Run, document: Document) -> None:
         elif path != "kind" and USUAL.get(path) != text:
             run.warn(f"[simulated] The setting {path} has no effect here.")
     if document.get("controlPlane") is not None:
-        found["control-plane"] = ""
+        flags["control-plane"] = ""
     if isinstance(node := document.get("nodeRegistration"), dict) and node.get("taints") == []:
-        found["untainted"] = ""
-    run.flags = found | run.flags
+        flags["untainted"] = ""
+    run.flags = flags | run.flags
 
 
 def configure(run: Run) -> None:
@@ -170,7 +170,7 @@ def take_flags(run: Run) -> None:
 def resolve_version(run: Run, text: str) -> Version:
     """Return a version, which may be given as a label such as stable-1.37. Raises ValueError."""
     series = run.version.series if text in ("stable", "stable-1") else text.replace("stable-", "v")
-    newest = (each for each in LATEST_PATCHES if text != series and each.startswith(f"{series}."))
+    newest = (patch for patch in LATEST_PATCHES if text != series and patch.startswith(f"{series}."))
     return parse_version(next(newest, text))
 
 
@@ -186,15 +186,15 @@ def fetch_configuration(run: Run, prefix: str) -> Steps:
 
 
 def read_config_maps(run: Run) -> None:
-    own, kubelet = (
+    kubeadm, kubelet = (
         run.request("get", "configmaps", name).get("data") or {}
         for name in ("kubeadm-config", "kubelet-config")
     )
-    if "ClusterConfiguration" not in own:
+    if "ClusterConfiguration" not in kubeadm:
         raise KubeadmError(
             "unable to fetch the kubeadm-config ConfigMap: ClusterConfiguration key value pair missing"
         )
-    read_documents(run, own["ClusterConfiguration"])
+    read_documents(run, kubeadm["ClusterConfiguration"])
     take_flags(run)
     run.kubelet_config = kubelet.get("kubelet", "")[:TEXT_MAX]
 

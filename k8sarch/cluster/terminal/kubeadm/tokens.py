@@ -33,7 +33,7 @@ def token_secret(run: Run, token: str, ttl: str, description: str, is_usable: bo
     data = {"token-id": token[:6], "token-secret": token[7:], "description": description}
     try:
         data["expiration"] = (
-            timestamp(run.clock + life) if ttl != "0" and (life := parse_go_duration(ttl)) else ""
+            timestamp(run.clock + lifetime) if ttl != "0" and (lifetime := parse_go_duration(ttl)) else ""
         )
     except OverflowError:
         raise KubeadmError(f'time: invalid duration "{ttl}"') from None
@@ -78,11 +78,11 @@ def create(run: Run) -> Steps:
 def list_tokens(run: Run) -> Steps:
     rows = []
     for token in filter(None, map(token_in, run.request("list", "secrets")["items"])):
-        life = ["<forever>", "<never>"]
+        expiry = ["<forever>", "<never>"]
         if token.expires < FOREVER:
-            life = [short_duration(token.expires - run.clock), timestamp(token.expires)]
+            expiry = [short_duration(token.expires - run.clock), timestamp(token.expires)]
         cells = (",".join(token.usages), token.description, ",".join(token.groups))
-        rows.append([token.text, *life, *(each or "<none>" for each in cells)])
+        rows.append([token.text, *expiry, *(cell or "<none>" for cell in cells)])
     if rows:
         yield aligned([["TOKEN", "TTL", "EXPIRES", "USAGES", "DESCRIPTION", "EXTRA GROUPS"], *rows])
 

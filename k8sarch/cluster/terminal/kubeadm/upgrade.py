@@ -25,7 +25,7 @@ from .settings import fetch_configuration, resolve_version
 
 HASH = ("metadata", "annotations", "kubernetes.io/config.hash")
 SAME_API = f"[simulated] Only the version numbers change. The API is always that of {RELEASE}."
-RENEWED = {  # program → its certificates
+CERTIFICATES_BY_PROGRAM = {  # program → its certificates
     "etcd": ("etcd-server", "etcd-peer", "etcd-healthcheck-client"),
     "kube-apiserver": (
         "apiserver",
@@ -45,14 +45,14 @@ def is_control_plane(run: Run) -> bool:
 def check_health(run: Run) -> Steps:
     yield "[upgrade] Running cluster health checks"
     nodes = run.request("list", "nodes", namespace=None, labelSelector=CONTROL_PLANE)["items"]
-    if names := " ".join(each["metadata"]["name"] for each in nodes if not is_ready(each)):
+    if names := " ".join(node["metadata"]["name"] for node in nodes if not is_ready(node)):
         problem = "ControlPlaneNodesReady", f"there are NotReady control-planes in the cluster: [{names}]"
         yield from preflight.report(run, [problem])
 
 
 def kubelet_versions(run: Run) -> dict[str, str]:
     nodes = run.request("list", "nodes", namespace=None)["items"]
-    return {each["metadata"]["name"]: get(each, "status.nodeInfo.kubeletVersion") or "" for each in nodes}
+    return {node["metadata"]["name"]: get(node, "status.nodeInfo.kubeletVersion") or "" for node in nodes}
 
 
 def cluster_version(run: Run) -> Version:
@@ -68,32 +68,32 @@ def plan(run: Run) -> Steps:
 
 
 def print_plan(run: Run) -> Steps:
-    present, target = cluster_version(run), resolve_version(run, next(iter(run.words), "stable"))
-    patch = target if run.words else resolve_version(run, f"stable-{present.series[1:]}")
+    current, target = cluster_version(run), resolve_version(run, next(iter(run.words), "stable"))
+    patch = target if run.words else resolve_version(run, f"stable-{current.series[1:]}")
     kubelets = kubelet_versions(run)
     running = {program: steps.component_versions(run, program) for program in (*steps.HEALTH, "etcd")}
     yield "[upgrade] Fetching available versions to upgrade to"
-    yield f"[upgrade/versions] Cluster version: {str(present)[1:]}"
+    yield f"[upgrade/versions] Cluster version: {str(current)[1:]}"
     yield f"[upgrade/versions] kubeadm version: {run.version}"
     yield f"[upgrade/versions] Target version: {target}"
-    yield f"[upgrade/versions] Latest version in the {present.series} series: {patch}\n"
+    yield f"[upgrade/versions] Latest version in the {current.series} series: {patch}\n"
     head = ["COMPONENT", "NODE", "CURRENT", "TARGET"]
     dns, etcd = (run.config.image(name).rpartition(":")[2] for name in ("coredns", "etcd"))
-    for version in dict.fromkeys(each for each in (patch, target) if each > present):
+    for version in dict.fromkeys(candidate for candidate in (patch, target) if candidate > current):
         new = str(version)
         yield (
             "Components that must be upgraded manually after you have upgraded the control plane with "
             "'kubeadm upgrade apply':"
         )
-        yield aligned([head, *(["kubelet", *each, new] for each in kubelets.items())])
+        yield aligned([head, *(["kubelet", *row, new] for row in kubelets.items())])
         kind = (
-            f"version in the {present.series} series"
-            if version.series == present.series
+            f"version in the {current.series} series"
+            if version.series == current.series
             else "stable version"
         )
-        rows = [[program, *each, new] for program in steps.HEALTH for each in running[program].items()]
-        rows += [["kube-proxy", "", str(present)[1:], new], ["CoreDNS", "", dns, dns]]
-        rows += [["etcd", *each, etcd] for each in running["etcd"].items()]
+        rows = [[program, *row, new] for program in steps.HEALTH for row in running[program].items()]
+        rows += [["kube-proxy", "", str(current)[1:], new], ["CoreDNS", "", dns, dns]]
+        rows += [["etcd", *row, etcd] for row in running["etcd"].items()]
         yield f"\nUpgrade to the latest {kind}:\n\n{aligned([head, *rows])}\n"
         yield (
             "You can now apply the upgrade by executing the following command:\n\n\tkubeadm "
@@ -102,7 +102,7 @@ def print_plan(run: Run) -> Steps:
         if version > run.version:
             yield f"Note: Before you can perform this upgrade, you have to update kubeadm to {new}.\n"
         yield f"{'_' * 69}\n"
-    yield SAME_API if max(patch, target) > present else "[upgrade/plan] Awesome, you're up-to-date! Enjoy!"
+    yield SAME_API if max(patch, target) > current else "[upgrade/plan] Awesome, you're up-to-date! Enjoy!"
 
 
 def start_apply(run: Run) -> Steps:
@@ -121,12 +121,12 @@ def choose_version(run: Run) -> None:
         ]
 
 
-def skew_errors(present: Version, target: Version, kubeadm: Version) -> tuple[list[str], list[str]]:
+def skew_errors(current: Version, target: Version, kubeadm: Version) -> tuple[list[str], list[str]]:
     """Return the rules that an upgrade breaks: the mandatory ones, and those that --force overrides."""
     mandatory, skippable, specified = [], [], f'Specified version to upgrade to "{target}" is'
-    if target.minor > present.minor + 1:
+    if target.minor > current.minor + 1:
         mandatory.append(f"{specified} too high; kubeadm can upgrade only 1 minor version at a time")
-    if target.minor < present.minor - 1:
+    if target.minor < current.minor - 1:
         mandatory.append(f"{specified} too low; kubeadm can downgrade only 1 minor version at a time")
     if target.minor > kubeadm.minor:
         mandatory.append(
@@ -152,12 +152,12 @@ def check_apply(run: Run) -> Steps:
 
 
 def check_versions(run: Run) -> Steps:
-    present, target = cluster_version(run), parse_version(run.config.version)
+    current, target = cluster_version(run), parse_version(run.config.version)
     yield f'[upgrade/preflight] You have chosen to upgrade the cluster version to "{target}"'
-    yield f"[upgrade/versions] Cluster version: {present}\n[upgrade/versions] kubeadm version: {run.version}"
-    mandatory, skippable = skew_errors(present, target, run.version)
+    yield f"[upgrade/versions] Cluster version: {current}\n[upgrade/versions] kubeadm version: {run.version}"
+    mandatory, skippable = skew_errors(current, target, run.version)
     if mandatory or (skippable and not run.has("force")):
-        errors = "".join(f"\t- {each}\n" for each in mandatory or skippable)
+        errors = "".join(f"\t- {error}\n" for error in mandatory or skippable)
         kind, advice = "errors", "Can be bypassed if you pass the --force flag"
         if mandatory:
             kind, advice = (
@@ -192,7 +192,7 @@ def upgrade_control_plane(run: Run) -> Steps:
         "[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "
         f'"{run.config.version}" (timeout: 5m0s)...'
     )
-    for program in RENEWED:
+    for program in CERTIFICATES_BY_PROGRAM:
         yield partial(replace_manifest, program=program, folder=backup_folder(run, "backup-manifests"))
     yield commit
 
@@ -209,7 +209,7 @@ def replace_manifest(run: Run, program: str, folder: str) -> Steps:
     new = old if program == "etcd" else steps.manifest_text(run, program)
     yield f'[upgrade/staticpods] Preparing for "{program}" upgrade'
     if run.flags.get("certificate-renewal") != "false":
-        names = [name for name in RENEWED[program] if read_certificate(run.files, name)]
+        names = [name for name in CERTIFICATES_BY_PROGRAM[program] if read_certificate(run.files, name)]
         for name, line in zip(names, renew(run.machine, names), strict=True):
             yield f"[upgrade/staticpods] {line if 'external' in line else f'Renewing {name} certificate'}"
     if new == old:
@@ -231,8 +231,10 @@ def wait_for_restart(run: Run, program: str, old_hash: str) -> Steps:
                 f"static Pod hash for component {program} on Node {run.node} did not change after 5m0s"
             )
     except NotYet as error:
-        undone = "kubeadm has tried to recover everything into the earlier state"
-        raise NotYet(f"couldn't upgrade control plane. {undone}. Errors faced: {error}", minutes(5)) from None
+        rollback_note = "kubeadm has tried to recover everything into the earlier state"
+        raise NotYet(
+            f"couldn't upgrade control plane. {rollback_note}. Errors faced: {error}", minutes(5)
+        ) from None
     yield f'[upgrade/staticpods] Component "{program}" upgraded successfully!'
 
 

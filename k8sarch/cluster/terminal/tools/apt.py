@@ -36,7 +36,7 @@ from ..host import host_of
 from .calls import act
 
 FAILED = 100
-PRESENT = (
+PREINSTALLED = (
     "apt-transport-https",
     "ca-certificates",
     "containerd",
@@ -133,13 +133,13 @@ def read_sources(files: Files) -> Iterator[tuple[str, str]]:
 def update(call: Call) -> None:
     """Read the lists of the repositories. Raises AptError, after it has read those that work."""
     files, available, errors = call.files, [], []
-    known = {REPOSITORY.format(series): series for series in SERIES}
-    known |= dict.fromkeys(DOCKER_REPOSITORIES, "docker")
+    series_by_url = {REPOSITORY.format(series): series for series in SERIES}
+    series_by_url |= dict.fromkeys(DOCKER_REPOSITORIES, "docker")
     call.print(f"Hit:1 http://archive.ubuntu.com/ubuntu {CODENAME} InRelease\n")
     for url, keyring in read_sources(files):
         key, suite = (DOCKER_KEY, CODENAME) if url in DOCKER_REPOSITORIES else (KEY, "")
-        if url not in known:
-            advice = f"[simulated] These exist: {', '.join(known)}"
+        if url not in series_by_url:
+            advice = f"[simulated] These exist: {', '.join(series_by_url)}"
             errors.append(f"The repository '{url}  Release' does not have a Release file.\n{advice}")
         elif key not in (files.content(call.path(keyring)) or "")[:200]:
             call.print(
@@ -148,7 +148,7 @@ def update(call: Call) -> None:
             )
             errors.append(f"The repository '{url} {suite} InRelease' is not signed.")
         else:
-            available.append(known[url])
+            available.append(series_by_url[url])
             call.print(f"Get:{len(available) + 1} {url} {suite} InRelease [1,227 B]\n")
     write_tree(files, {INDEX: "".join(f"{name}\n" for name in (*SERIES, "docker") if name in available)})
     call.print(READING)
@@ -172,15 +172,15 @@ def held(files: Files) -> list[str]:
 
 
 def describe(files: Files, verb: str, name: str) -> str:
-    present, versions = installed(files, name), offered(files)
+    current, versions = installed(files, name), offered(files)
     if verb == "madison":
         return "".join(
             f"{name:>10} | {label(v)} | {REPOSITORY.format(v.series)}  Packages\n" for v in versions
         )
-    best = max(filter(None, (present, *versions)), default=None)
+    best = max(filter(None, (current, *versions)), default=None)
     if verb == "policy":
-        return f"{name}:\n  Installed: {label(present)}\n  Candidate: {label(best)}\n"
-    state = " [installed]" if present == best else f" [upgradable from: {label(present)}]" if present else ""
+        return f"{name}:\n  Installed: {label(current)}\n  Candidate: {label(best)}\n"
+    state = " [installed]" if current == best else f" [upgradable from: {label(current)}]" if current else ""
     return f"{name}/unknown {label(best)} amd64{state}\n" if best else ""
 
 
@@ -188,13 +188,13 @@ def choose(call: Call, words: list[str], reinstalls: bool) -> dict[str, Version 
     """Return the versions to install for words such as kubeadm=1.37.0-*. Raises AptError."""
     chosen: dict[str, Version | None] = {}
     for name, _, pattern in (word[:80].partition("=") for word in words):
-        if name in (*PRESENT, RUNTIME):
+        if name in (*PREINSTALLED, RUNTIME):
             call.print(f"{name} is already the newest version.\n")
             continue
         if name not in PACKAGES:
             raise AptError(f"[simulated] Only these can be installed: {', '.join(PACKAGES)}, {RUNTIME}")
-        present = installed(call.files, name)
-        versions = list(filter(None, (present, *offered(call.files))))
+        current = installed(call.files, name)
+        versions = list(filter(None, (current, *offered(call.files))))
         if not versions:
             raise AptError(f"Unable to locate package {name}")
         best = max(
@@ -202,7 +202,7 @@ def choose(call: Call, words: list[str], reinstalls: bool) -> dict[str, Version 
         )
         if best is None:
             raise AptError(f"Version '{pattern}' for '{name}' was not found")
-        if best == present and not reinstalls:
+        if best == current and not reinstalls:
             call.print(f"{name} is already the newest version ({label(best)}).\n")
         else:
             chosen[name] = best
@@ -216,12 +216,12 @@ def change(call: Call, wanted: dict[str, Version | None], options: dict[str, str
     if "y" in options:
         if "allow-change-held-packages" not in options and any(name in held(files) for name in wanted):
             raise AptError("Held packages were changed and -y was used without --allow-change-held-packages.")
-        is_down = any(new and new < (before[name] or new) for name, new in wanted.items())
-        if is_down and "allow-downgrades" not in options:
+        is_downgrade = any(new and new < (before[name] or new) for name, new in wanted.items())
+        if is_downgrade and "allow-downgrades" not in options:
             raise AptError("Packages were downgraded and -y was used without --allow-downgrades.")
-    new, gone = list(before.values()).count(None), list(wanted.values()).count(None)
+    new, removed = list(before.values()).count(None), list(wanted.values()).count(None)
     call.print(
-        f"{len(wanted) - new - gone} upgraded, {new} newly installed, {gone} to remove and 0 not upgraded.\n"
+        f"{len(wanted) - new - removed} upgraded, {new} newly installed, {removed} to remove and 0 not upgraded.\n"
     )
     for name, version in sorted(wanted.items()):
         tree = package_files(name, str(version))
@@ -289,7 +289,7 @@ def apt_mark(call: Call) -> int:
     if verb not in ("hold", "unhold"):
         return call.print_error(f"Invalid operation {verb}", FAILED)
     for name in names:
-        if name not in (*PACKAGES, *PRESENT, RUNTIME):
+        if name not in (*PACKAGES, *PREINSTALLED, RUNTIME):
             return call.print_error(f"Unable to locate package {name}", FAILED)
         marked[name] = verb == "hold"
         call.print(f"{name} set on hold.\n" if marked[name] else f"Canceled hold on {name}.\n")

@@ -9,7 +9,7 @@ from ...shell.call import Call, Later, Outcome, Pause
 from ...shell.commands.text import cat
 from ...shell.dialects import Dialect
 from ...shell.options import Programs
-from ...shell.patterns import regular, search
+from ...shell.patterns import compile_regex, search
 from ..host import host_of
 
 ACTION_COST = 10_000  # for the work that a restart causes elsewhere
@@ -97,4 +97,4 @@ def no_editor(call: Call) -> int:
 
 def contains(pattern: str, text: str) -> bool:
     """Return whether an extended regular expression matches a part of the text. Raises BadPattern."""
-    return not pattern or search(regular(pattern), text) is not None
+    return not pattern or search(compile_regex(pattern), text) is not None

@@ -20,7 +20,7 @@ from ...runtime.containers import Containers, containers_of
 from ...runtime.images.names import pull_error
 from ...runtime.messages import PullImage
 from ...runtime.runtime import Runtime, cri_error
-from ...shell.call import Call, Outcome, Pause, count_of
+from ...shell.call import Call, Outcome, Pause, parse_count
 from ...shell.dialects import URFAVE_CLI
 from ...shell.log import Output
 from ...shell.options import Programs, Syntax
@@ -28,14 +28,14 @@ from ..host import host_of
 from . import crictl_views as views
 from .calls import ACTION_COST, act, complain, follow, print_lines
 from .containers import Container, containers_on, sandboxes_on
-from .crictl_views import Fatal, Request, by_id, config_digest
+from .crictl_views import Fatal, Request, config_digest, find_by_id
 from .journalctl import parse_time
 
 ENDPOINT = "unix:///run/containerd/containerd.sock"
 REFERENCE = re.compile(r"[a-z0-9][a-z0-9._/-]{0,150}(:[\w./-]{1,100}){0,2}(@sha256:[0-9a-f]{64})?", re.ASCII)
 POLL_PERIOD = ms(200)
 IMAGES_MAX = 100
-WHY = "it was stopped with crictl"
+STOP_REASON = "it was stopped with crictl"
 PROGRAMS = Programs()
 
 
@@ -83,7 +83,7 @@ def connect(call: Call, endpoint: str) -> Runtime:
 def logs(request: Request) -> Outcome:
     """Print the log of a container."""
     call, runtime, options, words = request
-    [container] = by_id(containers_on(runtime.machine), words[:1])
+    [container] = find_by_id(containers_on(runtime.machine), words[:1])
     if "p" in options:
         if container.process.earlier is None:
             raise Fatal(f"previous terminated container {container.process.container} not found")
@@ -97,7 +97,7 @@ def logs(request: Request) -> Outcome:
         if at >= since
     ]
     charge(len(lines) // 2)
-    pause = follow(call, lines, count_of(options.get("tail", "").replace("-1", ""), len(lines)))
+    pause = follow(call, lines, parse_count(options.get("tail", "").replace("-1", ""), len(lines)))
     return pause if "f" in options and container.process.state == RUNNING else 0
 
 
@@ -113,7 +113,7 @@ def execute(request: Request) -> Outcome:
             if exit_code:
                 raise Fatal(f"execing command in container: command terminated with exit code {exit_code}")
             return 0
-    [container] = by_id(containers_on(runtime.machine), words[:1])
+    [container] = find_by_id(containers_on(runtime.machine), words[:1])
     if len(words) < 2:
         raise Fatal("execing command in container: cmd is required")
     stdin = call.read() if "i" in options else ""
@@ -137,12 +137,12 @@ def stop(request: Request) -> Outcome:
             if any(container.process.state == RUNNING for container in containers)
             else print_lines(call, words)
         )
-    grace = seconds(count_of(options.get("t", ""), 0))
+    grace = seconds(parse_count(options.get("t", ""), 0))
     return act(
         call,
         [
             partial(stop_container, containers_of(runtime), container, grace)
-            for container in by_id(containers, words)
+            for container in find_by_id(containers, words)
         ],
     )
 
@@ -150,9 +150,9 @@ def stop(request: Request) -> Outcome:
 def stop_container(containers: Containers, container: Container, grace: int) -> None:
     sandbox, process = container
     if not grace:
-        containers.kill(sandbox, process, WHY)
+        containers.kill(sandbox, process, STOP_REASON)
     elif process.state == RUNNING:
-        containers.stop(sandbox.uid, process.container, grace, WHY)
+        containers.stop(sandbox.uid, process.container, grace, STOP_REASON)
 
 
 def remove(request: Request) -> Outcome:
@@ -166,7 +166,7 @@ def remove(request: Request) -> Outcome:
             container for container in containers if "f" in options or container.process.state != RUNNING
         ]
     else:
-        containers = by_id(containers, words)
+        containers = find_by_id(containers, words)
     for container in containers:
         if container.process.state == RUNNING and "f" not in options:
             raise Fatal(f'container "{container.id}" is running, please stop it first')
@@ -188,7 +188,7 @@ def stop_pods(request: Request, removes: bool = False) -> Outcome:
     if call.memory is not None:
         return 0
     sandboxes = sandboxes_on(runtime.machine)
-    sandboxes = sandboxes if "a" in options else by_id(sandboxes, words, "sandbox")
+    sandboxes = sandboxes if "a" in options else find_by_id(sandboxes, words, "sandbox")
     for sandbox in sandboxes:
         if removes and sandbox.is_ready and "f" not in options:
             raise Fatal(f'pod sandbox "{sandbox.id}" is running, please stop it first')

@@ -17,14 +17,14 @@ from ...runtime.containers import Sandbox
 from ...runtime.host_paths import HOST
 from ...runtime.images.names import full_name, image_id
 from ...runtime.runtime import Runtime
-from ...shell.call import Call, count_of
+from ...shell.call import Call, parse_count
 from .calls import contains, largest_unit, print_lines
 from .containers import Container, containers_on, pod_labels, sandboxes_on
 
 T = TypeVar("T", Container, Sandbox)
 ID_LENGTH, COLUMN_WIDTH = 13, 20
 ROW_COST = 30
-ABOUT = {
+APPROXIMATE_DURATIONS = {
     (0, "second"): "Less than a second",
     (1, "second"): "1 second",
     (1, "minute"): "About a minute",
@@ -49,7 +49,7 @@ class Request(NamedTuple):
 
     def ago(self, instant: Instant) -> str:
         count, unit = largest_unit(self.runtime.now - instant)
-        return f"{ABOUT.get((count, unit), f'{count} {unit}s')} ago"
+        return f"{APPROXIMATE_DURATIONS.get((count, unit), f'{count} {unit}s')} ago"
 
     def selects(self, id_: str, name: str, namespace: str, state: str, labels: dict[str, str]) -> bool:
         """Return whether a pod or a container passes the filters."""
@@ -66,7 +66,7 @@ class Request(NamedTuple):
 
     def print_list(self, key: str, head: str, rows: list[tuple[Document, list[str]]]) -> int:
         """Print a table, or what -q, -o, -l and -n ask for."""
-        rows = rows[: 1 if "l" in self.options else count_of(self.options.get("n", ""), len(rows))]
+        rows = rows[: 1 if "l" in self.options else parse_count(self.options.get("n", ""), len(rows))]
         if self.options.get("o", "table") != "table":
             return self.print_documents([{key: [document for document, _ in rows]}])
         if "q" in self.options:
@@ -89,21 +89,23 @@ class Request(NamedTuple):
             case "go-template":
                 try:
                     nodes = go_template.parse_template(self.options.get("template", ""))
-                    return print_lines(self.call, [go_template.rendered(nodes, each) for each in documents])
+                    return print_lines(
+                        self.call, [go_template.render(nodes, document) for document in documents]
+                    )
                 except go_template.Invalid as error:
                     raise Fatal(f"execute template: {error}") from error
         raise Fatal(f'unsupported output format "{self.options["o"]}"')
 
 
-def by_id(candidates: list[T], prefixes: list[str], kind: str = "container") -> list[T]:
+def find_by_id(candidates: list[T], prefixes: list[str], kind: str = "container") -> list[T]:
     """Return the containers or sandboxes whose ids begin with these prefixes. Raises Fatal."""
     if not prefixes or "" in prefixes:
         raise Fatal("ID cannot be empty")
-    found = []
+    selected = []
     for prefix in prefixes:
         charge(ROW_COST + 2 * len(candidates))
-        matching = [each for each in candidates if each.id.startswith(prefix)]
-        if len({each.id for each in matching}) != 1:
+        matching = [candidate for candidate in candidates if candidate.id.startswith(prefix)]
+        if len({candidate.id for candidate in matching}) != 1:
             code, why = (
                 ("Unknown", "multiple IDs found with provided prefix")
                 if matching
@@ -112,8 +114,8 @@ def by_id(candidates: list[T], prefixes: list[str], kind: str = "container") -> 
             raise Fatal(
                 f'rpc error: code = {code} desc = an error occurred when try to find {kind} "{prefix}": {why}'
             )
-        found.append(matching[0])
-    return found
+        selected.append(matching[0])
+    return selected
 
 
 def config_digest(reference: str) -> str:
@@ -123,15 +125,15 @@ def config_digest(reference: str) -> str:
 
 def container_status(container: Container) -> Document:
     process = container.process
-    runs = process.state == RUNNING
+    is_running = process.state == RUNNING
     return {
         "id": process.id,
         "metadata": {"attempt": process.attempt, "name": process.container},
         "state": f"CONTAINER_{process.state.upper()}",
         "startedAt": micro_timestamp(process.started_at),
-        "finishedAt": "0001-01-01T00:00:00Z" if runs else micro_timestamp(process.finished_at),
+        "finishedAt": "0001-01-01T00:00:00Z" if is_running else micro_timestamp(process.finished_at),
         "exitCode": process.exit_code,
-        "reason": "" if runs else process.reason or ("Error" if process.exit_code else "Completed"),
+        "reason": "" if is_running else process.reason or ("Error" if process.exit_code else "Completed"),
         "message": process.message,
         "image": {"image": str(full_name(process.reference))},
         "imageRef": image_id(process.reference),
@@ -139,12 +141,12 @@ def container_status(container: Container) -> Document:
         "logPath": f"/var/log/pods/{container.log_path}",
         "mounts": [
             {
-                "containerPath": each.path,
-                "hostPath": each.volume.removeprefix(HOST),
-                "readonly": each.is_read_only,
+                "containerPath": mount.path,
+                "hostPath": mount.volume.removeprefix(HOST),
+                "readonly": mount.is_read_only,
             }
-            for each in process.config.mounts
-            if each.volume.startswith(HOST)
+            for mount in process.config.mounts
+            if mount.volume.startswith(HOST)
         ],
     }
 
@@ -164,18 +166,20 @@ def pod_status(sandbox: Sandbox) -> Document:
 def list_containers(request: Request) -> int:
     """List containers."""
     options, rows = request.options, []
-    for each in containers_on(request.runtime.machine):
-        sandbox, process = each
+    for container in containers_on(request.runtime.machine):
+        sandbox, process = container
         image = config_digest(process.reference)
         if (
-            request.selects(each.id, process.container, each.namespace, process.state, each.labels)
+            request.selects(
+                container.id, process.container, container.namespace, process.state, container.labels
+            )
             and (process.state == RUNNING or any(letter in options for letter in "asln"))
             and sandbox.id.startswith(options.get("p", ""))
             and config_digest(options.get("image", process.reference)[:300]) == image
         ):
-            row = [request.short(each.id), request.short(image), request.ago(process.started_at)]
+            row = [request.short(container.id), request.short(image), request.ago(process.started_at)]
             row += [process.state.title(), process.container, str(process.attempt), request.short(sandbox.id)]
-            rows.append((container_status(each), [*row, each.pod, each.namespace]))
+            rows.append((container_status(container), [*row, container.pod, container.namespace]))
     return request.print_list(
         "containers", "CONTAINER,IMAGE,CREATED,STATE,NAME,ATTEMPT,POD ID,POD,NAMESPACE", rows
     )
@@ -184,12 +188,12 @@ def list_containers(request: Request) -> int:
 def list_pods(request: Request) -> int:
     """List pods."""
     rows = []
-    for each in sandboxes_on(request.runtime.machine):
-        namespace, _, name = each.pod.partition("/")
-        status, state = pod_status(each), "Ready" if each.is_ready else "NotReady"
-        if request.selects(each.id, name, namespace, state, status["labels"]):
-            row = [request.short(each.id), request.ago(each.created_at), state, name, namespace]
-            rows.append((status, [*row, str(each.attempt), "(default)"]))
+    for sandbox in sandboxes_on(request.runtime.machine):
+        namespace, _, name = sandbox.pod.partition("/")
+        status, state = pod_status(sandbox), "Ready" if sandbox.is_ready else "NotReady"
+        if request.selects(sandbox.id, name, namespace, state, status["labels"]):
+            row = [request.short(sandbox.id), request.ago(sandbox.created_at), state, name, namespace]
+            rows.append((status, [*row, str(sandbox.attempt), "(default)"]))
     return request.print_list("items", "POD ID,CREATED,STATE,NAME,NAMESPACE,ATTEMPT,RUNTIME", rows)
 
 
@@ -204,11 +208,11 @@ def list_images(request: Request) -> int:
     sizes, rows = request.runtime.images.sizes, []
     charge(ROW_COST * len(sizes))
     wanted = [full_name(word)[:2] for word in request.words[:1] if word not in ("ls", "list")]
-    for name, size in sorted({full_name(each): size for each, size in sizes.items()}.items()):
+    for name, size in sorted({full_name(reference): size for reference, size in sizes.items()}.items()):
         if not wanted or name[:2] in wanted:
             digest = config_digest(str(name))
-            shown = format_size(size)
-            row = [f"{name.host}/{name.repository}", name.tag or "<none>", request.short(digest), shown]
+            size_text = format_size(size)
+            row = [f"{name.host}/{name.repository}", name.tag or "<none>", request.short(digest), size_text]
             rows.append(({"id": f"sha256:{digest}", "repoTags": [str(name)], "size": str(size)}, row))
     return request.print_list("images", "IMAGE,TAG,IMAGE ID,SIZE", rows)
 
@@ -216,23 +220,26 @@ def list_images(request: Request) -> int:
 def inspect(request: Request) -> int:
     """Show the details of containers."""
     documents = []
-    for each in by_id(containers_on(request.runtime.machine), request.words):
-        charge(len(each.process.config.env) + len(each.command))
-        process = {"args": list(each.command), "env": ["=".join(pair) for pair in each.process.config.env]}
+    for container in find_by_id(containers_on(request.runtime.machine), request.words):
+        charge(len(container.process.config.env) + len(container.command))
+        process = {
+            "args": list(container.command),
+            "env": ["=".join(pair) for pair in container.process.config.env],
+        }
         details = {
-            "pid": each.pid if each.process.state == RUNNING else 0,
+            "pid": container.pid if container.process.state == RUNNING else 0,
             "runtimeSpec": {"process": process},
             "runtimeType": "io.containerd.runc.v2",
-            "sandboxID": each.sandbox.id,
+            "sandboxID": container.sandbox.id,
         }
-        documents.append({"info": details, "status": container_status(each)})
+        documents.append({"info": details, "status": container_status(container)})
     return request.print_documents(documents)
 
 
 def inspect_pods(request: Request) -> int:
     """Show the details of pods."""
-    found = by_id(sandboxes_on(request.runtime.machine), request.words, "sandbox")
-    return request.print_documents([{"status": pod_status(each)} for each in found])
+    sandboxes = find_by_id(sandboxes_on(request.runtime.machine), request.words, "sandbox")
+    return request.print_documents([{"status": pod_status(sandbox)} for sandbox in sandboxes])
 
 
 def info(request: Request) -> int:
@@ -250,8 +257,13 @@ def info(request: Request) -> int:
 
 def version(request: Request) -> int:
     """Show the version of the runtime."""
-    own = request.runtime.machine.invocations["runtime"].version
+    runtime_version = request.runtime.machine.invocations["runtime"].version
     return print_lines(
         request.call,
-        ["Version:  0.1.0", "RuntimeName:  containerd", f"RuntimeVersion:  {own}", "RuntimeApiVersion:  v1"],
+        [
+            "Version:  0.1.0",
+            "RuntimeName:  containerd",
+            f"RuntimeVersion:  {runtime_version}",
+            "RuntimeApiVersion:  v1",
+        ],
     )

@@ -11,7 +11,7 @@ from datetime import datetime, timedelta
 
 from ...kernel.clock import FOREVER, Instant, seconds
 from ...kernel.cost import charge
-from ...shell.call import Call, Outcome, count_of
+from ...shell.call import Call, Outcome, parse_count
 from ...shell.dialects import GETOPT
 from ...shell.options import Programs
 from ...systemd.systemd import Systemd
@@ -61,8 +61,8 @@ def journalctl(call: Call) -> Outcome:
         if line[0] <= limits["U"]
     ]
     if "f" in options:
-        return follow(call, lines, count_of(options.get("n", ""), 10))
-    texts = [text for _, text in lines[::-1][: count_of(options.get("n", ""), len(lines))]]
+        return follow(call, lines, parse_count(options.get("n", ""), 10))
+    texts = [text for _, text in lines[::-1][: parse_count(options.get("n", ""), len(lines))]]
     return print_lines(call, (texts if "r" in options else texts[::-1]) or ["-- No entries --"])
 
 

@@ -21,20 +21,20 @@ class FilesWithLogs(Files):
     __slots__ = ("machine",)
 
     def __init__(self, machine: Machine) -> None:
-        places = [MountedVolume(path, Volume(), is_read_only=True) for path in (PODS, CONTAINERS)]
-        super().__init__(machine.root, places, machine.files.space)
+        mounts = [MountedVolume(path, Volume(), is_read_only=True) for path in (PODS, CONTAINERS)]
+        super().__init__(machine.root, mounts, machine.files.space)
         self.machine = machine
 
     def find(self, path: str) -> tuple[MountedVolume, str]:
         """Return the mount of a path. Of the logs, only the one at this path has its content."""
-        place, name = super().find(path)
-        if not place.path:
-            return place, name
+        mount, name = super().find(path)
+        if not mount.path:
+            return mount, name
         volume = Volume()
-        for each in containers_on(self.machine):
-            link = f"{each.pod}_{each.namespace}_{each.process.container}-{each.id}.log"
-            file = each.log_path if place.path == PODS else link
-            lines = each.lines(self.machine) if file == name else ()
+        for container in containers_on(self.machine):
+            link = f"{container.pod}_{container.namespace}_{container.process.container}-{container.id}.log"
+            file = container.log_path if mount.path == PODS else link
+            lines = container.lines(self.machine) if file == name else ()
             charge(2 * len(lines))
             volume.contents[file] = "".join(f"{micro_timestamp(at)} stdout F {text}\n" for at, text in lines)
-        return place._replace(volume=volume), name
+        return mount._replace(volume=volume), name

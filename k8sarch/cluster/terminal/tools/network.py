@@ -56,8 +56,8 @@ def sockets_of(invocation: Invocation) -> list[tuple[str, int]]:
 def sockets(call: Call) -> int:
     """ss and netstat"""
     options, words = call.options, call.operands
-    wanted = PORT_FILTER.fullmatch(" ".join(words))
-    if words and not wanted:
+    port_filter = PORT_FILTER.fullmatch(" ".join(words))
+    if words and not port_filter:
         return call.print_error("[simulated] the only filter is: sport = :PORT")
     is_ss, invocations = call.name == "ss", host_of(call).machine.invocations
     rows = [
@@ -65,23 +65,23 @@ def sockets(call: Call) -> int:
         if is_ss
         else ["Proto", "Recv-Q", "Send-Q", "Local Address", "Foreign Address", "State", "PID/Program name"]
     ]
-    shows = ("l" in options or "a" in options) and ("t" in options or "u" not in options)
-    for running in processes_of(call) if shows else ():
-        bound = [(ANY_ADDRESS, SSH_PORT)] if running.pid == 1 else []
-        if running.component:
-            bound = sockets_of(invocations[running.component])
-        elif running.container and (process := running.container.process).config.has_host_network:
+    lists_sockets = ("l" in options or "a" in options) and ("t" in options or "u" not in options)
+    for entry in processes_of(call) if lists_sockets else ():
+        bound = [(ANY_ADDRESS, SSH_PORT)] if entry.pid == 1 else []
+        if entry.component:
+            bound = sockets_of(invocations[entry.component])
+        elif entry.container and (process := entry.container.process).config.has_host_network:
             bound = [
                 (ANY_ADDRESS, port) for port in process.ports or process.image.ports if process.is_serving
             ]
         for address, port in bound:
-            if not port or (wanted and port != int(wanted[1])):
+            if not port or (port_filter and port != int(port_filter[1])):
                 continue
             ends = f"{address}:{port}", "0.0.0.0:*"
             rows.append(
-                ["LISTEN", "0", "4096", *ends, f'users:(("{running.name}",pid={running.pid},fd=3))']
+                ["LISTEN", "0", "4096", *ends, f'users:(("{entry.name}",pid={entry.pid},fd=3))']
                 if is_ss
-                else ["tcp", "0", "0", *ends, "LISTEN", f"{running.pid}/{running.name}"]
+                else ["tcp", "0", "0", *ends, "LISTEN", f"{entry.pid}/{entry.name}"]
             )
     return print_lines(call, [aligned([row if "p" in options else row[:-1] for row in rows])])
 
@@ -116,20 +116,22 @@ def ip(call: Call) -> int | Pause:
     if "route".startswith(subject) and verb in ("add", "del", "delete"):
         return change_route(call, verb == "add", rest)
     if verb not in ("show", "s", "list", "ls") or not any(
-        known.startswith(subject) for known in ("address", "link", "route")
+        name.startswith(subject) for name in ("address", "link", "route")
     ):
         return call.print_error("[simulated] these work: ip address, ip link, ip route")
-    machine, own = host_of(call).machine, call.host.ip
-    pods = [sandbox for sandbox in reversed(sandboxes_on(machine)) if sandbox.is_ready and sandbox.ip != own]
+    machine, own_ip = host_of(call).machine, call.host.ip
+    pods = [
+        sandbox for sandbox in reversed(sandboxes_on(machine)) if sandbox.is_ready and sandbox.ip != own_ip
+    ]
     if subject.startswith("r"):
         missing = machine.world.links.missing_routes
         others = [name for name in other_nodes(call) if (machine.name, name) not in missing]
         routes = [f"default via {NODE_PREFIX}255.254 dev eth0"]
         routes += [f"{pod_range(name)} via {node_address(name)} dev eth0" for name in others]
         routes += [f"{sandbox.ip} dev veth{sandbox.id[:8]} scope host" for sandbox in pods]
-        routes += [f"{NODE_PREFIX}0.0/16 dev eth0 proto kernel scope link src {own}"]
+        routes += [f"{NODE_PREFIX}0.0/16 dev eth0 proto kernel scope link src {own_ip}"]
         return print_lines(call, [route for route in routes if not rest or rest[-1] in route.split()])
-    devices = [("lo", "127.0.0.1", "127.0.0.1/8"), ("eth0", own, f"{own}/16")]
+    devices = [("lo", "127.0.0.1", "127.0.0.1/8"), ("eth0", own_ip, f"{own_ip}/16")]
     devices += [(f"veth{sandbox.id[:8]}", sandbox.ip, f"{sandbox.gateway}/32") for sandbox in pods]
     for number, (name, seed, address) in enumerate(devices, 1):
         if rest and rest[-1] != name:

@@ -18,7 +18,7 @@ from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat, load_pem_public_key
 
-from ...api.x509 import SIGNATURE_COST, builder, derive_key, key_text, public_key_text
+from ...api.x509 import SIGNATURE_COST, derive_key, key_text, make_builder, public_key_text
 from ...kernel.clock import days, seconds
 from ...kernel.cost import charge
 from ...kernel.files import FileFault
@@ -124,9 +124,9 @@ class Command:
             return
         if "days" in options and "x509" not in options:
             self.warn("Ignoring -days without -x509; not generating a certificate")
-        made = x509.CertificateSigningRequestBuilder(parse_subject(options.get("subj", "")))
+        csr_builder = x509.CertificateSigningRequestBuilder(parse_subject(options.get("subj", "")))
         if "addext" in options:
-            made = made.add_extension(parse_names(options["addext"]), critical=False)
+            csr_builder = csr_builder.add_extension(parse_names(options["addext"]), critical=False)
         if "key" in options:
             key = self.load(options["key"], "private key", parse_key)
         else:
@@ -136,7 +136,7 @@ class Command:
                     "[simulated] The key is not encrypted. Without -noenc, openssl asks for a pass phrase."
                 )
             self.write(options.get("keyout", "privkey.pem"), key_text(key))
-        request = made.sign(key, None)
+        request = csr_builder.sign(key, None)
         self.show(self.sign(request, request.subject, key) if "x509" in options else request)
 
     def sign(
@@ -144,14 +144,14 @@ class Command:
     ) -> x509.Certificate:
         options = self.options
         end = self.now + days(int(options.get("days", "30")))
-        made = builder(request.subject, request.public_key(), self.seed(), self.now, end, issuer)
+        draft = make_builder(request.subject, request.public_key(), self.seed(), self.now, end, issuer)
         if "x509" in options:
-            made = made.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
+            draft = draft.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
         if "x509" in options or options.get("copy_extensions", "none") != "none":
             for extension in request.extensions:
                 if isinstance(extension.value, x509.SubjectAlternativeName):
-                    made = made.add_extension(extension.value, extension.critical)
-        return made.sign(key, None)
+                    draft = draft.add_extension(extension.value, extension.critical)
+        return draft.sign(key, None)
 
     def certificate(self) -> int:
         if "req" in self.options:

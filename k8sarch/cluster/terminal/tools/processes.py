@@ -19,7 +19,7 @@ from ...runtime.commands import programs
 from ...runtime.container_states import RUNNING
 from ...runtime.containers import MACHINE_MEMORY, Containers
 from ...runtime.image import MEBIBYTE
-from ...shell.call import Call, Outcome, count_of
+from ...shell.call import Call, Outcome, parse_count
 from ...shell.commands.files import short_size
 from ...shell.commands.system import SYSTEM
 from ...shell.dialects import GETOPT
@@ -34,7 +34,7 @@ from .journalctl import systemd_of
 NAME_MAX = 15  # of a process in the kernel
 SERVICE_MEMORY = 80 * MEBIBYTE
 REBOOT_TIME = seconds(20)
-ENDING = ("HUP", "INT", "QUIT", "TERM")
+TERMINATING_SIGNALS = ("HUP", "INT", "QUIT", "TERM")
 PROGRAMS = Programs()
 
 
@@ -70,8 +70,8 @@ def processes_of(call: Call) -> list[Running]:
                     container,
                 )
             )
-    charge(sum(10 + len(running.command) + sum(map(len, running.command)) // 50 for running in processes))
-    return sorted(processes, key=lambda running: running.pid)
+    charge(sum(10 + len(entry.command) + sum(map(len, entry.command)) // 50 for entry in processes))
+    return sorted(processes, key=lambda entry: entry.pid)
 
 
 @PROGRAMS.register_like(programs.PROGRAMS, "ps")
@@ -88,22 +88,22 @@ def ps(call: Call) -> int:
         layout = "{12:8} {1:>7} {13:>7} {14:>2} {15:5} {6:8} {9:>8} {16}"
     head = "USER PID %CPU %MEM VSZ RSS TTY STAT START TIME COMMAND CMD UID PPID C STIME CMD"
     lines = [layout.format(*head.split())]
-    for running in processes_of(call):
-        if "C" in options and options["C"][:NAME_MAX] != running.name:
+    for entry in processes_of(call):
+        if "C" in options and options["C"][:NAME_MAX] != entry.name:
             continue
-        if "p" in options and options["p"] != str(running.pid):
+        if "p" in options and options["p"] != str(entry.pid):
             continue
-        process = running.container.process if running.container else None
+        process = entry.container.process if entry.container else None
         memory, user = (process.used_memory, process.config.user.id) if process else (SERVICE_MEMORY, 0)
-        component = host_of(call).machine.components.get(running.component)
+        component = host_of(call).machine.components.get(entry.component)
         is_frozen = component.alive == FROZEN if component else process and process.is_frozen
         state = "Tsl" if is_frozen else "Ssl"
-        start = f"{call.host.date(running.since):%H:%M}"
-        command = " ".join(running.command).replace("\n", " ")
+        start = f"{call.host.date(entry.since):%H:%M}"
+        command = " ".join(entry.command).replace("\n", " ")
         usage = "0.0", f"{100 * memory / MACHINE_MEMORY:.1f}", memory // 256, memory // 1_024
         name = str(user or "root")
-        cells = name, running.pid, *usage, "?", state, start, "00:00:00", command, running.name
-        lines.append(layout.format(*cells, name, int(running.pid != 1), 0, start, command))
+        cells = name, entry.pid, *usage, "?", state, start, "00:00:00", command, entry.name
+        lines.append(layout.format(*cells, name, int(entry.pid != 1), 0, start, command))
     print_lines(call, lines)
     return int(len(lines) == 1)
 
@@ -156,7 +156,7 @@ def kill(call: Call) -> Outcome:
     targets: list[Running] = []
     for word in words:
         targets += (selected := select(call, word, options))
-        if not selected and not call.tasks.signal(count_of(word, 0), signal):
+        if not selected and not call.tasks.signal(parse_count(word, 0), signal):
             call.task.has_failed = True
             if call.name != "pkill":
                 complain(
@@ -176,7 +176,7 @@ def send_signal(machine: Machine, target: Running, signal: str) -> None:
     if target.component:
         if signal == "KILL":
             machine.exit(target.component, KILLED)
-        elif signal in ENDING:
+        elif signal in TERMINATING_SIGNALS:
             machine.terminate(target.component)
         elif signal in ("STOP", "CONT"):
             (machine.freeze if signal == "STOP" else machine.thaw)(target.component)
@@ -187,9 +187,9 @@ def send_signal(machine: Machine, target: Running, signal: str) -> None:
             containers.kill(sandbox, process, why)
         elif signal in ("STOP", "CONT"):
             containers.set_frozen(sandbox, process, signal == "STOP")
-        elif signal in ENDING and process.is_program:
+        elif signal in TERMINATING_SIGNALS and process.is_program:
             containers.programs.signal(sandbox, process, why)
-        elif signal in ENDING and process.image.stops is not None:
+        elif signal in TERMINATING_SIGNALS and process.image.stops is not None:
             containers.stop(sandbox.uid, process.container, process.image.stops + 1, why)
 
 
@@ -199,12 +199,12 @@ def free(call: Call) -> int:
     options = call.options
     containers = host_of(call).machine.component("containers", Containers)
     charge(10 + 2 * len(containers.sandboxes))
-    left = max(containers.available_memory(), 0)
+    available = max(containers.available_memory(), 0)
     swap = 1_024 * sum(read_swaps(call.files).values())
     unit = 1_024 ** (3 if "g" in options else 2 if "m" in options else 1)
     rows = [["", "total", "used", "free", "shared", "buff/cache", "available"]]
     for title, sizes in (
-        ("Mem:", [MACHINE_MEMORY, MACHINE_MEMORY - left, left, 0, 0, left]),
+        ("Mem:", [MACHINE_MEMORY, MACHINE_MEMORY - available, available, 0, 0, available]),
         ("Swap:", [swap, 0, swap]),
     ):
         short = [f"{short_size(size)}i" if size else "0B" for size in sizes]

@@ -59,7 +59,7 @@ def ssh(call: Call) -> Outcome:
     name = f"{destination[:40]} {options['S'][:40]}" if "S" in options else ""
     if "M" in options:
         script.shell.logins.pop(name, None)
-    machine = reach(call, destination)
+    machine = reach_machine(call, destination)
     if machine is None:
         script.directory = "" if name else script.directory
         return FAILED
@@ -99,16 +99,16 @@ def scp(call: Call) -> int:
         return call.print_error(f"{destination}: No such file or directory")
     for files, path in sources:
         name = posixpath.basename(path)
-        into = posixpath.join(destination, name) if is_folder else destination
+        target_path = posixpath.join(destination, name) if is_folder else destination
         if not files.exists(path):
             status = call.print_error(f"{path}: No such file or directory")
         elif files.is_directory(path) and "r" not in options:
             status = call.print_error(f"{path}: not a regular file")
         else:
             try:
-                copy_tree(files, path, target, into)
+                copy_tree(files, path, target, target_path)
             except FileFault as fault:
-                return call.print_error(f'dest open "{into}": {fault}')
+                return call.print_error(f'dest open "{target_path}": {fault}')
             if "q" not in options and files.is_file(path):
                 call.print(f"{name:45} 100% {files.size(path):4}     5.5MB/s   00:00\n")
     return status
@@ -119,7 +119,7 @@ def locate(call: Call, word: str) -> tuple[Files, str] | None:
     host, colon, path = word.partition(":")
     if not colon or "/" in host:
         return call.files, call.path(word)
-    machine = reach(call, host)
+    machine = reach_machine(call, host)
     path = posixpath.join(HOME, f".{path[1:]}" if path.startswith("~") else path)
     return None if machine is None else (FilesWithLogs(machine), call.path(path))
 
@@ -135,11 +135,11 @@ def expand(files: Files, pattern: str) -> list[str]:
 def find_machine(world: World, host: str) -> Machine | None:
     """Return the machine of the cluster with this name or address."""
     charge(len(world.machines))
-    inside = (machine for machine in world.machines.values() if machine.role != "outside")
-    return next((machine for machine in inside if host in (machine.name, node_address(machine.name))), None)
+    machines = (machine for machine in world.machines.values() if machine.role != "outside")
+    return next((machine for machine in machines if host in (machine.name, node_address(machine.name))), None)
 
 
-def reach(call: Call, destination: str) -> Machine | None:
+def reach_machine(call: Call, destination: str) -> Machine | None:
     """Return the machine for [user@]host, or report why there is no connection."""
     charge(CONNECTION_COST)
     world, host = host_of(call).machine.world, destination.rpartition("@")[2]

@@ -11,7 +11,7 @@ from functools import partial
 from ...kernel.binary import KILLED
 from ...kernel.cost import charge
 from ...kubectl.printers import aligned
-from ...shell.call import Call, Outcome, count_of
+from ...shell.call import Call, Outcome, parse_count
 from ...shell.dialects import GETOPT, Dialect
 from ...shell.options import Programs
 from ...systemd.systemd import ACTIVE, FAILED, INACTIVE, RESTARTING, Service, Systemd
@@ -23,16 +23,16 @@ from .journalctl import journal_lines, systemd_of, unit_name
 NOT_RUNNING, NO_SUCH_UNIT, NOT_INSTALLED = 3, 4, 5  # exit codes
 SUB_STATES = {ACTIVE: "running", RESTARTING: "auto-restart", INACTIVE: "dead", FAILED: "failed"}
 SIGNS = {INACTIVE: "○", FAILED: "×"}
-SHORT = {"day": " days", "hour": "h", "minute": "min", "second": "s"}
+UNIT_SUFFIXES = {"day": " days", "hour": "h", "minute": "min", "second": "s"}
 JOBS: dict[str, tuple[Callable[[Service], None], ...]] = {
     "start": (Service.start,),
     "stop": (Service.stop,),
     "restart": (Service.stop, Service.start),
 }
-NOW = {"enable": "start", "disable": "stop"}
-QUESTIONS = ("status", "cat", "is-active", "is-failed", "is-enabled")
+JOB_FOR_NOW_FLAG = {"enable": "start", "disable": "stop"}
+QUERY_VERBS = ("status", "cat", "is-active", "is-failed", "is-enabled")
 NOT_SIMULATED = ("edit", "kill", "list-dependencies", "mask", "reload", "reset-failed", "show", "unmask")
-CHANGED = (
+UNIT_CHANGED_WARNING = (
     "Warning: The unit file, source configuration file or drop-ins of {} changed on disk. "
     "Run 'systemctl daemon-reload' to reload units."
 )
@@ -61,13 +61,15 @@ def systemctl(call: Call) -> Outcome:
         return [verb]
     if verb in ("list-units", "list-unit-files"):
         return list_units(call, systemd, verb, options)
-    if verb not in (*JOBS, *NOW, *QUESTIONS):
-        known = ", ".join((*JOBS, *NOW, *QUESTIONS, "daemon-reload", "list-units", "list-unit-files"))
+    if verb not in (*JOBS, *JOB_FOR_NOW_FLAG, *QUERY_VERBS):
+        supported = ", ".join(
+            (*JOBS, *JOB_FOR_NOW_FLAG, *QUERY_VERBS, "daemon-reload", "list-units", "list-unit-files")
+        )
         if verb in NOT_SIMULATED:
             return complain(
-                call, f"[simulated] `systemctl {verb}` is not simulated. These verbs work: {known}."
+                call, f"[simulated] `systemctl {verb}` is not simulated. These verbs work: {supported}."
             )
-        return complain(call, f"Unknown command verb '{verb}'.\n[simulated] These verbs work: {known}.")
+        return complain(call, f"Unknown command verb '{verb}'.\n[simulated] These verbs work: {supported}.")
     if not names:
         return complain(call, "Too few arguments.")
     status = 0
@@ -79,12 +81,12 @@ def systemctl(call: Call) -> Outcome:
             status = report_missing(call, verb, name)
             continue
         if verb in (*JOBS, "status", "cat") and systemd.read(name) != service.file:
-            complain(call, CHANGED.format(name))
-        if verb in QUESTIONS:
+            complain(call, UNIT_CHANGED_WARNING.format(name))
+        if verb in QUERY_VERBS:
             status = answer(call, verb, service, options) or status
-        elif verb in NOW:
+        elif verb in JOB_FOR_NOW_FLAG:
             set_enabled(call, service, verb == "enable")
-        job = NOW.get(verb, verb) if "now" in options else verb
+        job = JOB_FOR_NOW_FLAG.get(verb, verb) if "now" in options else verb
         actions += [partial(action, service) for action in JOBS.get(job, ())]
     return act(call, actions) if actions and not status else status
 
@@ -104,7 +106,7 @@ def report_missing(call: Call, verb: str, name: str) -> int:
     if verb in JOBS:
         why = "not loaded" if verb == "stop" else "not found"
         return complain(call, f"Failed to {verb} {name}: Unit {name} {why}.", NOT_INSTALLED)
-    if verb in NOW:
+    if verb in JOB_FOR_NOW_FLAG:
         return complain(call, f"Failed to {verb} unit: Unit file {name} does not exist.")
     if verb == "cat":
         return complain(call, f"No files found for {name}.")
@@ -136,7 +138,7 @@ def answer(call: Call, verb: str, service: Service, options: dict[str, str]) -> 
         return 0
     if verb == "status":
         print_lines(call, describe(call, service))
-        count, journal = count_of(options.get("n", ""), 10), journal_lines(call, [service.name])
+        count, journal = parse_count(options.get("n", ""), 10), journal_lines(call, [service.name])
         if count and journal:
             print_lines(call, ["", *(text for _, text in journal[-count:])])
         return 0 if service.state == ACTIVE else NOT_RUNNING
@@ -153,14 +155,14 @@ def describe(call: Call, service: Service) -> list[str]:
         f"{SIGNS.get(state, '●')} {service.title}",
         f"     Loaded: loaded ({path}; {enablement(call, service.name)}; preset: enabled)",
     ]
-    for place, drop_in in enumerate(drop_ins):
+    for index, drop_in in enumerate(drop_ins):
         folder, _, name = drop_in.rpartition("/")
-        lines += [f"{'' if place else 'Drop-In:':>12} {folder}", f"{'':13}└─{name}"]
+        lines += [f"{'' if index else 'Drop-In:':>12} {folder}", f"{'':13}└─{name}"]
     active = state if state == FAILED else f"{state} ({SUB_STATES[state]})"
     if state != ACTIVE and service.exit_code:
         active += f" (Result: {'signal' if service.exit_code == KILLED else 'exit-code'})"
     count, unit = largest_unit(call.tasks.now - service.since)
-    since = f"{call.host.date(service.since):%a %Y-%m-%d %H:%M:%S} UTC; {count}{SHORT[unit]} ago"
+    since = f"{call.host.date(service.since):%a %Y-%m-%d %H:%M:%S} UTC; {count}{UNIT_SUFFIXES[unit]} ago"
     lines.append(f"     Active: {active} since {since}")
     if documentation := service.file.setting("Documentation"):
         lines.append(f"       Docs: {documentation}")

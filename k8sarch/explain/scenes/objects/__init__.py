@@ -60,8 +60,8 @@ def read_objects(store: Store, focus: str, scope: Scope) -> Stored:
     """Return the stored objects. If there are too many of a kind, prefer those in the focused namespace."""
     stored: Stored = defaultdict(dict)
     for etcd_key, entry in store.live.items():
-        if not etcd_key.startswith(FOLDERS["events"]) and (place := parse_key(etcd_key)):
-            resource, key = place[:2]
+        if not etcd_key.startswith(FOLDERS["events"]) and (parsed_key := parse_key(etcd_key)):
+            resource, key = parsed_key[:2]
             if not scope.omits_object(key):
                 stored[resource][key] = entry.value
     focus_parts = focus.split("/")

@@ -21,7 +21,7 @@ PLANS_MAX = 40
 MESSAGE_MAX = 240  # characters
 POD_NAME = re.compile(r'pods "([^"]+)-[^"-]*"')  # captures the name of the ReplicaSet
 # Workloads that report a refusal only in an event → the field of the status that counts their pods
-COUNTED_IN = {"statefulsets": "replicas", "daemonsets": "currentNumberScheduled", "jobs": "active"}
+POD_COUNT_FIELDS = {"statefulsets": "replicas", "daemonsets": "currentNumberScheduled", "jobs": "active"}
 
 
 def add_recent(
@@ -47,8 +47,8 @@ def add_recent(
             plans.setdefault(f"{fact.controller} {fact.key}", plan)
         elif isinstance(fact, RequestRefused) and fact.resource == "pods" and change.at == cluster.now:
             # The controller does not know yet, so the condition of its ReplicaSet is still to be written.
-            named = POD_NAME.match(fact.message)
-            if named and (row := objects.get(reference_of("replicasets", f"{fact.namespace}/{named[1]}"))):
+            match = POD_NAME.match(fact.message)
+            if match and (row := objects.get(reference_of("replicasets", f"{fact.namespace}/{match[1]}"))):
                 row["refusal"] = strip_preamble(fact.message)
         elif isinstance(fact, RequestRefused) and fact.resource == "pods/eviction" and fact.code == 429:
             row = objects.get(find_budget(objects, fact))
@@ -74,13 +74,13 @@ def add_refusals(objects: dict[str, ObjectRow], stored: Stored, store: Store) ->
         for key, document in stored[resource].items():
             if failure := find_condition(document, "ReplicaFailure"):
                 objects[reference_of(resource, key)]["refusal"] = strip_preamble(failure.get("message", ""))
-    lacking = {}  # uid → row
-    for resource, field in COUNTED_IN.items():
+    short_of_pods = {}  # uid → row
+    for resource, field in POD_COUNT_FIELDS.items():
         for key, document in stored[resource].items():
             row = objects[reference_of(resource, key)]
             if not row.get("outcome") and (document.get("status") or {}).get(field, 0) < row["wants"]:
-                lacking[document["metadata"]["uid"]] = row
-    if not lacking:
+                short_of_pods[document["metadata"]["uid"]] = row
+    if not short_of_pods:
         return
     newest_events: dict[str, KeyValue] = {}  # uid → its newest event about a creation
     for key, entry in store.live.items():
@@ -89,13 +89,13 @@ def add_refusals(objects: dict[str, ObjectRow], stored: Stored, store: Store) ->
             "SuccessfulCreate",
         ):
             uid = (entry.value.get("involvedObject") or {}).get("uid", "")
-            if uid in lacking and (
+            if uid in short_of_pods and (
                 uid not in newest_events or newest_events[uid].mod_revision < entry.mod_revision
             ):
                 newest_events[uid] = entry
     for uid, entry in newest_events.items():
         if entry.value["reason"] == "FailedCreate":
-            lacking[uid]["refusal"] = strip_preamble(entry.value.get("message", ""))
+            short_of_pods[uid]["refusal"] = strip_preamble(entry.value.get("message", ""))
 
 
 def strip_preamble(message: str) -> str:

@@ -28,16 +28,18 @@ def compare_settings(cluster: Cluster, pod: Document, stored: Stored) -> list[Po
     rows: list[PodSetting] = []
     seen = set()  # a key that is a variable is not shown again as a file
     for settings in (list_variables(container, process), list_files(pod, container, process, sandbox)):
-        for how, name, value, resource, source, key in islice(settings, COMPARED_MAX):
+        for delivery, name, value, resource, source, key in islice(settings, COMPARED_MAX):
             document = stored[resource].get(f"{pod['metadata']['namespace']}/{source}") or {}
-            wanted = (document.get("data") or {}).get(key)
-            if value is None or wanted is None or (resource, source, key) in seen:
+            stored_value = (document.get("data") or {}).get(key)
+            if value is None or stored_value is None or (resource, source, key) in seen:
                 continue
             seen.add((resource, source, key))
             is_secret = resource == "secrets"
-            is_old = wanted != (b64encode(value.encode(errors="replace")).decode() if is_secret else value)
+            is_old = stored_value != (
+                b64encode(value.encode(errors="replace")).decode() if is_secret else value
+            )
             shown = "•••" if is_secret else shorten(value, 24)
-            rows.append({"how": how, "name": shorten(name), "value": shown, "old": is_old})
+            rows.append({"how": delivery, "name": shorten(name), "value": shown, "old": is_old})
     return rows if len(rows) <= READS_SHOWN else sorted(rows, key=lambda row: not row["old"])[:READS_SHOWN]
 
 
@@ -63,7 +65,7 @@ def list_files(pod: Document, container: Document, process: Process, sandbox: Sa
     mounts = {mount.path: mount for mount in process.config.mounts}
     for volume_mount in (container.get("volumeMounts") or ())[:COMPARED_MAX]:
         mount = mounts.get(volume_mount["mountPath"])
-        for field, resource, named_by in (
+        for field, resource, name_field in (
             ("configMap", "configmaps", "name"),
             ("secret", "secrets", "secretName"),
         ):
@@ -73,4 +75,4 @@ def list_files(pod: Document, container: Document, process: Process, sandbox: Sa
             volume = sandbox.volumes.get(mount.volume)
             contents = dict(mount.files) if volume is None else volume.contents
             for name, value in islice(contents.items(), ITEMS_MAX):
-                yield "file", name, value, resource, source.get(named_by, ""), name
+                yield "file", name, value, resource, source.get(name_field, ""), name

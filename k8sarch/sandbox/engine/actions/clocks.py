@@ -18,7 +18,7 @@ async def hold(
 ) -> None:
     """Hold the clocks. With `speed` None each cluster keeps its own. `is_live`: a learner who views the past
     is brought back to the end of the branch."""
-    for sandbox in await _in_memory(host, ids):
+    for sandbox in await _get_open_sandboxes(host, ids):
         sandbox.playback.hold(sandbox.now, is_halted=paused, speed=speed, is_read_only=read_only)
         if is_live and not sandbox.timeline.is_live:
             go_live(host.worker, sandbox)
@@ -27,16 +27,20 @@ async def hold(
 
 async def release(host: Host, ids: Iterable[UUID]) -> None:
     """Give the clocks back to the learners. Each continues as it was."""
-    for sandbox in await _in_memory(host, ids):
+    for sandbox in await _get_open_sandboxes(host, ids):
         sandbox.playback.release(sandbox.now)
 
 
-async def _in_memory(host: Host, ids: Iterable[UUID]) -> list[Sandbox]:
+async def _get_open_sandboxes(host: Host, ids: Iterable[UUID]) -> list[Sandbox]:
     """Return those of the sandboxes that are in memory. Waits for those that are being opened, because they
     may be opening from rows that were read before the change."""
     ids = list(ids)
     await asyncio.gather(
-        *(host.lifecycle.wait_until_unlocked(each) for each in ids if each not in host.worker.sandboxes)
+        *(
+            host.lifecycle.wait_until_unlocked(sandbox_id)
+            for sandbox_id in ids
+            if sandbox_id not in host.worker.sandboxes
+        )
     )
     host.wake()
-    return [host.worker.sandboxes[each] for each in ids if each in host.worker.sandboxes]
+    return [host.worker.sandboxes[sandbox_id] for sandbox_id in ids if sandbox_id in host.worker.sandboxes]

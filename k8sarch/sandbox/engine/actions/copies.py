@@ -100,7 +100,7 @@ def start_copy(
 
 
 @dataclass(frozen=True, slots=True)
-class Sent:
+class SentFork:
     """Where a fork was sent: the sandbox, the letter of its branch there, and the instant to open it at."""
 
     sandbox: UUID
@@ -108,7 +108,7 @@ class Sent:
     at: int
 
 
-async def fork_of(host: Host, sandbox_id: UUID, at: int) -> Fork:
+async def read_fork(host: Host, sandbox_id: UUID, at: int) -> Fork:
     """Return what was done in the current branch of a copy that began at the instant `at`. Raises
     RequestError if the copy does not exist any more."""
     await (await host.open(sandbox_id)).wait_for_arrival()
@@ -121,26 +121,28 @@ async def fork_of(host: Host, sandbox_id: UUID, at: int) -> Fork:
         return Fork(branch.tape.lines, at, cluster.now, cluster.digest, sandbox.projection.collect_bands())
 
 
-async def send_branch(host: Host, *, source: UUID, attempt: int, branch: str, fork: Fork, name: str) -> Sent:
+async def send_branch(
+    host: Host, *, source: UUID, attempt: int, branch: str, fork: Fork, name: str
+) -> SentFork:
     """Add a fork to the sandbox that it was copied from, as a new branch. If the owner has started over
     since then, or all letters are taken, it becomes a new sandbox of the owner, called `name`. Raises
     CannotSend."""
     async with host.lifecycle.lock(source):
-        kept = await sync_to_async(store.load)(source)
-        if kept is None:
+        saved = await sync_to_async(store.load)(source)
+        if saved is None:
             raise CannotSend(_("The learner's sandbox no longer exists, so nothing was sent."))
-        alive = host.worker.sandboxes.get(source)
-        branches = list((alive.timeline.branches if alive else kept.branches).values())
-        if kept.attempt == attempt and not received_branches.has_new_commands(branches, fork):
+        open_sandbox = host.worker.sandboxes.get(source)
+        branches = list((open_sandbox.timeline.branches if open_sandbox else saved.branches).values())
+        if saved.attempt == attempt and not received_branches.has_new_commands(branches, fork):
             raise CannotSend(
                 _(
                     "This fork does not differ from the learner's own branches. Do something in it "
                     "first, or send a pointer."
                 )
             )
-        letter = free_letter([each.letter for each in branches])
-        if kept.attempt != attempt or letter is None or alive is not None and alive.stopped:
-            return await sync_to_async(_own_sandbox)(source, fork, name)
+        letter = free_letter([existing.letter for existing in branches])
+        if saved.attempt != attempt or letter is None or open_sandbox is not None and open_sandbox.stopped:
+            return await sync_to_async(_save_as_new_sandbox)(source, fork, name)
         received = received_branches.as_branch(
             received_branches.parent_of(branches, fork, branch), fork, letter
         )
@@ -149,20 +151,20 @@ async def send_branch(host: Host, *, source: UUID, attempt: int, branch: str, fo
         try:
             await sync_to_async(store.add_branch)(source, attempt, received)
         except store.TooMany:
-            return await sync_to_async(_own_sandbox)(source, fork, name)
-        if alive is not None:
-            alive.timeline.branches[letter] = received
-            await host.connections.broadcast(source, describe_branches(alive))
-        return Sent(source, letter, received_branches.shown_first(fork, received.forked_at))
+            return await sync_to_async(_save_as_new_sandbox)(source, fork, name)
+        if open_sandbox is not None:
+            open_sandbox.timeline.branches[letter] = received
+            await host.connections.broadcast(source, describe_branches(open_sandbox))
+        return SentFork(source, letter, received_branches.shown_first(fork, received.forked_at))
 
 
-def _own_sandbox(source: UUID, fork: Fork, name: str) -> Sent:
+def _save_as_new_sandbox(source: UUID, fork: Fork, name: str) -> SentFork:
     """Save the fork as a new sandbox of the owner, at the instant to open it at. Raises CannotSend."""
     record = SandboxRecord.objects.get(id=source)
     at = received_branches.shown_first(fork, min(fork.at, fork.end))
     tape = Tape(parse_spec(record.spec), fork.lines, release())
     try:
-        made = store.create_from_tape(
+        new_record = store.create_from_tape(
             owner=record.owner,
             name=name,
             tape=tape,
@@ -177,4 +179,4 @@ def _own_sandbox(source: UUID, fork: Fork, name: str) -> Sent:
                 "sandboxes, the maximum. Ask the learner to delete a branch, then send it again."
             ).format(count=SANDBOXES_PER_PERSON)
         ) from error
-    return Sent(made.id, made.branch, at)
+    return SentFork(new_record.id, new_record.branch, at)

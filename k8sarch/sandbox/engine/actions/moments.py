@@ -16,7 +16,7 @@ from k8sarch.cluster import Change, Tape, release
 from k8sarch.explain.scenes import SCENES, Tables
 from k8sarch.sandbox.engine.actions import questions
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
+from k8sarch.sandbox.engine.delivery.scene_feed import build_scene_tables
 from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.limits import (
     LONG_SLICE,
@@ -69,7 +69,7 @@ async def keep(
     await (await host.open(sandbox_id)).wait_for_arrival()
     async with _saving_slot(host, network), host.lifecycle.locked(sandbox_id) as sandbox:
         if sandbox.stopped:
-            raise moments.NoMoment(sandbox.stopped)
+            raise moments.MomentRefused(sandbox.stopped)
         sandbox.disclosure.check_history()
         sandbox.is_saving = True
         try:
@@ -80,7 +80,7 @@ async def keep(
         finally:
             sandbox.is_saving = False
     # Packing takes a tenth of a second, so it does not run in the thread that writes all sandboxes.
-    content = await sync_to_async(moments.packed, thread_sensitive=False)(fields.pop("shown"))
+    content = await sync_to_async(moments.pack_content, thread_sensitive=False)(fields.pop("shown"))
     return await sync_to_async(moments.create)(owner=owner, sandbox_id=sandbox_id, content=content, **fields)
 
 
@@ -98,11 +98,11 @@ async def _saving_slot(host: Host, network: str) -> AsyncIterator[None]:
                 await slot.enter_async_context(host.moment_queue.acquire(network))
         except TimeoutError:
             message = _("This server is saving other moments. Try again in a minute.")
-            raise moments.NoMoment(message) from None
+            raise moments.MomentRefused(message) from None
         yield
 
 
-async def tape_now(host: Host, sandbox_id: UUID) -> Tape:
+async def export_tape(host: Host, sandbox_id: UUID) -> Tape:
     """Return the tape up to the instant that is shown, with its digest. Raises Hidden, and RequestError if
     the sandbox does not exist any more."""
     await _check_export(sandbox_id)
@@ -130,7 +130,7 @@ def _finished_tape(sandbox: Sandbox) -> Tape:
 
 async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[str, Any]:
     """Collect the arguments of `moments.create`. Only the answer about `of` may need a replay."""
-    worker, cluster, pauses = host.worker, sandbox.cluster, SliceTimer(host, sandbox)
+    worker, cluster, timer = host.worker, sandbox.cluster, SliceTimer(host, sandbox)
     tape = _finished_tape(sandbox)
     projection = orjson.loads(encode(worker.build_projection(sandbox)))
     projection |= {
@@ -169,32 +169,32 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
         answered[reference] = answer
         if spent >= MOMENT_ANSWERS_SECONDS:
             break
-        await pauses.pause_if_over()
-    prints = {}
+        await timer.pause_if_over()
+    change_hashes = {}
     for change in cluster.world.journal.recent():
-        prints[change.number] = hash_change(change)
-        await pauses.pause_if_over()
-    acts = sorted({answer["command"] for answer in answered.values() if answer.get("command")})
+        change_hashes[change.number] = hash_change(change)
+        await timer.pause_if_over()
+    command_numbers = sorted({answer["command"] for answer in answered.values() if answer.get("command")})
     caused = {}
-    for number in acts[-MOMENT_COMMANDS_MAX:]:
+    for number in command_numbers[-MOMENT_COMMANDS_MAX:]:
         caused[f"change/{number}"] = worker.answer_within_budget(
             sandbox, worker.list_consequences, sandbox, f"change/{number}"
         )
-        await pauses.pause_if_over()
+        await timer.pause_if_over()
     shown = {"projection": projection, "of": of, "because": answered, "caused": caused}
-    return {**fields, "shown": shown, "prints": prints}
+    return {**fields, "shown": shown, "prints": change_hashes}
 
 
 async def _collect_scenes(host: Host, sandbox: Sandbox, shown: ShowScene, of: str) -> dict[str, Tables]:
     """Return the rows of each scene. The focus of those that are not shown is the selected thing."""
-    scenes, pauses = {}, SliceTimer(host, sandbox)
+    scenes, timer = {}, SliceTimer(host, sandbox)
     for name in SCENES:
         request = shown if name == shown.name else ShowScene(name, of, shown.system)
         with suppress(RequestError):  # the scene then draws what the projection has
             scenes[name] = host.worker.answer_within_budget(
-                sandbox, tables_of, sandbox, request, charged_from=LONG_SLICE
+                sandbox, build_scene_tables, sandbox, request, charged_from=LONG_SLICE
             )
-        await pauses.pause_if_over()
+        await timer.pause_if_over()
     return scenes
 
 

@@ -22,7 +22,7 @@ async def open_component_view(
 ) -> None:
     """Open a view of messages for a connection that has joined, or close it. Raises
     RequestError."""
-    sandbox = await _joined(host, sandbox_id, connection)
+    sandbox = await _open_joined_sandbox(host, sandbox_id, connection)
     if request.level == "map":
         host.views.close(sandbox, connection, ComponentView)
         return
@@ -30,7 +30,7 @@ async def open_component_view(
         components.check(sandbox.cluster, request.of, request.between)
     except components.UnknownPlace as error:
         raise RequestError(str(error)) from error
-    with _reasoning(sandbox):
+    with _charge_question(sandbox):
         text = host.views.open(sandbox, connection, request)
     if text is not None:
         await connection.send(text)
@@ -39,18 +39,18 @@ async def open_component_view(
 async def open_scene(host: Host, sandbox_id: UUID, connection: Connection, request: ShowScene) -> None:
     """Send the rows of a scene to a connection from now on. If the budget is spent, the first ones come with
     the next round of views. Raises RequestError."""
-    sandbox = await _joined(host, sandbox_id, connection)
+    sandbox = await _open_joined_sandbox(host, sandbox_id, connection)
     if not request.name:
         host.views.close(sandbox, connection, ShowScene)
         return
     has_room = sandbox.reasons.has_room(time.monotonic())
-    with _reasoning(sandbox) if has_room else nullcontext():
+    with _charge_question(sandbox) if has_room else nullcontext():
         text = host.views.open(sandbox, connection, request, computes=has_room)
     if text is not None:
         await connection.send(text)
 
 
-async def _joined(host: Host, sandbox_id: UUID, connection: Connection) -> Sandbox:
+async def _open_joined_sandbox(host: Host, sandbox_id: UUID, connection: Connection) -> Sandbox:
     """Return the sandbox of a connection. Raises RequestError if it has not joined."""
     if connection not in host.connections.get_viewers(sandbox_id):
         raise RequestError(_("Send hello first: it asks for the projection of the cluster."))
@@ -65,20 +65,20 @@ async def because(host: Host, sandbox_id: UUID, of: str) -> BecauseMessage:
 async def explain(host: Host, sandbox: Sandbox, of: str) -> BecauseMessage:
     """Explain the state of something in an open sandbox. If the journal no longer has the causes, history
     is replayed in slices, so that other work continues. Raises RequestError."""
-    cluster, asked = sandbox.cluster, []
+    cluster, missing_ranges = sandbox.cluster, []
 
     def none(first: int, last: int) -> list[Change]:
-        asked.append((first, last))
+        missing_ranges.append((first, last))
         return []
 
-    with _reasoning(sandbox):
+    with _charge_question(sandbox):
         answer = host.worker.answer_within_budget(sandbox, host.worker.explain_state, sandbox, of, none)
-    if not asked or not host.worker.reserve_replay(sandbox):
+    if not missing_ranges or not host.worker.reserve_replay(sandbox):
         return answer
     older: list[Change] = []
 
     def replay() -> Generator[None, None, None]:
-        for changes in host.worker.replay(sandbox, *asked[0]):
+        for changes in host.worker.replay(sandbox, *missing_ranges[0]):
             older.extend(changes)
             yield
 
@@ -96,12 +96,12 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> BecauseMessage:
 async def caused(host: Host, sandbox_id: UUID, of: str) -> CausedMessage:
     """Return what a change has caused so far. Raises RequestError."""
     sandbox = await host.open(sandbox_id)
-    with _reasoning(sandbox):
+    with _charge_question(sandbox):
         return host.worker.answer_within_budget(sandbox, host.worker.list_consequences, sandbox, of)
 
 
 @contextmanager
-def _reasoning(sandbox: Sandbox) -> Iterator[None]:
+def _charge_question(sandbox: Sandbox) -> Iterator[None]:
     """Count the time of a question against the budget of its sandbox. Raises RequestError if nothing is
     left."""
     if not sandbox.reasons.has_room(time.monotonic()):

@@ -17,9 +17,9 @@ from k8sarch.sandbox.engine.core import collector
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.shown_messages import is_of_person
 from k8sarch.sandbox.engine.host.host import Host
-from k8sarch.sandbox.limits import CLIENT_READ_WITHIN, LONG_SLICE, Budget
+from k8sarch.sandbox.limits import CLIENT_READ_TIMEOUT, LONG_SLICE, Budget
 from k8sarch.sandbox.protocol.requests import RequestError
-from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK
+from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK
 from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
 
 
@@ -50,10 +50,10 @@ def reading(
     yield
     (cluster,) = step(restore, snapshot)
     cluster.world.wire = []
-    while step(cluster.run, cluster.now, EVENTS_A_CHECK):  # `execute` would process them without a pause
+    while step(cluster.run, cluster.now, EVENTS_PER_CHECK):  # `execute` would process them without a pause
         yield
     step(cluster.execute, call)
-    last, has_time = cluster.now + CLIENT_READ_WITHIN, True
+    deadline, has_time = cluster.now + CLIENT_READ_TIMEOUT, True
     while True:
         facts = (change.fact for change in cluster.take_changes())
         answer = next((fact for fact in facts if getattr(fact, "call", 0) == call.call), None)
@@ -62,12 +62,14 @@ def reading(
             cluster.dispose()
             return answer
         yield
-        has_time = step(cluster.run, last, 4 * EVENTS_A_CHECK) == 4 * EVENTS_A_CHECK
+        has_time = step(cluster.run, deadline, 4 * EVENTS_PER_CHECK) == 4 * EVENTS_PER_CHECK
 
 
 def show(sandbox: Sandbox, copy: Cluster) -> None:
     """Copy the client's messages to the sandbox, so that its map shows them, if somebody is watching."""
     if sandbox.viewers:
         world = sandbox.cluster.world
-        of_client = [each for each in copy.world.wire or () if is_of_person(each[2], each[3])]
-        world.wire = [*(world.wire or ()), *of_client]  # None before the first frame
+        client_messages = [
+            message for message in copy.world.wire or () if is_of_person(message[2], message[3])
+        ]
+        world.wire = [*(world.wire or ()), *client_messages]  # None before the first frame

@@ -21,7 +21,7 @@ from django.core.exceptions import ObjectDoesNotExist
 from django.db import DatabaseError
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ByInstructor, CommandError, SpecError, command_from
+from k8sarch.cluster import ByInstructor, CommandError, SpecError, parse_command
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.engine.core.playback import Search
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
@@ -38,7 +38,7 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.prepared import prepared_of
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.turning_points import Named, stops_after, told
+from k8sarch.sandbox.projection.turning_points import Named, stops_after, visible_stops
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.protocol.rows import TurningPointRow
 from k8sarch.sandbox.storage import fault_rows, store
@@ -79,14 +79,14 @@ LISTENERS: list[Callable[[list[Outcome]], None]] = []
 # Scheduling
 
 
-def ends_now(host: Host, ends: dict[UUID, int]) -> list[int]:
+def list_branch_ends(host: Host, ends: dict[UUID, int]) -> list[int]:
     """Return the end of the current branch of each sandbox. `ends`: the saved values, for sandboxes that are
     not in memory."""
-    found = []
+    branch_ends = []
     for sandbox_id, end in ends.items():
         sandbox = host.worker.sandboxes.get(sandbox_id)
-        found.append(max(WARM_UP, end if sandbox is None else end_of(sandbox)))
-    return found
+        branch_ends.append(max(WARM_UP, end if sandbox is None else end_of(sandbox)))
+    return branch_ends
 
 
 def end_of(sandbox: Sandbox) -> int:
@@ -97,10 +97,10 @@ def end_of(sandbox: Sandbox) -> int:
 
 def reserve(host: Host, ends: dict[UUID, int], at: int | None, *, leaves_out: bool = False) -> int:
     """Reserve `at`, or the next multiple of ten seconds that none of the sandboxes has passed. Those in
-    memory will not pass it. `ends`: see `ends_now`. Raises TooLate if one has passed `at`; with `leaves_out`,
-    only if all have."""
-    come = ends_now(host, ends)
-    furthest, nearest = max(come, default=WARM_UP), min(come, default=WARM_UP)
+    memory will not pass it. `ends`: see `list_branch_ends`. Raises TooLate if one has passed `at`; with
+    `leaves_out`, only if all have."""
+    branch_ends = list_branch_ends(host, ends)
+    furthest, nearest = max(branch_ends, default=WARM_UP), min(branch_ends, default=WARM_UP)
     if at is None:
         at = (furthest // FAULT_INSTANT_STEP + 1) * FAULT_INSTANT_STEP
     elif at <= (nearest if leaves_out else furthest):
@@ -131,13 +131,13 @@ async def schedule(host: Host, sandbox_ids: list[UUID], fault: ScheduledFault) -
 
 async def resume(host: Host, sandbox_ids: list[UUID]) -> None:
     """Open those of the sandboxes that have a scheduled fault in the database but not in memory."""
-    unaware = [sandbox_id for sandbox_id in sandbox_ids if not _knows(host, sandbox_id)]
+    unaware = [sandbox_id for sandbox_id in sandbox_ids if not _has_fault_in_memory(host, sandbox_id)]
     waiting = await sync_to_async(fault_rows.pending)(unaware) if unaware else {}
     for name in set(waiting.values()):
-        host.spawn_with_clocks(_open_all(host, [each for each in waiting if waiting[each] == name], name))
+        host.spawn_with_clocks(_open_all(host, [id_ for id_ in waiting if waiting[id_] == name], name))
 
 
-def _knows(host: Host, sandbox_id: UUID) -> bool:
+def _has_fault_in_memory(host: Host, sandbox_id: UUID) -> bool:
     """Whether the sandbox is in memory and has a scheduled fault."""
     sandbox = host.worker.sandboxes.get(sandbox_id)
     return sandbox is not None and sandbox.fault is not None
@@ -149,12 +149,12 @@ async def _open_all(host: Host, sandbox_ids: list[UUID], name: str) -> None:
     waiting = deque(sandbox_ids)
     while waiting:
         sandbox_id = waiting.popleft()
-        if _knows(host, sandbox_id):
+        if _has_fault_in_memory(host, sandbox_id):
             continue
         try:
             async with host.lifecycle.locked(sandbox_id) as sandbox:
                 if sandbox.fault is None:  # it was opened from rows that were read earlier
-                    sandbox.schedule(await sync_to_async(fault_rows.fault_of)(sandbox_id))
+                    sandbox.schedule(await sync_to_async(fault_rows.load_scheduled_fault)(sandbox_id))
         except (RequestError, SpecError) as error:
             await sync_to_async(fault_rows.cancel)(sandbox_id)
             await report([Outcome(name, sandbox_id, REFUSED, str(error))])
@@ -177,7 +177,7 @@ def on_tick(sender: Host, **kwargs: object) -> None:
             sandbox.is_fault_running = True
             due.append(sandbox.id)
         else:
-            _move_on(host, sandbox, sandbox.fault)
+            _advance_to_fault(host, sandbox, sandbox.fault)
     if due:
         host.spawn_with_clocks(_carry_out_all(host, due))
 
@@ -189,7 +189,7 @@ def _is_due(sandbox: Sandbox, fault: ScheduledFault) -> bool:
     return sandbox.timeline.is_live and sandbox.now >= fault.at
 
 
-def _move_on(host: Host, sandbox: Sandbox, fault: ScheduledFault) -> None:
+def _advance_to_fault(host: Host, sandbox: Sandbox, fault: ScheduledFault) -> None:
     """Go to the end of the branch, then run as fast as possible until the instant of the fault."""
     timeline = sandbox.timeline
     if timeline.is_live:
@@ -203,13 +203,13 @@ async def _carry_out_all(host: Host, sandbox_ids: list[UUID]) -> None:
     """Carry out all faults that are due, then report the outcomes. They share database transactions, but each
     is computed in a separate turn of the event loop, so that nobody waits for a whole class. A fault that
     cannot be saved stays scheduled."""
-    outcomes = await asyncio.gather(*(_outcome_of(host, sandbox_id) for sandbox_id in sandbox_ids))
+    outcomes = await asyncio.gather(*(_try_carry_out(host, sandbox_id) for sandbox_id in sandbox_ids))
     ended = [outcome for outcome in outcomes if outcome is not None]
     if ended:
         await report(ended)
 
 
-async def _outcome_of(host: Host, sandbox_id: UUID) -> Outcome | None:
+async def _try_carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
     """Carry out the fault of one sandbox; None if it did not end now."""
     try:
         return await _carry_out(host, sandbox_id)
@@ -243,15 +243,15 @@ async def _carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
                     worker.run_guarded(sandbox, worker.run_until, sandbox, sandbox.now)
                 if sandbox.failed_at:
                     return None  # it comes here again after the undo
-                lines, message = _possible(sandbox, fault)
+                lines, message = _select_valid_commands(sandbox, fault)
                 sandbox.is_saving = True
                 prepared = prepared_of(sandbox.projection, sandbox.cluster, lines)
-                given = [instructor_line(line) for line in lines]
-            await writing.written(fault_rows.finish, sandbox_id, sandbox.branch, sandbox.now, given)
+                tape_lines = [instructor_line(line) for line in lines]
+            await writing.written(fault_rows.finish, sandbox_id, sandbox.branch, sandbox.now, tape_lines)
             async with _turn(host.fault_lock):
                 with suppress(RequestError):  # the sandbox has stopped
-                    for line in given:
-                        worker.change(sandbox, worker.execute, sandbox, command_from(line))
+                    for line in tape_lines:
+                        worker.change(sandbox, worker.execute, sandbox, parse_command(line))
         finally:
             sandbox.is_saving = sandbox.is_fault_running = False
         end(sandbox, fault, is_done=bool(lines))
@@ -291,7 +291,7 @@ async def follow(host: Host, sandbox_id: UUID, at: int | None, event: int, named
                 return
             if at is None and sandbox.projection.turning_points.begun is None:
                 return  # no event can come before the first command
-            missing = event if at is None else _missing_events(sandbox, at, event, named)
+            missing = event if at is None else _count_missing_events(sandbox, at, event, named)
             if missing > 0:
                 if sandbox.is_past:
                     go_live(host.worker, sandbox)
@@ -301,11 +301,11 @@ async def follow(host: Host, sandbox_id: UUID, at: int | None, event: int, named
         log.warning("sandbox %s does not follow its class: %s", sandbox_id, error)
 
 
-def _missing_events(sandbox: Sandbox, at: int, event: int, named: tuple[Named, ...]) -> int:
+def _count_missing_events(sandbox: Sandbox, at: int, event: int, stops: tuple[Named, ...]) -> int:
     """Return how many turning points a sandbox is behind number `event` after the fault at the instant `at`.
     Not positive for one that is further, and for a learner who works without the fault. But a clock that an
     instructor holds cannot go on alone, so it never waits because of the learner's own commands."""
-    missing = event - len(events_since(sandbox, sandbox.branch, at, named))
+    missing = event - len(events_since(sandbox, sandbox.branch, at, stops))
     if not sandbox.playback.is_held:
         return missing if is_on_tape(sandbox, at) else 0
     has_acted = any(instant > at and not is_read_only(line) for instant, line in sandbox.tape.lines)
@@ -328,7 +328,7 @@ def events_since(
         return []
     until, projection = end
     rows = projection.turning_points.rows
-    return stops_after(at, told(rows, named, until))
+    return stops_after(at, visible_stops(rows, named, until))
 
 
 def is_on_tape(sandbox: Sandbox, at: int) -> bool:
@@ -345,7 +345,7 @@ def end_of_branch(sandbox: Sandbox, branch: Branch) -> tuple[int, Projection] | 
     return None if head is None else (head[0].now, head[1])
 
 
-def _possible(sandbox: Sandbox, fault: ScheduledFault) -> tuple[list[str], str]:
+def _select_valid_commands(sandbox: Sandbox, fault: ScheduledFault) -> tuple[list[str], str]:
     """Return the commands that can be carried out in this sandbox, and why the others cannot."""
     if sandbox.stopped:
         return [], _(sandbox.stopped)
@@ -353,34 +353,34 @@ def _possible(sandbox: Sandbox, fault: ScheduledFault) -> tuple[list[str], str]:
         return [], _("This cluster was already past that instant.")
     if len(sandbox.tape.lines) + len(fault.lines) > TAPE_LINES_MAX:
         return [], _("This cluster has reached its limit of commands.")
-    lines, message = [], []
+    lines, refusals = [], []
     for line in fault.lines:
         try:
-            meant = _on_machines(sandbox, line)
+            expanded_lines = _expand_to_machines(sandbox, line)
         except LookupError:
-            message.append(_("This cluster had no leader at that instant, so the fault had no target."))
+            refusals.append(_("This cluster had no leader at that instant, so the fault had no target."))
             continue
-        for one in meant:
+        for expanded in expanded_lines:
             try:
-                command_from(one).check(sandbox.cluster)
+                parse_command(expanded).check(sandbox.cluster)
             except CommandError as error:
-                message.append(str(error))
+                refusals.append(str(error))
             else:
-                lines.append(one)
-    return lines, " ".join(message)
+                lines.append(expanded)
+    return lines, " ".join(refusals)
 
 
-def _on_machines(sandbox: Sandbox, line: str) -> list[str]:
+def _expand_to_machines(sandbox: Sandbox, line: str) -> list[str]:
     """Return a command for a zone, or for the machine of a leader, as commands for machines of this sandbox.
     Any other command is returned unchanged. Raises LookupError if there is no leader."""
     words = line.split()
-    place = words[2] if len(words) > 2 and words[0] == "fault" else ""
-    if place.startswith("zone="):
-        zone = place.removeprefix("zone=")
+    target = words[2] if len(words) > 2 and words[0] == "fault" else ""
+    if target.startswith("zone="):
+        zone = target.removeprefix("zone=")
         machines = sandbox.projection.tables["machines"]
         names = [name for name, row in machines.items() if row["role"] != "outside" and row["zone"] == zone]
-    elif place.startswith("machine={"):
-        names = [ClusterView(sandbox.cluster).word(place.removeprefix("machine=").strip("{}"))]
+    elif target.startswith("machine={"):
+        names = [ClusterView(sandbox.cluster).word(target.removeprefix("machine=").strip("{}"))]
     else:
         return [line]
     return [" ".join([*words[:2], f"machine={name}", *words[3:]]) for name in names]

@@ -42,7 +42,7 @@ async def undo_own(host: Host, sandbox_id: UUID, at: int) -> None:
         await _continue_from_before(host, sandbox, at, gives_up=True)
 
 
-def begin(host: Host, sandbox_ids: list[UUID], name: str, at: int) -> None:
+def start_undo(host: Host, sandbox_ids: list[UUID], name: str, at: int) -> None:
     """Undo the fault `name`, scheduled for the instant `at`, in each of the sandboxes. Returns at once; the
     listeners of scheduled faults get the outcomes."""
     host.spawn_with_clocks(_undo_all(host, sandbox_ids, name, at))
@@ -92,7 +92,7 @@ async def _continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_
     is_full = free_letter(timeline.branches) is None
     # otherwise only if nothing came after the instructor's commands
     replaces = is_full and (gives_up or old.tape.lines[-1][0] == at)
-    branch = old.fork(old.letter, timeline.cluster) if replaces else travel_requests.fork_of(sandbox)
+    branch = old.fork(old.letter, timeline.cluster) if replaces else travel_requests.make_fork(sandbox)
     await writing.written(store.add_branch, sandbox.id, sandbox.attempt, branch, replaces_parent=replaces)
     timeline.enter(branch)
     playback.leave_past()
@@ -102,4 +102,4 @@ async def _continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_
     if sandbox.task is not None:
         sandbox.task.measured.clear()
     await writing.written(store.save_pace, sandbox.id, playback.speed, paused=playback.is_paused)
-    await host.saver.save_places([sandbox])
+    await host.saver.save_positions([sandbox])

@@ -16,8 +16,8 @@ from k8sarch.explain import SavedObjects
 from k8sarch.explain.scenes import Tables
 from k8sarch.sandbox.engine.core.guard import Broken, guarded
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.engine.core.shown_messages import SHOWN_UP_TO
-from k8sarch.sandbox.limits import ANSWER_COST_MAX, SCENES_SAMPLED, SHOWN_SLOWLY
+from k8sarch.sandbox.engine.core.shown_messages import SHOWN_SPEED_MAX
+from k8sarch.sandbox.limits import ANSWER_COST_MAX, SCENES_SAMPLED, SLOW_MOTION_SPAN
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.samples import Sample, scene_tables
 from k8sarch.sandbox.projection.timers import Timers
@@ -87,11 +87,11 @@ class LookAheads:
             playback.run_until(due, pauses=True)
 
     def _begin(self, sandbox: Sandbox, *, is_for_class: bool) -> LookAhead:
-        named, tape = sandbox.turning_points, sandbox.tape
+        stops, tape = sandbox.turning_points, sandbox.tape
         if sandbox.is_past:  # commands that are already on the tape follow
-            return LookAhead(sandbox.timeline, named)
+            return LookAhead(sandbox.timeline, stops)
         history = orjson.dumps(tape.spec.plain()), tape.lines, sandbox.cluster.digest, sandbox.now
-        key = (history, named, sandbox.hides, is_for_class)
+        key = (history, stops, sandbox.hides, is_for_class)
         if (ahead := self._running.get(key)) is not None and not ahead.has_failed:
             ahead.is_shared = True
             if (sampler := self._samplers.get(key)) is not None:
@@ -101,7 +101,7 @@ class LookAheads:
         forecast = task.forecast(sandbox.cluster) if task is not None and not task.judge.is_passed else None
         sampler = self._samplers[key] = PageSampler(sandbox)
         ahead = self._running[key] = LookAhead(
-            sandbox.timeline, named, sampler=sampler, forecast=forecast, spare=sandbox.spare
+            sandbox.timeline, stops, sampler=sampler, forecast=forecast, spare=sandbox.spare
         )
         return ahead
 
@@ -120,7 +120,7 @@ def may_play(sandbox: Sandbox) -> bool:
         return False
     if sandbox.output.messages or sandbox.client_api or sandbox.timeline.comparison:
         return False
-    is_fast = not approach.seconds or approach.speed(sandbox.now) > SHOWN_UP_TO
+    is_fast = not approach.seconds or approach.speed(sandbox.now) > SHOWN_SPEED_MAX
     return is_fast or approach.is_late(sandbox.now)
 
 
@@ -133,10 +133,12 @@ def start_playing(sandbox: Sandbox) -> bool:
     if stretch is None or approach is None or approach.to is None or approach.has_played:
         return False
     cluster, scenes = sandbox.cluster, sandbox.output.scenes
-    snapshot = stretch.shortcut(cluster, approach.to - SHOWN_SLOWLY)
+    snapshot = stretch.shortcut(cluster, approach.to - SLOW_MOTION_SPAN)
     if snapshot is None or not may_play(sandbox):
         return False
-    if not all(each.fits(scenes, sandbox.hides) for each in stretch.samples if each.at > cluster.now):
+    if not all(
+        recorded.fits(scenes, sandbox.hides) for recorded in stretch.samples if recorded.at > cluster.now
+    ):
         return False
     approach.has_played = True
     sandbox.absorb()

@@ -75,12 +75,14 @@ class CpuShares:
     def forget_idle(self) -> None:
         """Drop the budgets that are full again."""
         now = time.perf_counter()
-        self._budgets = {name: each for name, each in self._budgets.items() if each.delay(now) or each.spent}
+        self._budgets = {
+            account: budget for account, budget in self._budgets.items() if budget.delay(now) or budget.spent
+        }
 
     async def pause(self) -> None:
         """Wait until the pause after a long step is over, if there is one. Compute right afterwards."""
-        while (left := self._paused_until - time.perf_counter()) > 0:
-            await asyncio.sleep(left)
+        while (remaining := self._paused_until - time.perf_counter()) > 0:
+            await asyncio.sleep(remaining)
         asyncio.get_running_loop().call_soon(self._begin_again)
 
     def _begin_again(self) -> None:

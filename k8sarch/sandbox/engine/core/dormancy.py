@@ -15,16 +15,16 @@ def note_empty_frame(sandbox: Sandbox, now: float) -> None:
     """Note that there was nothing to send at the real time `now`. Unless the new instant or the verdict was
     only postponed, a sandbox whose clock stands becomes dormant."""
     is_judged = sandbox.task is None or sandbox.task.evaluated_at == now
-    if _stands(sandbox) and is_judged and sandbox.output.last_state[:1] == (sandbox.now,):
+    if _is_at_rest(sandbox) and is_judged and sandbox.output.last_state[:1] == (sandbox.now,):
         sandbox.dormant_state, sandbox.dormant_since = _inputs_of(sandbox), now
 
 
 def wake_if_changed(sandbox: Sandbox) -> None:
-    if sandbox.is_dormant and not (_stands(sandbox) and sandbox.dormant_state == _inputs_of(sandbox)):
+    if sandbox.is_dormant and not (_is_at_rest(sandbox) and sandbox.dormant_state == _inputs_of(sandbox)):
         sandbox.dormant_state, sandbox.dormant_since = (), inf
 
 
-def _stands(sandbox: Sandbox) -> bool:
+def _is_at_rest(sandbox: Sandbox) -> bool:
     """Whether its clock stands, and nothing is left to compute or to send."""
     playback, timeline, output = sandbox.playback, sandbox.timeline, sandbox.output
     if not playback.stands or playback.search or (playback.approach and playback.approach.to is None):

@@ -6,10 +6,10 @@ from typing import NotRequired, TypedDict
 from k8sarch.cluster import FAULTS
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.engine.core.shown_messages import messages_shown
+from k8sarch.sandbox.engine.core.shown_messages import take_shown_messages
 from k8sarch.sandbox.limits import STILL_PERIOD, TIMERS_PERIOD
-from k8sarch.sandbox.projection.commands import READING
-from k8sarch.sandbox.projection.turning_points import timed, told
+from k8sarch.sandbox.projection.commands import READ_ONLY_PATTERNS
+from k8sarch.sandbox.projection.turning_points import timed_stops, visible_stops
 from k8sarch.sandbox.protocol import messages
 from k8sarch.sandbox.protocol.messages import (
     BesideMessage,
@@ -70,7 +70,7 @@ def build_projection(sandbox: Sandbox) -> ProjectionMessage:
         "number": timeline.cluster.world.journal.count,
         "spec": sandbox.disclosure.spec(timeline.tape.spec.plain()),
         "faults": list_faults(hides=sandbox.hides),
-        "reading": list(READING),
+        "reading": list(READ_ONLY_PATTERNS),
         "digest": sandbox.disclosure.digest(timeline.cluster.digest),
         "differs": sandbox.differs,
         "verdict": judge_task(sandbox, always=True),
@@ -123,7 +123,7 @@ def take_frame(sandbox: Sandbox, now: float, evaluation_period: float = 0.0) -> 
     rows = sandbox.projection.take_patch(hides=sandbox.hides)
     rows += take_turning_points_patch(sandbox)
     rows += _take_timers_patch(sandbox, now, evaluation_period)
-    shown_messages, chatter = messages_shown(sandbox)
+    shown_messages, chatter = take_shown_messages(sandbox)
     new_verdict = saved_verdict = None
     if task is not None:
         saved_verdict = task.take_settled()
@@ -202,7 +202,7 @@ def _take_timers_patch(sandbox: Sandbox, now: float, evaluation_period: float) -
 
 def _collect_turning_points(sandbox: Sandbox) -> dict[str, TurningPointRow]:
     """Return the commands, and the turning points at which the clock of this sandbox stops, up to now."""
-    return told(sandbox.projection.turning_points.rows, sandbox.turning_points, sandbox.now)
+    return visible_stops(sandbox.projection.turning_points.rows, sandbox.turning_points, sandbox.now)
 
 
 def take_turning_points_patch(sandbox: Sandbox) -> list[RowPatch]:
@@ -214,7 +214,7 @@ def take_turning_points_patch(sandbox: Sandbox) -> list[RowPatch]:
     if output.turning_points_from == inputs and sandbox.now < output.next_turning_point:
         return []  # as in nearly every frame
     output.turning_points_from = inputs
-    upcoming = [row["at"] for row in timed(recorded, stops).values() if row["at"] > sandbox.now]
+    upcoming = [row["at"] for row in timed_stops(recorded, stops).values() if row["at"] > sandbox.now]
     output.next_turning_point = min(upcoming, default=inf)
     before, after = output.turning_points, _collect_turning_points(sandbox)
     output.turning_points = after
@@ -277,7 +277,9 @@ def _describe_branch(sandbox: Sandbox, branch: Branch) -> messages.Branch:
         "instructors": is_instructors(branch, timeline.branches),
     }
     if is_shown and timeline.is_past:
-        description["turning_points"] = told(bands.get("turning_points", {}), sandbox.turning_points, end)
+        description["turning_points"] = visible_stops(
+            bands.get("turning_points", {}), sandbox.turning_points, end
+        )
     return description
 
 

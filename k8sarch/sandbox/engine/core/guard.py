@@ -8,7 +8,7 @@ from django.utils.translation import gettext_noop
 
 from k8sarch.cluster import CommandError
 from k8sarch.sandbox.protocol.requests import RequestError
-from k8sarch.sandbox.timeline.timeline import OtherHistory
+from k8sarch.sandbox.timeline.timeline import HistoryDiverged
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
 
 log = logging.getLogger(__name__)
@@ -38,11 +38,11 @@ def guarded(function: Callable[[*Arguments], Result], *arguments: *Arguments) ->
     except (CommandError, RequestError, StepFailed):
         raise
     except Exception as error:  # the only place that catches everything
-        place = None if isinstance(error, OtherHistory) else watchdog.place
+        place = None if isinstance(error, HistoryDiverged) else watchdog.place
         log.exception("a step failed at %s", watchdog.place)
         raise Broken(place) from error
 
 
-def reason_of(error: Exception) -> str:
+def stop_reason_for(error: Exception) -> str:
     """Return why a cluster stops after this error, if no command can be undone. Not translated yet."""
     return STOPPED if isinstance(error, Broken | CommandError) else TOO_LARGE

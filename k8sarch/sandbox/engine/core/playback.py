@@ -28,13 +28,13 @@ can halt it; afterwards it continues as before.
 from dataclasses import dataclass, replace
 
 from k8sarch.sandbox.limits import (
-    ANSWERED_WITHIN,
     APPROACH_LATE,
     BEHIND_MAX,
-    SHOWN_SLOWLY,
+    PAUSED_READ_TIMEOUT,
+    SLOW_MOTION_SPAN,
     SLOW_SPEED,
     SLOWER_SPEED,
-    TURN_WITHIN,
+    TURN_TIMEOUT,
 )
 from k8sarch.sandbox.projection.conditions import Condition, has_printed, has_turn
 
@@ -79,7 +79,7 @@ class Approach:
     def slowly_from(self) -> int:
         """The instant from which the way to the turning point is shown slowly, unless it is passed."""
         assert self.to is not None, "the turning point is known"
-        return self.to if self.passes else self.to - SHOWN_SLOWLY
+        return self.to if self.passes else self.to - SLOW_MOTION_SPAN
 
     def is_late(self, now: int) -> bool:
         """Whether the server is too slow to get there in time."""
@@ -218,12 +218,12 @@ class Playback:
         """If the clock is paused, let a few milliseconds pass in which kubectl can print its output. Without
         an API server there is no output within ANSWERED_WITHIN, and the clock is paused all the same."""
         if self.is_paused and not self.is_halted and self.search is None:
-            self.run_until(now + ANSWERED_WITHIN, has_printed, pauses=True)
+            self.run_until(now + PAUSED_READ_TIMEOUT, has_printed, pauses=True)
 
     def run_to_turn(self, now: int) -> None:
         """Run the clock after a move, unless an instructor has halted or started it."""
         if not self.is_halted and (self.is_paused or not self.is_held):
-            self.run_until(now + TURN_WITHIN, has_turn, pauses=True)
+            self.run_until(now + TURN_TIMEOUT, has_turn, pauses=True)
 
     def finish(self, now: int) -> None:
         """End the search: its condition holds."""

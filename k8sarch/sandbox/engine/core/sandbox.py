@@ -32,7 +32,7 @@ from k8sarch.sandbox.limits import (
 )
 from k8sarch.sandbox.projection.disclosure import Disclosure, disclosure_of
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.rows import shortened
+from k8sarch.sandbox.projection.rows import truncate
 from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.projection.turning_points import Named
 from k8sarch.sandbox.protocol.messages import Difference, Notice, PrintedMessage
@@ -201,9 +201,9 @@ class Sandbox:
     async def wait_for_arrival(self, seconds_max: float = ARRIVAL_MAX) -> None:
         """Wait until the sandbox shows the instant that it is on its way to. Raises RequestError if that
         takes too long."""
-        ends = time.monotonic() + seconds_max
+        deadline = time.monotonic() + seconds_max
         while self.timeline.seek is not None:
-            if time.monotonic() > ends:
+            if time.monotonic() > deadline:
                 raise RequestError(
                     _("The cluster is still moving to another moment. Try again when it has arrived.")
                 )
@@ -250,30 +250,34 @@ class Sandbox:
 
     def _note_output(self, change: Change, fact: TerminalPrinted | TerminalWrote) -> None:
         """Send the output of a line in the terminal. Partial outputs within one frame are joined."""
-        waiting, more = self.output.kubectl, isinstance(fact, TerminalWrote)
-        asked = next((number for number in change.because if number in waiting), 0)
-        if not asked and not self.disclosure.shows_output(self.tape.spec, fact.line):
+        request_ids, is_partial = self.output.kubectl, isinstance(fact, TerminalWrote)
+        command_number = next((number for number in change.because if number in request_ids), 0)
+        if not command_number and not self.disclosure.shows_output(self.tape.spec, fact.line):
             return
-        request_id = waiting.get(asked, "") if more else waiting.pop(asked, "")
+        request_id = (
+            request_ids.get(command_number, "") if is_partial else request_ids.pop(command_number, "")
+        )
         line = abbreviate_line(fact.line)[0]
-        for earlier in self.output.notices if more else ():
+        for earlier in self.output.notices if is_partial else ():
             if (
                 earlier["kind"] == "printed"
                 and earlier["more"]
                 and (earlier["line"], earlier["id"]) == (line, request_id)
             ):
-                earlier["text"] = shortened(earlier["text"] + fact.text, PRINTED_LENGTH_MAX)
+                earlier["text"] = truncate(earlier["text"] + fact.text, PRINTED_LENGTH_MAX)
                 return
         notice: PrintedMessage = {
             "kind": "printed",
             "line": line,
             "id": request_id,
-            "more": more,
-            "text": shortened(fact.text, PRINTED_LENGTH_MAX),
+            "more": is_partial,
+            "text": truncate(fact.text, PRINTED_LENGTH_MAX),
             "print": 0,  # the stream numbers it
         }
         if isinstance(fact, TerminalPrinted):
-            notice["failed"] = fact.exit_code != 0 and str(asked) not in self.projection.turning_points.rows
+            notice["failed"] = (
+                fact.exit_code != 0 and str(command_number) not in self.projection.turning_points.rows
+            )
             if fact.directory is not None:
                 notice["directory"] = fact.directory
         self.output.notices.append(notice)

@@ -16,7 +16,7 @@ from k8sarch.sandbox.protocol.rows import Tables
 
 UnlabelledMessage = tuple[str, str, str, int, int, str, Any]  # has the message in place of its label
 SHOWN_MAX = 12
-SHOWN_UP_TO = 10  # cluster seconds a second; nobody could follow a message at a higher speed
+SHOWN_SPEED_MAX = 10  # cluster seconds a second; nobody could follow a message at a higher speed
 RAFT_MAX = 3
 WORKSTATION = "workstation/"  # the terminal's kubectl, and programs outside the site
 BETWEEN_WORDS = re.compile(r"(?<=[a-z])(?=[A-Z])")
@@ -29,13 +29,13 @@ SHAPES = {
 }
 
 
-def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMessage]]:
+def take_shown_messages(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMessage]]:
     """Return the messages since the last frame: those
     that are news, and the routine ones. Records messages only while somebody watches. If the cluster
     hides its machines, these are only the messages of people: others would reveal which machine is down."""
     world = sandbox.timeline.computed.world
     speed = sandbox.playback.shown_speed(sandbox.now)
-    is_fast = speed > SHOWN_UP_TO or sandbox.playback.search is not None
+    is_fast = speed > SHOWN_SPEED_MAX or sandbox.playback.search is not None
     failures, sandbox.output.failures = sandbox.output.failures, []
     if not sandbox.viewers or (is_fast and sandbox.output.messages is None):
         world.wire = None
@@ -47,17 +47,17 @@ def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMess
     if is_fast:
         return [], []
     components = sandbox.projection.tables["components"]
-    failed = [found for each in failures if (found := _failed_request(each, sandbox.shown.tables))]
+    failed = [failure for change in failures if (failure := _failed_request(change, sandbox.shown.tables))]
     shown: list[UnlabelledMessage] = []
     chatter: list[UnlabelledMessage] = []
-    raft, has_chatter = 0, sandbox.output.has_chatter
+    raft_count, has_chatter = 0, sandbox.output.has_chatter
     for sent, arrives, sender, to, message, outcome, _ in wire:
         shape = SHAPES.get(type(message).__name__)
         if not has_chatter and outcome == "done" and _is_routine(shape or "raft", message):
             continue
-        if shape is None and raft >= RAFT_MAX and outcome == "done":
+        if shape is None and raft_count >= RAFT_MAX and outcome == "done":
             continue  # probably another Raft message, and there are enough of them
-        if not all(each in components or each.startswith(WORKSTATION) for each in (sender, to)):
+        if not all(endpoint in components or endpoint.startswith(WORKSTATION) for endpoint in (sender, to)):
             continue
         if sandbox.hides and not is_of_person(sender, to):
             continue
@@ -65,16 +65,16 @@ def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMess
             continue
         if shape is None and sender.endswith("/etcd") and to.endswith("/etcd"):
             shape = "raft"
-            raft += 1
-            if raft > RAFT_MAX and outcome == "done":
+            raft_count += 1
+            if raft_count > RAFT_MAX and outcome == "done":
                 continue
         if shape is not None:
-            list_ = chatter if outcome == "done" and _is_routine(shape, message) else shown
-            list_.append((shape, sender, to, sent, arrives, outcome, message))
+            target = chatter if outcome == "done" and _is_routine(shape, message) else shown
+            target.append((shape, sender, to, sent, arrives, outcome, message))
     shown.sort(key=_rank)
     chatter.sort(key=_rank)
-    news = failed + _labelled(shown[: SHOWN_MAX - len(failed)])
-    return news, _labelled(chatter[: SHOWN_MAX - len(news)])
+    news = failed + _add_labels(shown[: SHOWN_MAX - len(failed)])
+    return news, _add_labels(chatter[: SHOWN_MAX - len(news)])
 
 
 def _failed_request(change: Change, tables: Tables) -> ShownMessage | None:
@@ -85,12 +85,14 @@ def _failed_request(change: Change, tables: Tables) -> ShownMessage | None:
     source, _, app = fact.hop.partition(">")
     to = fact.at_pod
     if fact.entry and not fact.by:
-        there = (key for key, row in tables["pods"].items() if (row["app"], row["node"]) == (app, fact.entry))
-        to = next(there, "")
+        pod_keys = (
+            key for key, row in tables["pods"].items() if (row["app"], row["node"]) == (app, fact.entry)
+        )
+        to = next(pod_keys, "")
     return ("traffic", source, f"pods/{to}", change.at, change.at, "lost", "") if to else None
 
 
-def _labelled(rows: list[UnlabelledMessage]) -> list[ShownMessage]:
+def _add_labels(rows: list[UnlabelledMessage]) -> list[ShownMessage]:
     """Replace the message at the end of each row by its label."""
     return [(*row[:-1], label(row[-1])) for row in rows]
 
@@ -122,9 +124,9 @@ def _is_omitted(scope: Scope, message: Any) -> bool:
         case _:
             return False
     return bool(about) and all(
-        scope.omits_object(f"{each.get('namespace')}/{each.get('name')}")
-        or scope.omits_node(each.get("name") or "")
-        for each in about
+        scope.omits_object(f"{metadata.get('namespace')}/{metadata.get('name')}")
+        or scope.omits_node(metadata.get("name") or "")
+        for metadata in about
     )
 
 

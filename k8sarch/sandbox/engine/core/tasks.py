@@ -19,7 +19,7 @@ from k8sarch.sandbox.timeline.look_ahead import Forecast
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class TaskSpec:
     """What a lesson wants to know about a sandbox: the parts of its task, the measures for each kind of
     question ("number", "shape", "choice"), each with arguments, the causal chain to explain, if any, and the
     turning points at which the clock stops. `scenes` has the (scene, focus) of each part."""
@@ -35,7 +35,7 @@ class Asked:
 class OpenTask:
     """The task of a lesson in a sandbox."""
 
-    asked: Asked
+    asked: TaskSpec
     evidence: Evidence
     judge: Judge = field(init=False)
     last: Verdict | None = None  # the last verdict
@@ -60,13 +60,13 @@ class OpenTask:
         parts = [state.plain() for state in self.judge.look(self.evidence)]
         for kind, (name, arguments) in self.asked.measures.items():
             if kind not in self.measured:
-                found = MEASURES[name](self.evidence, **arguments)
-                if isinstance(found, Begun):
-                    self.begun = found.at
-                elif found is not None:
+                result = MEASURES[name](self.evidence, **arguments)
+                if isinstance(result, Begun):
+                    self.begun = result.at
+                elif result is not None:
                     self.measured[kind] = {
-                        **found.plain(),
-                        "message": projection.insert_pod_names(found.message),
+                        **result.plain(),
+                        "message": projection.insert_pod_names(result.message),
                     }
         latest = max((point["at"] for point in self.evidence.turning_points.values()), default=0)
         if self.judge.is_passed and not self.has_chain:
@@ -85,17 +85,21 @@ class OpenTask:
 
     def forecast(self, cluster: Cluster) -> Forecast:
         """Return what judges a future of the present history. It does not change this task."""
-        asked, evidence, past = Asked(self.asked.parts), copy(self.evidence), list(self.evidence.changes)
-        done = len(self.judge.done)
-        last = cluster.now + (INCIDENT_FORECAST_MAX if cluster.spec.hidden else LOOK_AHEAD_MAX)
+        task_spec, evidence, past = (
+            TaskSpec(self.asked.parts),
+            copy(self.evidence),
+            list(self.evidence.changes),
+        )
+        done_count = len(self.judge.done)
+        horizon = cluster.now + (INCIDENT_FORECAST_MAX if cluster.spec.hidden else LOOK_AHEAD_MAX)
 
         def when_done(ahead: list[Change], cluster: Cluster, projection: Projection) -> int | None:
-            future = OpenTask(asked, evidence)
+            future = OpenTask(task_spec, evidence)
             future.begin_again([*past, *ahead])
             evidence.look(cluster, projection)
-            parts = future.verdict(projection, cluster.world.journal.find)["parts"][done:]
+            parts = future.verdict(projection, cluster.world.journal.find)["parts"][done_count:]
             instants = (part["at"] for part in parts if part["state"] == DONE)
-            return max((at for at in instants if at is not None and at <= last), default=None)
+            return max((at for at in instants if at is not None and at <= horizon), default=None)
 
         return Forecast(when_done, cluster.now + self.judge.wait_max)
 
@@ -128,8 +132,8 @@ class OpenTask:
         """The cards of the question about causes; None if the record lacks a link of the chain."""
         if self.asked.explained is None:
             return None
-        find, asked = cluster.world.journal.find, self.asked.explained
+        find, explained = cluster.world.journal.find, self.asked.explained
         start = clock_start(projection.turning_points.rows, cluster.spec)
         return question(
-            find, self.evidence, asked, projection.insert_short_pod_names, seed, start, self.tried
+            find, self.evidence, explained, projection.insert_short_pod_names, seed, start, self.tried
         )

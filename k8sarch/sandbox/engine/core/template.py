@@ -7,9 +7,9 @@ because a tape can bring a cluster whose first half minute takes many seconds to
 from collections.abc import Iterator
 
 from k8sarch.cluster import Change, Cluster, ClusterSpec, Tape
-from k8sarch.sandbox.projection.known import projection_for
+from k8sarch.sandbox.projection.known import create_projection
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshots
-from k8sarch.sandbox.timeline.playing import playing_through
+from k8sarch.sandbox.timeline.playing import play_in_steps
 from k8sarch.sandbox.timeline.snapshot_file import self_disposing
 
 
@@ -41,8 +41,8 @@ class Template:
 
     def warming_up(self) -> Iterator[None]:
         branch, cluster = Branch(FIRST, Tape(self.spec)), self_disposing(Cluster(self.spec))
-        projection = projection_for(cluster)
-        yield from playing_through(cluster, projection, branch, self.spec.arrival)
+        projection = create_projection(cluster)
+        yield from play_in_steps(cluster, projection, branch, self.spec.arrival)
         projection.take_patch()
         branch.snapshots.take(cluster, projection)
         self.snapshots, self.changes = branch.snapshots, cluster.world.journal.recent()

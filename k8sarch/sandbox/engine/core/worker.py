@@ -30,14 +30,14 @@ from k8sarch.cluster import (
 from k8sarch.sandbox.checks import Evidence
 from k8sarch.sandbox.engine.core import approaches, collector, dormancy, frames
 from k8sarch.sandbox.engine.core.cpu_shares import Account, CpuShares
-from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED, UNDOING, guarded, reason_of
+from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED, UNDOING, guarded, stop_reason_for
 from k8sarch.sandbox.engine.core.playback import Playback
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.engine.core.tasks import Asked, OpenTask
+from k8sarch.sandbox.engine.core.tasks import OpenTask, TaskSpec
 from k8sarch.sandbox.engine.core.template import Template
 from k8sarch.sandbox.limits import (
     ANSWER_COST_MAX,
-    BUSY_KEPT,
+    BUSY_DURATION,
     BUSY_REST_FACTOR,
     CATCH_UP_CPU_SECONDS_MAX,
     CATCH_UP_MAX,
@@ -63,12 +63,12 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.commands import is_read_only
-from k8sarch.sandbox.projection.known import projection_for
+from k8sarch.sandbox.projection.known import create_projection
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.protocol.messages import BecauseMessage, CausedMessage, ProjectionMessage
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshot
-from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play, play_through, playing_through
+from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play, play_in_steps, play_through
 from k8sarch.sandbox.timeline.snapshot_file import World, restore, self_disposing
 from k8sarch.sandbox.timeline.timeline import Timeline
 from k8sarch.sandbox.watchdog import Place, StepFailed, watchdog
@@ -157,7 +157,7 @@ class Worker:
             position, speed, is_paused, is_held=is_held, is_halted=is_halted, is_read_only=is_read_only
         )
         sandbox = Sandbox(sandbox_id, timeline, playback, network=network)
-        steps = playing_through(cluster, projection, branch, position)
+        steps = play_in_steps(cluster, projection, branch, position)
         has_arrived: bool | None = False
         while not has_arrived:
             has_arrived = self.run_sandbox_step(sandbox, lambda: next(steps, True))
@@ -215,7 +215,7 @@ class Worker:
         snapshot = template.snapshots_for(branch).best(at) if template is not None else None
         if template is None or snapshot is None:
             cluster = self_disposing(Cluster(branch.tape.spec))
-            projection = projection_for(cluster)
+            projection = create_projection(cluster)
             play_through(cluster, projection, Branch(FIRST, Tape(branch.tape.spec)), 0)
             return cluster, projection
         with collector.disabled():
@@ -298,7 +298,7 @@ class Worker:
         if any(isinstance(change.fact, TerminalPrinted | TerminalWrote) for change in changes):
             cluster.run(cluster.now + 1, events_max=1)
 
-    def watch_task(self, sandbox: Sandbox, asked: Asked) -> None:
+    def watch_task(self, sandbox: Sandbox, asked: TaskSpec) -> None:
         """Judge a task from now on. The whole tape so far is evidence."""
         sandbox.task = OpenTask(asked, Evidence.opening(sandbox.cluster, sandbox.projection))
         sandbox.turning_points = asked.turning_points
@@ -650,7 +650,7 @@ class Worker:
                 # If the cluster fails right where an undo has left it, its commands are not the cause.
                 has_moved = max(place.at, sandbox.now) > sandbox.branch.forked_at
                 sandbox.failed_at = place if has_moved or not sandbox.undone else None
-            sandbox.stopped = UNDOING if sandbox.failed_at else reason_of(error)
+            sandbox.stopped = UNDOING if sandbox.failed_at else stop_reason_for(error)
             sandbox.timeline.seek = None
             raise RequestError(_(sandbox.stopped)) from error
 
@@ -672,7 +672,7 @@ class Worker:
     @staticmethod
     def is_busy(sandbox: Sandbox) -> bool:
         """Whether the sandbox had a long slice lately."""
-        return sandbox.rests_until > 0 and time.perf_counter() - sandbox.rests_until < BUSY_KEPT
+        return sandbox.rests_until > 0 and time.perf_counter() - sandbox.rests_until < BUSY_DURATION
 
     def run_slice(self, sandbox: Sandbox, deadline: float) -> None:
         """Run one sandbox until the deadline. Taking a snapshot uses a slice of its own, because
@@ -719,9 +719,9 @@ class Worker:
 
     def look_ahead(self, sandbox: Sandbox, deadline: float) -> None:
         """Look for the next turning point until the deadline."""
-        taken = sandbox.branch.snapshots.taken
+        snapshot_count = sandbox.branch.snapshots.taken
         self._look_aheads.run(sandbox, deadline)
-        if sandbox.branch.snapshots.taken != taken:
+        if sandbox.branch.snapshots.taken != snapshot_count:
             self.bound_snapshots()
 
     def _take_snapshot(self, sandbox: Sandbox) -> None:
@@ -749,7 +749,7 @@ class Worker:
         branches = (
             branch for sandbox in self.sandboxes.values() for branch in sandbox.timeline.branches.values()
         )
-        return next(filter(None, (branch.snapshots.to_pack() for branch in branches)), None)
+        return next(filter(None, (branch.snapshots.find_next_to_pack() for branch in branches)), None)
 
     def advance(self, sandbox: Sandbox, deadline: float) -> None:
         """Run the clock in the branch that is shown, past or live."""
@@ -764,7 +764,7 @@ class Worker:
             sandbox.drop_copies()
         cluster, branch = timeline.cluster, timeline.branch
         has_condition = playback.search is not None and playback.search.condition is not None
-        events = 1 if has_condition or self.is_busy(sandbox) else EVENTS_A_CHECK  # its events may be long
+        events = 1 if has_condition or self.is_busy(sandbox) else EVENTS_PER_CHECK  # its events may be long
         target = min(playback.target, branch.end) if timeline.is_past else playback.target
         has_arrived = False
         while not has_arrived:

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from k8sarch.explain import UNTIL, components
+from k8sarch.explain import HIDDEN_MESSAGE, components
 from k8sarch.explain.replies import AbsentView, BytesView, SequenceView
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
@@ -15,7 +15,7 @@ from k8sarch.sandbox.timeline.messages import Ring
 View = SequenceView | BytesView | AbsentView
 TOO_FAST = "The cluster is running too fast to show individual messages. Slow down or pause to see them."
 # texts in which pods appear by their names
-SPOKEN = ("what", "message", "so", "believed", "title", "words")
+TEXT_KEYS = ("what", "message", "so", "believed", "title", "words")
 
 
 class ComponentFeed:
@@ -60,7 +60,7 @@ class ComponentFeed:
 
 def view_of(sandbox: Sandbox, request: ComponentView) -> View:
     if sandbox.hides:
-        return absent(request.of, UNTIL)
+        return absent(request.of, HIDDEN_MESSAGE)
     cluster, ring = sandbox.cluster, sandbox.output.messages
     messages = [] if ring is None else ring.messages()
     view: View
@@ -70,7 +70,7 @@ def view_of(sandbox: Sandbox, request: ComponentView) -> View:
         elif request.level == "messages":
             view = components.between(cluster, request.of, request.between, request.kinds, messages)
         else:
-            view = components.bytes_of(cluster, request.of, messages)
+            view = components.build_bytes_view(cluster, request.of, messages)
     except components.UnknownPlace as error:  # the machine does not exist in this branch, or not yet
         view = absent(request.of, str(error))
     return _with_pod_names(view, sandbox.projection.insert_pod_names)
@@ -81,10 +81,10 @@ def absent(of: str, why: str) -> AbsentView:
     return {"title": of.partition("/")[2], "absent": why}
 
 
-def _with_pod_names(value: Any, called: Callable[[str], str], key: str = "") -> Any:
+def _with_pod_names(value: Any, insert_names: Callable[[str], str], key: str = "") -> Any:
     """Return the view with the keys of pods replaced by their names in all texts that people read."""
     if isinstance(value, dict):
-        return {name: _with_pod_names(each, called, name) for name, each in value.items()}
+        return {name: _with_pod_names(item, insert_names, name) for name, item in value.items()}
     if isinstance(value, list | tuple):
-        return [_with_pod_names(each, called, key) for each in value]
-    return called(value) if key in SPOKEN and isinstance(value, str) and "/" in value else value
+        return [_with_pod_names(item, insert_names, key) for item in value]
+    return insert_names(value) if key in TEXT_KEYS and isinstance(value, str) and "/" in value else value

@@ -11,7 +11,7 @@ from k8sarch.sandbox.protocol.requests import RequestError, ShowScene
 from k8sarch.sandbox.protocol.rows import RowPatch
 
 
-def tables_of(sandbox: Sandbox, request: ShowScene) -> Tables:
+def build_scene_tables(sandbox: Sandbox, request: ShowScene) -> Tables:
     """Return the rows of a scene as they are sent to a page."""
     player = sandbox.timeline.player
     if player is not None and player.sample.fits((request,), sandbox.hides):
@@ -31,7 +31,7 @@ class SceneFeed:
         """Compute the rows again, and return a message with the difference, if there is one."""
         before, had_begun = self.tables, self.has_begun
         try:
-            self.tables = worker.answer_within_budget(sandbox, tables_of, sandbox, self.request)
+            self.tables = worker.answer_within_budget(sandbox, build_scene_tables, sandbox, self.request)
         except RequestError:
             self.tables = None
         self.has_begun = True

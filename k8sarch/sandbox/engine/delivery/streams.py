@@ -37,9 +37,13 @@ from k8sarch.sandbox.protocol.rows import RowPatch
 Fields = Mapping[str, object]
 CLOCK_STATE = frozenset(ClockState.__annotations__)  # keys of a frame that are sent only when they change
 # Columns of the metrics strip whose changes are news
-MISFORTUNE = frozenset({"failed", "success", "low", "last_failure", "writable", "servers", "voters"})
-RENEWAL = frozenset({"renewed", "lease_change"})  # columns of a node that change when its lease is renewed
-SERVED = frozenset({"end", "served"})  # columns of a run of visitors that change when one more is served
+URGENT_METRICS = frozenset({"failed", "success", "low", "last_failure", "writable", "servers", "voters"})
+RENEWAL_COLUMNS = frozenset(
+    {"renewed", "lease_change"}
+)  # columns of a node that change when its lease is renewed
+SERVED_COLUMNS = frozenset(
+    {"end", "served"}
+)  # columns of a run of visitors that change when one more is served
 
 
 class Kept(NamedTuple):
@@ -79,17 +83,17 @@ class Pending:
             messages = [*before["messages"], *frame["messages"]]
             self.frame = {**before, **frame, "messages": messages, "after": before["after"]}
         for table, key, fields in frame["rows"]:
-            self.rows[table, key] = _folded(self.rows.get((table, key)), fields)
+            self.rows[table, key] = _merge_patch(self.rows.get((table, key)), fields)
         for table, key, fields in _get_beside_rows(frame):
-            self.beside[table, key] = _folded(self.beside.get((table, key)), fields)
+            self.beside[table, key] = _merge_patch(self.beside.get((table, key)), fields)
 
     def take(self, now: float) -> Frame:
         """Return the frame to send, with the state only where it has changed."""
         assert self.frame is not None, "nothing is pending"
         frame, self.frame, self.sent_at = self.frame, None, now
-        frame["rows"], self.rows = _unfolded(self.rows), {}
+        frame["rows"], self.rows = _to_row_patches(self.rows), {}
         if "beside" in frame:
-            frame["beside"] = {**frame["beside"], "rows": _unfolded(self.beside)}
+            frame["beside"] = {**frame["beside"], "rows": _to_row_patches(self.beside)}
             self.beside = {}
         if not frame["messages"]:
             del frame["messages"]
@@ -107,20 +111,20 @@ def _get_beside_rows(frame: Frame) -> list[RowPatch]:
     return frame["beside"]["rows"] if "beside" in frame else []
 
 
-def _folded(before: MergedPatch | None, fields: Fields | None) -> MergedPatch:
+def _merge_patch(before: MergedPatch | None, fields: Fields | None) -> MergedPatch:
     """Merge two patches of a row."""
     if fields is None:
         return True, None
-    was_removed, known = before or (False, None)
-    return was_removed, {**(known or {}), **fields}
+    was_removed, earlier_fields = before or (False, None)
+    return was_removed, {**(earlier_fields or {}), **fields}
 
 
-def _unfolded(rows: dict[tuple[str, str], MergedPatch]) -> list[RowPatch]:
+def _to_row_patches(rows: dict[tuple[str, str], MergedPatch]) -> list[RowPatch]:
     """The merged patches of all rows."""
     return [
         row
-        for (table, key), (gone, fields) in rows.items()
-        for row in _patches(table, key, fields, is_removed=gone)
+        for (table, key), (is_removed, fields) in rows.items()
+        for row in _patches(table, key, fields, is_removed=is_removed)
     ]
 
 
@@ -158,14 +162,15 @@ class Streams:
         if notice["kind"] != "printed":
             return notice
         self.printed_last = max(self.printed_last + 1, int(time.time() * 1000))
-        kept: PrintedMessage = {**notice, "print": self.printed_last}
+        numbered: PrintedMessage = {**notice, "print": self.printed_last}
         if not notice.get("more"):
-            self.printed.append(kept)
+            self.printed.append(numbered)
             while (
-                len(self.printed) > 1 and sum(len(each["text"]) for each in self.printed) > PRINTED_LENGTH_MAX
+                len(self.printed) > 1
+                and sum(len(output["text"]) for output in self.printed) > PRINTED_LENGTH_MAX
             ):
                 self.printed.popleft()
-        return kept
+        return numbered
 
     def printed_since(self, last: int | None) -> list[PrintedMessage]:
         """Return the output of kubectl after the number `last`; nothing for a page that never got any."""
@@ -177,22 +182,24 @@ class Streams:
         chatter = frame.pop("chatter", [])
         self.keep(frame, now)
         state = _get_clock_state(frame)
-        is_other, self.state = state != self.state, state
+        has_new_state, self.state = state != self.state, state
         for level in LEVELS:
             if level not in levels:
                 self.pending[level] = Pending()
         if CLOSER in levels:
             self.pending[CLOSER].add({**frame, "messages": [*frame["messages"], *chatter]}, 0.0)
         if MAP in levels:
-            quiet = now - self.pending[MAP].sent_at
-            self.pending[MAP].add(frame, 0.0 if is_other else _waiting_time(frame, quiet))
+            quiet_seconds = now - self.pending[MAP].sent_at
+            self.pending[MAP].add(frame, 0.0 if has_new_state else _waiting_time(frame, quiet_seconds))
         if HIDDEN in levels:
             self.pending[HIDDEN].add({**frame, "messages": []}, HIDDEN_PERIOD)
         self._note_due()
 
     def _note_due(self) -> None:
-        waiting = [each.sent_at + each.wait for each in self.pending.values() if each.frame is not None]
-        self.due_at = min(waiting, default=inf)
+        due_times = [
+            pending.sent_at + pending.wait for pending in self.pending.values() if pending.frame is not None
+        ]
+        self.due_at = min(due_times, default=inf)
 
     def hurry(self) -> None:
         """Make the pending frames due now, because a notice follows that must not overtake them."""
@@ -203,7 +210,7 @@ class Streams:
     def due(self, now: float) -> list[tuple[DetailLevel, Frame]]:
         """Return the levels whose frame is due, with the frame."""
         frames = [
-            (level, self._stamped(pending.take(now), now))
+            (level, self._add_send_time(pending.take(now), now))
             for level, pending in self.pending.items()
             if pending.frame is not None and now - pending.sent_at >= pending.wait
         ]
@@ -232,9 +239,9 @@ class Streams:
         pending = Pending()
         for frame in missed:
             pending.add(frame, 0.0)
-        return self._stamped(pending.take(now), now)
+        return self._add_send_time(pending.take(now), now)
 
-    def _stamped(self, frame: Frame, now: float) -> Frame:
+    def _add_send_time(self, frame: Frame, now: float) -> Frame:
         """Add the real time (ms) at which the frame is sent, so that a page knows how far behind it is."""
         return {**frame, "sent": round((now - self.born) * 1000)}
 
@@ -244,31 +251,31 @@ def is_still(frame: Frame) -> bool:
     return not frame["rows"] and "beside" not in frame and "verdict" not in frame
 
 
-def _waiting_time(frame: Frame, quiet: float) -> float:
-    """How long (real seconds) a frame may wait for others on the map, where the last one was sent `quiet`
-    seconds ago. News do not wait."""
+def _waiting_time(frame: Frame, quiet_seconds: float) -> float:
+    """How long (real seconds) a frame may wait for others on the map, where the last one was sent
+    `quiet_seconds` seconds ago. News do not wait."""
     if frame["messages"] or frame.get("verdict") is not None or not frame["rows"] and frame["speed"] > 1:
         return 0.0
     rows = (*frame["rows"], *_get_beside_rows(frame))
     # Visitors who wait leave with the next one. A frame that left in between would carry an old instant, and
     # the clock of the page would stall.
-    if (quiet >= VISITORS_PERIOD or frame["speed"] > 1) and any(row[0] == "visitors" for row in rows):
+    if (quiet_seconds >= VISITORS_PERIOD or frame["speed"] > 1) and any(row[0] == "visitors" for row in rows):
         return 0.0
-    waits = [_row_waits(*row) for row in rows]
+    waits = [_row_waiting_time(*row) for row in rows]
     routine = ROUTINE_PERIOD if frame["speed"] <= 1 else STILL_PERIOD
     return min([routine, *waits])
 
 
-def _row_waits(table: str, key: str, fields: Fields | None) -> float:
+def _row_waiting_time(table: str, key: str, fields: Fields | None) -> float:
     """How long (real seconds) a change of a row may wait. Only routine changes wait."""
     if table == "timers" and (fields is None or not fields.get("tied")):
         return MINOR_CHANGE_PERIOD if fields is None or "count" not in fields else ROUTINE_PERIOD
     if fields is None:
         return 0.0
     if table == "metrics":
-        return MINOR_CHANGE_PERIOD if MISFORTUNE & fields.keys() else ROUTINE_PERIOD
-    if table == "traffic" or (table == "nodes" and fields.keys() <= RENEWAL):
+        return MINOR_CHANGE_PERIOD if URGENT_METRICS & fields.keys() else ROUTINE_PERIOD
+    if table == "traffic" or (table == "nodes" and fields.keys() <= RENEWAL_COLUMNS):
         return ROUTINE_PERIOD
-    if table == "visitors" and fields.keys() <= SERVED:
+    if table == "visitors" and fields.keys() <= SERVED_COLUMNS:
         return ROUTINE_PERIOD
     return 0.0

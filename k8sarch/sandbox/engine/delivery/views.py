@@ -37,7 +37,7 @@ class View:
             now - self.renewed_at >= VIEW_PERIOD
             or self.stamp[:1] != (_history_of(sandbox),)
             or (playback.stands and playback.search is None and self.stamp != _stamp_of(sandbox))
-        ) and any(each.level != HIDDEN for each in self.connections)
+        ) and any(connection.level != HIDDEN for connection in self.connections)
 
 
 def _history_of(sandbox: Sandbox) -> tuple[int, str]:
@@ -82,12 +82,12 @@ class Views:
         self._leave(sandbox.id, connection, kind)
         self._note_scenes(sandbox)
         requests = self.opened.get(sandbox.id, {})
-        if not any(isinstance(each, ComponentView) for each in requests):
+        if not any(isinstance(request, ComponentView) for request in requests):
             sandbox.output.messages = None
 
     def _note_scenes(self, sandbox: Sandbox) -> None:
         requests = self.opened.get(sandbox.id, {})
-        sandbox.output.scenes = tuple(each for each in requests if isinstance(each, ShowScene))
+        sandbox.output.scenes = tuple(request for request in requests if isinstance(request, ShowScene))
 
     def _leave(self, sandbox_id: UUID, connection: Connection, kind: type | None) -> None:
         views = self.opened.get(sandbox_id, {})
@@ -104,11 +104,11 @@ class Views:
         one starts with the views that did not fit."""
         began = time.perf_counter()
         in_memory = filter(None, map(self._worker.sandboxes.get, self.opened))
-        sandboxes = [each for each in in_memory if self._may_have_news(each)]
+        sandboxes = [sandbox for sandbox in in_memory if self._may_have_news(sandbox)]
         recording = [
-            each
-            for each in sandboxes
-            if each.output.messages is not None and not self._worker.is_resting(each)
+            sandbox
+            for sandbox in sandboxes
+            if sandbox.output.messages is not None and not self._worker.is_resting(sandbox)
         ]
         for each in sorted(recording, key=lambda each: bool(each.network)):
             self._fill(each, began + VIEWS_BUDGET / 2)
@@ -119,7 +119,7 @@ class Views:
             if view.is_due(sandbox, began) and not self._worker.is_resting(sandbox)
         ]
         news = []
-        for sandbox, view in sorted(waiting, key=lambda each: each[1].renewed_at):
+        for sandbox, view in sorted(waiting, key=lambda pair: pair[1].renewed_at):
             if text := self._renew(sandbox, view):
                 news.append((sandbox.id, text, list(view.connections)))
             if time.perf_counter() - began >= VIEWS_BUDGET:
@@ -132,14 +132,14 @@ class Views:
             return True
         return any(view.renewed_at < sandbox.dormant_since for view in self.opened[sandbox.id].values())
 
-    def _fill(self, sandbox: Sandbox, ends: float) -> None:
-        """Replay the messages from before their recording began, until the deadline `ends`. If that fails,
-        only the recorded ones are shown."""
+    def _fill(self, sandbox: Sandbox, deadline: float) -> None:
+        """Replay the messages from before their recording began, until the deadline `deadline`. If that
+        fails, only the recorded ones are shown."""
         messages = sandbox.output.messages
-        if messages is None or not messages.is_filling or time.perf_counter() >= ends:
+        if messages is None or not messages.is_filling or time.perf_counter() >= deadline:
             return
         try:
-            self._worker.answer(sandbox, messages.fill, ends, charged_from=LONG_SLICE)
+            self._worker.answer(sandbox, messages.fill, deadline, charged_from=LONG_SLICE)
         except RequestError:
             messages.snapshot = messages.past = None
 

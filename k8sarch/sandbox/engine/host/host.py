@@ -22,7 +22,7 @@ from django.utils.translation import gettext as _
 from k8sarch.cluster import ApiCall, ByInstructor, Command, HangUp, Tape, release
 from k8sarch.sandbox.engine.core import collector, dormancy
 from k8sarch.sandbox.engine.core.collector import Collector
-from k8sarch.sandbox.engine.core.guard import STOPPED, UNDOING, reason_of
+from k8sarch.sandbox.engine.core.guard import STOPPED, UNDOING, stop_reason_for
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.connection import CLOSER, Connection
@@ -206,7 +206,7 @@ class Host:
                 _check_writable(sandbox)
             _check_tape_length(sandbox)
             self.worker.answer(sandbox, command.check, sandbox.cluster)
-            fork = travel_requests.fork_of(sandbox) if sandbox.is_past else None
+            fork = travel_requests.make_fork(sandbox) if sandbox.is_past else None
             sandbox.is_saving = True
             try:
                 await self.settle(sandbox)
@@ -357,7 +357,7 @@ class Host:
             if isinstance(request, DropBranch):
                 await sync_to_async(store.drop_branch)(sandbox_id, request.branch)
             if sandbox.branch is not branch_before:
-                await self.saver.save_places([sandbox])
+                await self.saver.save_positions([sandbox])
             if sandbox.playback.is_paused != was_paused:
                 await self.saver.save_pace(sandbox)
         seek = sandbox.timeline.seek
@@ -390,7 +390,7 @@ class Host:
             except StepFailed as error:
                 self.lifecycle.discard(sandbox_id)
                 await self.connections.close_all(sandbox_id)
-                raise RequestError(_(reason_of(error))) from error
+                raise RequestError(_(stop_reason_for(error))) from error
             self.lifecycle.discard(sandbox_id)
             empty_tape = Tape(spec, lines=(), release=release())
             restarted = self.worker.open(
@@ -532,7 +532,7 @@ class Host:
             if sandbox.dormant_since > last_check and sandbox.is_moving and not sandbox.is_saving:
                 self.worker.run_guarded(sandbox, memory.check, sandbox)
         is_unloading = self._unloading is not None and not self._unloading.done()
-        if not is_unloading and memory.surplus(self.worker.sandboxes.values()):
+        if not is_unloading and memory.find_surplus(self.worker.sandboxes.values()):
             self._unloading = self.spawn_with_clocks(self.lifecycle.unload_surplus())
 
 

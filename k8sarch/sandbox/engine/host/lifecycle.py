@@ -21,7 +21,7 @@ from django.utils.translation import gettext_noop
 from k8sarch.cluster import release
 from k8sarch.database.transactions import CommitInDoubt
 from k8sarch.sandbox.engine.core import collector
-from k8sarch.sandbox.engine.core.guard import reason_of
+from k8sarch.sandbox.engine.core.guard import stop_reason_for
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.connections import Connections
@@ -30,12 +30,12 @@ from k8sarch.sandbox.engine.host import memory, upgrades
 from k8sarch.sandbox.engine.host.saving import Saver
 from k8sarch.sandbox.engine.host.slicer import Slicer
 from k8sarch.sandbox.limits import (
+    DISPOSE_INTERVAL,
     DISPOSED_AFTER,
-    DISPOSED_APART,
     IDLE_MAX,
     PLACE_KEPT,
     SANDBOXES_ALIVE_MAX,
-    UNUSED_KEPT,
+    UNUSED_GRACE_PERIOD,
     UNUSED_MAX,
 )
 from k8sarch.sandbox.meter import meter
@@ -131,7 +131,7 @@ class Lifecycle:
                 sandbox = await self._load(sandbox_id, since, network)
             with ExitStack() as undo:
                 undo.callback(self._worker.close, sandbox_id)  # it must not stay half open
-                fault = await sync_to_async(fault_rows.fault_of)(sandbox_id)
+                fault = await sync_to_async(fault_rows.load_scheduled_fault)(sandbox_id)
                 undo.pop_all()
         finally:
             self.opening.discard(sandbox_id)
@@ -148,8 +148,8 @@ class Lifecycle:
         if settings.IS_SHARDED and await sync_to_async(store.undo_stuck_command)(sandbox_id):
             log.error("a process hung in a command of sandbox %s; it is undone", sandbox_id)
         async with self._worker.cpu.slot(self._loading, network):
-            saved, computed = await sync_to_async(_load_and_freeze)(sandbox_id)
-            self._worker.cpu.charge(network or sandbox_id, computed)
+            saved, cpu_seconds = await sync_to_async(_load_and_freeze)(sandbox_id)
+            self._worker.cpu.charge(network or sandbox_id, cpu_seconds)
         if saved is None:
             raise RequestError(_(GONE_MESSAGE))
         try:
@@ -159,7 +159,7 @@ class Lifecycle:
                 return self._worker.add(sandbox, since)
         except StepFailed as error:
             if error.place is None or not await sync_to_async(store.undo_command)(error.place):
-                raise RequestError(_(reason_of(error))) from error
+                raise RequestError(_(stop_reason_for(error))) from error
             return None
 
     async def _replay(self, sandbox_id: UUID, saved: store.SavedSandbox, network: str) -> Sandbox:
@@ -211,8 +211,8 @@ class Lifecycle:
     def free_places(self) -> int:
         """Return how many more clusters may start. A sandbox that was left a moment ago keeps its place."""
         now = time.monotonic()
-        left = sum(now - self.unwatched_since[each] >= PLACE_KEPT for each in self._unused())
-        return SANDBOXES_ALIVE_MAX - self._places_taken() + left
+        reclaimable = sum(now - self.unwatched_since[id_] >= PLACE_KEPT for id_ in self._unused())
+        return SANDBOXES_ALIVE_MAX - self._places_taken() + reclaimable
 
     async def _make_room(self) -> None:
         """Unload the sandbox that has been unwatched longest if there are too many. Raises ServerFull if all
@@ -227,7 +227,7 @@ class Lifecycle:
     def _unused(self) -> list[UUID]:
         """Return the sandboxes that nobody watches and whose clock does not run."""
         sandboxes = self._worker.sandboxes
-        return [each for each in self.unwatched_since if each in sandboxes and not sandboxes[each].is_moving]
+        return [id_ for id_ in self.unwatched_since if id_ in sandboxes and not sandboxes[id_].is_moving]
 
     # Closing
 
@@ -235,19 +235,21 @@ class Lifecycle:
         """Unload the sandboxes that nobody has watched for long; sooner when there are many."""
         now = time.monotonic()
         latest = sorted(self._unused(), key=self.unwatched_since.__getitem__, reverse=True)
-        surplus = [each for each in latest[UNUSED_MAX:] if now - self.unwatched_since[each] >= UNUSED_KEPT]
-        idle = [each for each, since in self.unwatched_since.items() if now - since >= IDLE_MAX]
+        surplus = [
+            id_ for id_ in latest[UNUSED_MAX:] if now - self.unwatched_since[id_] >= UNUSED_GRACE_PERIOD
+        ]
+        idle = [id_ for id_, since in self.unwatched_since.items() if now - since >= IDLE_MAX]
         for sandbox_id in dict.fromkeys(idle + surplus):
             if sandbox_id in self.unwatched_since:  # nobody joined while another one was being saved
                 await self.unload(sandbox_id)
 
     async def unload_surplus(self) -> None:
         """Close the sandboxes of visitors that are beyond the limits on memory, and tell their pages."""
-        if memory.surplus(self._worker.sandboxes.values()):
+        if memory.find_surplus(self._worker.sandboxes.values()):
             for sandbox in self._worker.sandboxes.values():
                 if sandbox.network:
                     sandbox.drop_copies()
-        for sandbox in memory.surplus(self._worker.sandboxes.values()):
+        for sandbox in memory.find_surplus(self._worker.sandboxes.values()):
             async with self.lock(sandbox.id):
                 if not self._worker.is_open(sandbox):
                     continue
@@ -255,13 +257,13 @@ class Lifecycle:
                 await self._connections.close_all(sandbox.id, FULL)
                 async with self._closing(sandbox.id) as closed:
                     if closed is not None:
-                        await self._saver.save_places([closed])
+                        await self._saver.save_positions([closed])
 
     async def unload(self, sandbox_id: UUID) -> None:
         """Save the position of the sandbox and a checkpoint, and free its memory."""
         async with self._closing(sandbox_id) as sandbox:
             if sandbox is not None:
-                await self._saver.save_places([sandbox])
+                await self._saver.save_positions([sandbox])
                 await self._saver.write_checkpoint(sandbox)
 
     async def hand_over(self, sandbox_id: UUID) -> None:
@@ -320,7 +322,7 @@ class Lifecycle:
         shown, *others = sandbox.timeline.clusters()
         shown.dispose()
         for number, cluster in enumerate(others, start=1):
-            asyncio.get_running_loop().call_later(number * DISPOSED_APART, cluster.dispose)
+            asyncio.get_running_loop().call_later(number * DISPOSE_INTERVAL, cluster.dispose)
         self._worker.closed_count -= 1
 
     def _drop_state(self, sandbox_id: UUID) -> None:

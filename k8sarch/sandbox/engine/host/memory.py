@@ -27,7 +27,7 @@ class TooLarge(StepFailed):
     """A cluster takes more than CLUSTER_MEMORY_MAX."""
 
 
-def of_cluster(cluster: Cluster, branch: Branch) -> int:
+def estimate_cluster_bytes(cluster: Cluster, branch: Branch) -> int:
     """Estimate the bytes of a cluster of `branch`. Its state counts as of its last snapshot."""
     snapshot = branch.snapshots.best(cluster.now)
     state = PER_SNAPSHOT_BYTE * snapshot.pickled if snapshot is not None else 0
@@ -36,11 +36,11 @@ def of_cluster(cluster: Cluster, branch: Branch) -> int:
     return state + PER_STORED_BYTE * (store.in_use if store else 0) + changes
 
 
-def of_sandbox(sandbox: Sandbox) -> int:
+def estimate_sandbox_bytes(sandbox: Sandbox) -> int:
     """Estimate the bytes of all clusters of a sandbox. Snapshots have a limit of their own."""
     timeline = sandbox.timeline
-    ends = [
-        of_cluster(branch.head[0], branch)
+    head_sizes = [
+        estimate_cluster_bytes(branch.head[0], branch)
         for branch in timeline.branches.values()
         if branch.head is not None and branch.head[0] is not timeline.computed
     ]
@@ -48,31 +48,33 @@ def of_sandbox(sandbox: Sandbox) -> int:
     ahead = sandbox.look_ahead
     copies += (ahead is not None and ahead.copy is not None) + (sandbox.spare is not None)
     recorded = ahead.stretch.size if ahead is not None and ahead.stretch is not None else 0
-    return (1 + copies) * of_cluster(timeline.computed, timeline.branch) + sum(ends) + recorded
+    return (
+        (1 + copies) * estimate_cluster_bytes(timeline.computed, timeline.branch) + sum(head_sizes) + recorded
+    )
 
 
 def check(sandbox: Sandbox) -> None:
     """Free what a large sandbox can compute again. Raises TooLarge if its live cluster has outgrown its
     limit. Call it in a step."""
-    if len(sandbox.timeline.branches) > 1 and of_sandbox(sandbox) > SANDBOX_MEMORY_KEPT:
+    if len(sandbox.timeline.branches) > 1 and estimate_sandbox_bytes(sandbox) > SANDBOX_MEMORY_KEPT:
         sandbox.timeline.drop_other_ends()
     if (
         sandbox.timeline.is_live
-        and of_cluster(sandbox.timeline.computed, sandbox.branch) > CLUSTER_MEMORY_MAX
+        and estimate_cluster_bytes(sandbox.timeline.computed, sandbox.branch) > CLUSTER_MEMORY_MAX
     ):
         raise TooLarge(watchdog.place)
 
 
-def surplus(sandboxes: Iterable[Sandbox]) -> list[Sandbox]:
+def find_surplus(sandboxes: Iterable[Sandbox]) -> list[Sandbox]:
     """Return the sandboxes of visitors that have to be closed, so that each network and all of them together
     are within their limits: first those that nobody watches, then the largest."""
-    sizes = {sandbox: of_sandbox(sandbox) for sandbox in sandboxes if sandbox.network}
+    sizes = {sandbox: estimate_sandbox_bytes(sandbox) for sandbox in sandboxes if sandbox.network}
     used: Counter[str] = Counter()
-    found = []
-    for sandbox in sorted(sizes, key=lambda each: (not each.viewers, sizes[each])):
+    to_close = []
+    for sandbox in sorted(sizes, key=lambda sandbox: (not sandbox.viewers, sizes[sandbox])):
         size = sizes[sandbox]
         if used[sandbox.network] + size > NETWORK_MEMORY_MAX or used.total() + size > VISITORS_MEMORY_MAX:
-            found.append(sandbox)
+            to_close.append(sandbox)
         else:
             used[sandbox.network] += size
-    return found
+    return to_close

@@ -32,7 +32,7 @@ from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.storage.writer import writing
-from k8sarch.sandbox.timeline.branches import work_of
+from k8sarch.sandbox.timeline.branches import estimate_work
 from k8sarch.sandbox.timeline.checkpoint import Checkpoint, take_checkpoint
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, World
 
@@ -40,7 +40,7 @@ log = logging.getLogger(__name__)
 WRITERS = ThreadPoolExecutor(2, "checkpoints")  # each may keep a connection to the database
 
 
-class Checkpointed(NamedTuple):
+class CheckpointPosition(NamedTuple):
     """Where a sandbox was at its last checkpoint: on the real clock, in its history, and in cluster time.
     `work`: see `work_of`."""
 
@@ -51,22 +51,22 @@ class Checkpointed(NamedTuple):
     work: int
 
 
-def _checkpointed(sandbox: Sandbox) -> Checkpointed:
+def _current_position(sandbox: Sandbox) -> CheckpointPosition:
     """Return the present position of the sandbox's cluster."""
     cluster = sandbox.timeline.computed
-    return Checkpointed(
-        time.monotonic(), sandbox.attempt, sandbox.branch.letter, cluster.now, work_of(cluster)
+    return CheckpointPosition(
+        time.monotonic(), sandbox.attempt, sandbox.branch.letter, cluster.now, estimate_work(cluster)
     )
 
 
-def work_since(last: Checkpointed, sandbox: Sandbox) -> float:
+def work_since(last: CheckpointPosition, sandbox: Sandbox) -> float:
     """Return how much work a new checkpoint would save. It is infinite if the `last` one does not lead to the
     position of the sandbox."""
-    here = _checkpointed(sandbox)
-    if last.at == here.at:
+    current = _current_position(sandbox)
+    if last.at == current.at:
         return 0
-    is_on_the_way = last[1:3] == here[1:3] and last.at < here.at
-    return here.work - last.work if is_on_the_way else math.inf
+    is_on_the_way = last[1:3] == current[1:3] and last.at < current.at
+    return current.work - last.work if is_on_the_way else math.inf
 
 
 class Saver:
@@ -80,7 +80,7 @@ class Saver:
         self._changed_at = 0.0  # and of the last one at which a sandbox had come or gone
         self._were_steady: dict[UUID, bool] = {}  # for each sandbox that was moving then
         self.snapshot_file = SnapshotFile(settings.DATA_DIR)
-        self.checkpoints: dict[UUID, Checkpointed] = {}  # the last one of each sandbox
+        self.checkpoints: dict[UUID, CheckpointPosition] = {}  # the last one of each sandbox
         self.task: asyncio.Task[None] | None = None
         # Held while positions are written, and while a new branch is. A position from before the branch would
         # otherwise lead back to the old one.
@@ -91,17 +91,17 @@ class Saver:
         """Remember the snapshot that the sandbox was opened from: its checkpoint, or else its template."""
         start = sandbox.branch.snapshots.best(sandbox.now)
         at, work = (start.at, start.work) if start is not None else (0, 0)
-        self.checkpoints[sandbox.id] = _checkpointed(sandbox)._replace(clock=0.0, at=at, work=work)
+        self.checkpoints[sandbox.id] = _current_position(sandbox)._replace(clock=0.0, at=at, work=work)
 
     def closed(self, sandbox_id: UUID) -> None:
         self.checkpoints.pop(sandbox_id, None)
 
-    async def save_for_handover(self, sandbox: Sandbox, last: Checkpointed | None) -> None:
+    async def save_for_handover(self, sandbox: Sandbox, last: CheckpointPosition | None) -> None:
         """Save a closed sandbox that another process waits for. The positions of a class are written in
         one transaction. No checkpoint is written if the `last` one is recent."""
         async with self.one_write:  # wait for pending writes, which could overwrite this position
             pass
-        await writing.written(store.save_positions, {sandbox.id: place_of(sandbox)})
+        await writing.written(store.save_positions, {sandbox.id: take_position(sandbox)})
         if last is None or work_since(last, sandbox) >= CHECKPOINT_WORK:
             await self.write_checkpoint(sandbox)
 
@@ -125,50 +125,54 @@ class Saver:
             self.is_disk_refusing = True
 
     async def save(self, unload_idle: Callable[[], Awaitable[None]]) -> None:
-        await self._save_due_places()
+        await self._save_due_positions()
         await self.save_checkpoints()
         await unload_idle()
         await self._pack_snapshots()
 
     def moving(self) -> list[Sandbox]:
-        return [each for each in self.worker.sandboxes.values() if each.is_moving]
+        return [sandbox for sandbox in self.worker.sandboxes.values() if sandbox.is_moving]
 
-    async def _save_due_places(self) -> None:
+    async def _save_due_positions(self) -> None:
         """Save the positions. In a crowd, those of quiet sandboxes wait for some seconds: after a crash they
         are soon computed again, up to what their pages have shown. While all sandboxes are dormant,
         only the time of their last use changes. All get the same one; see `store.load_latest_sandboxes`."""
         moving, earlier = self.moving(), self._were_steady
-        self._were_steady = {each.id: each.is_steady for each in moving}
+        self._were_steady = {sandbox.id: sandbox.is_steady for sandbox in moving}
         since, self._saved_at = self._saved_at, time.perf_counter()
         if earlier.keys() != self._were_steady.keys():
             self._changed_at = self._saved_at
-        changed_at = max([self._changed_at, *(each.dormant_since for each in moving)])
+        changed_at = max([self._changed_at, *(sandbox.dormant_since for sandbox in moving)])
         if (
             self._all_saved_at >= max(changed_at, self._saved_at - DORMANT_SAVE_PERIOD)
             and not self.is_disk_refusing
         ):
             return
         self._saves += 1
-        left = [self.worker.sandboxes.get(name) for name in earlier.keys() - self._were_steady.keys()]
-        urgent = [each for each in left if each is not None and not each.stopped]
+        no_longer_moving = [
+            self.worker.sandboxes.get(id_) for id_ in earlier.keys() - self._were_steady.keys()
+        ]
+        urgent = [sandbox for sandbox in no_longer_moving if sandbox is not None and not sandbox.stopped]
         if (
             self._saves * CLOCKS_SAVED >= len(moving)
             or self._saves >= CLOCKS_WAIT_MAX
             or self.is_disk_refusing
         ):
-            await self.save_places(moving)
+            await self.save_positions(moving)
             self._saves, self._all_saved_at = 0, self._saved_at
         else:
             urgent += [
-                each
-                for each in moving
-                if each.acted_at > since or not (each.is_steady and earlier.get(each.id))
+                sandbox
+                for sandbox in moving
+                if sandbox.acted_at > since or not (sandbox.is_steady and earlier.get(sandbox.id))
             ]
-        await self.save_places([each for each in urgent if self.worker.is_open(each)], are_used=False)
+        await self.save_positions(
+            [sandbox for sandbox in urgent if self.worker.is_open(sandbox)], are_used=False
+        )
 
     async def save_clocks(self) -> None:
         """Save the position of every sandbox that somebody watches."""
-        await self.save_places(self.moving())
+        await self.save_positions(self.moving())
 
     @staticmethod
     async def save_pace(sandbox: Sandbox) -> None:
@@ -176,14 +180,14 @@ class Saver:
         playback = sandbox.playback
         await sync_to_async(store.save_pace)(sandbox.id, playback.speed, paused=playback.is_paused)
 
-    async def save_places(self, sandboxes: list[Sandbox], *, are_used: bool = True) -> None:
+    async def save_positions(self, sandboxes: list[Sandbox], *, are_used: bool = True) -> None:
         if sandboxes:
             async with self.one_write:
-                branches = [each for sandbox in sandboxes for each in sandbox.timeline.branches.values()]
+                branches = [branch for sandbox in sandboxes for branch in sandbox.timeline.branches.values()]
                 unsaved = [branch for branch in branches if not branch.is_saved]
-                places = {sandbox.id: place_of(sandbox) for sandbox in sandboxes}
+                positions = {sandbox.id: take_position(sandbox) for sandbox in sandboxes}
                 try:
-                    await sync_to_async(store.save_positions)(places, are_used=are_used)
+                    await sync_to_async(store.save_positions)(positions, are_used=are_used)
                 except DatabaseError:
                     for branch in unsaved:
                         branch.is_saved = False
@@ -198,10 +202,12 @@ class Saver:
             for sandbox_id, last in self.checkpoints.items()
             if now - last.clock >= CHECKPOINT_PERIOD and sandbox_id in sandboxes
         }
-        due = [sandboxes[name] for name, work in works.items() if work >= CHECKPOINT_WORK / crowding]
-        due.sort(key=lambda each: works[each.id], reverse=True)
+        due = [sandboxes[id_] for id_, work in works.items() if work >= CHECKPOINT_WORK / crowding]
+        due.sort(key=lambda sandbox: works[sandbox.id], reverse=True)
         return [
-            each for each in due if not (each.stopped or each.timeline.player or self.worker.is_resting(each))
+            sandbox
+            for sandbox in due
+            if not (sandbox.stopped or sandbox.timeline.player or self.worker.is_resting(sandbox))
         ]
 
     async def save_checkpoints(self) -> None:
@@ -212,11 +218,11 @@ class Saver:
                 and sandbox.id in self.checkpoints
                 and not self.worker.is_failing_over
             ):
-                last, here = self.checkpoints[sandbox.id], _checkpointed(sandbox)
-                self.checkpoints[sandbox.id] = tried = last._replace(clock=here.clock)
+                last, current = self.checkpoints[sandbox.id], _current_position(sandbox)
+                self.checkpoints[sandbox.id] = tried = last._replace(clock=current.clock)
                 await self.write_checkpoint(sandbox)
                 if self.checkpoints.get(sandbox.id) is tried:  # it was not closed meanwhile
-                    self.checkpoints[sandbox.id] = here
+                    self.checkpoints[sandbox.id] = current
 
     async def write_checkpoint(self, sandbox: Sandbox) -> None:
         """Save a checkpoint and the position. The checkpoint is also a snapshot of the branch, because
@@ -229,20 +235,20 @@ class Saver:
         state = sandbox.cluster, sandbox.projection, sandbox.tape
         try:
             with meter.span("checkpoint"), collector.disabled():
-                taken = self.worker.answer(sandbox, take_checkpoint, *state, charged_from=LONG_SLICE)
+                checkpoint = self.worker.answer(sandbox, take_checkpoint, *state, charged_from=LONG_SLICE)
         except RequestError:  # the tape is enough
             return
-        snapshot = sandbox.branch.snapshots.add(sandbox.cluster, taken.world)
+        snapshot = sandbox.branch.snapshots.add(sandbox.cluster, checkpoint.world)
         self.worker.bound_snapshots()
         # A checkpoint beyond the saved position could not be opened.
-        await self.save_places([sandbox], are_used=False)
+        await self.save_positions([sandbox], are_used=False)
         write = sync_to_async(self._write_both, thread_sensitive=False, executor=WRITERS)
-        snapshot.world = await write(sandbox.id, taken)
+        snapshot.world = await write(sandbox.id, checkpoint)
 
-    def _write_both(self, sandbox_id: UUID, taken: Checkpoint) -> World:
+    def _write_both(self, sandbox_id: UUID, checkpoint: Checkpoint) -> World:
         """Write a checkpoint, and return its snapshot on the disk."""
-        packed = taken.world.packed()
-        checkpoints.write(sandbox_id, replace(taken, world=packed).pack())
+        packed = checkpoint.world.packed()
+        checkpoints.write(sandbox_id, replace(checkpoint, world=packed).pack())
         return self.snapshot_file.store(packed)
 
     async def _pack_snapshots(self) -> None:
@@ -255,7 +261,7 @@ class Saver:
             snapshot.world = await move(snapshot.world)
 
 
-def place_of(sandbox: Sandbox) -> store.SandboxPosition:
+def take_position(sandbox: Sandbox) -> store.SandboxPosition:
     """Return the position of the sandbox and the unsaved ends of its branches."""
     timeline, playback = sandbox.timeline, sandbox.playback
     ends: dict[str, store.BranchEnd] = {}
@@ -269,10 +275,10 @@ def place_of(sandbox: Sandbox) -> store.SandboxPosition:
             branch.note_digest(timeline.computed)
         bands = branch.bands if branch.letter in ends else None
         ends[branch.letter] = store.BranchEnd(timeline.now, "", branch.digests, bands)
-    other = timeline.comparison
-    if other is not None and other.cluster.now > other.branch.end:
-        ends[other.branch.letter] = store.BranchEnd(
-            other.cluster.now, "", other.branch.digests, other.projection.collect_bands()
+    comparison = timeline.comparison
+    if comparison is not None and comparison.cluster.now > comparison.branch.end:
+        ends[comparison.branch.letter] = store.BranchEnd(
+            comparison.cluster.now, "", comparison.branch.digests, comparison.projection.collect_bands()
         )
     return store.SandboxPosition(
         sandbox.attempt,

@@ -27,10 +27,10 @@ class Slicer:
         while True:
             async with self._worker.cpu.slot(self._visitors, network), self._lock:
                 await self._worker.cpu.pause()
-                ends = time.perf_counter() + SLICE
+                deadline = time.perf_counter() + SLICE
                 try:
                     next(steps)
-                    while time.perf_counter() < ends:
+                    while time.perf_counter() < deadline:
                         next(steps)
                 except StopIteration as end:
                     return end.value

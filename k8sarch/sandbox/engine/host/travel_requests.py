@@ -53,7 +53,7 @@ def carry_out(worker: Worker, sandbox: Sandbox, request: TravelRequest) -> None:
             go_live(worker, sandbox)
             playback.play(sandbox.now)
         case ToBranch(letter):
-            _show_branch(worker, sandbox, _branch_named(sandbox, letter))
+            _show_branch(worker, sandbox, _get_branch(sandbox, letter))
         case DropBranch(letter):
             drop_branch(worker, sandbox, letter)
         case Compare(letter):
@@ -71,7 +71,7 @@ def visit(worker: Worker, sandbox: Sandbox, at: int, letter: str | None = None) 
         sandbox.playback.visit_past()
 
 
-def _branch_named(sandbox: Sandbox, letter: str) -> Branch:
+def _get_branch(sandbox: Sandbox, letter: str) -> Branch:
     """Return the branch with that letter. Raises RequestError."""
     branches = sandbox.timeline.branches
     if letter not in branches:
@@ -97,7 +97,7 @@ def _show_branch(worker: Worker, sandbox: Sandbox, branch: Branch) -> None:
 
 def compare(worker: Worker, sandbox: Sandbox, letter: str | None) -> None:
     """Show a branch beside the current one. Raises RequestError."""
-    branch = None if letter is None else _branch_named(sandbox, letter)
+    branch = None if letter is None else _get_branch(sandbox, letter)
     if branch is sandbox.branch:
         raise RequestError(
             _("Branch {letter} is already shown. Choose another one to compare.").format(letter=letter)
@@ -107,7 +107,7 @@ def compare(worker: Worker, sandbox: Sandbox, letter: str | None) -> None:
 
 def drop_branch(worker: Worker, sandbox: Sandbox, letter: str) -> None:
     """Remove a branch that is not shown. Raises RequestError."""
-    timeline, branch = sandbox.timeline, _branch_named(sandbox, letter)
+    timeline, branch = sandbox.timeline, _get_branch(sandbox, letter)
     if branch is timeline.branch or branch is timeline.destination:
         raise RequestError(
             _("Branch {letter} is shown. Go to another branch before you delete it.").format(letter=letter)
@@ -118,7 +118,7 @@ def drop_branch(worker: Worker, sandbox: Sandbox, letter: str) -> None:
     sandbox.output.notices.append(describe_branches(sandbox))
 
 
-def fork_of(sandbox: Sandbox) -> Branch:
+def make_fork(sandbox: Sandbox) -> Branch:
     """Return the branch that a command at the current past instant would open. Raises RequestError if there
     are too many."""
     branch = sandbox.timeline.fork()

@@ -13,7 +13,7 @@ from k8sarch.sandbox.protocol.messages import Difference
 from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Digest
-from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
+from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play
 from k8sarch.sandbox.timeline.snapshot_file import restore
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
 
@@ -22,39 +22,41 @@ def compare(sandbox: Sandbox) -> Generator[None, None, Difference | None]:
     """Compare all branches in steps of some milliseconds, and drop the digests that no longer hold. Returns
     the difference to tell: rather a certain one, and rather that of the branch that is shown. A branch
     without commands has none."""
-    found: list[Difference] = []
-    for branch in sorted(sandbox.timeline.branches.values(), key=lambda each: each is not sandbox.branch):
+    differences: list[Difference] = []
+    for branch in sorted(sandbox.timeline.branches.values(), key=lambda branch: branch is not sandbox.branch):
         saved = digests.unpack(branch.digests)
-        same = 0
+        same_count = 0
         if branch is sandbox.branch and saved[-1:] == [Digest.of(sandbox.cluster)]:
-            same = len(saved)  # a digest covers all that came before
+            same_count = len(saved)  # a digest covers all that came before
         elif saved and branch.tape.lines:
-            same = yield from _count_same(sandbox, branch, saved)
-        branch.digests = digests.pack([each for each in saved[:same] if each.number != ALL_CHANGES])
-        after = saved[same - 1].at if same else 0
-        by = saved[same].at if same < len(saved) else None
+            same_count = yield from _count_same(sandbox, branch, saved)
+        branch.digests = digests.pack(
+            [digest for digest in saved[:same_count] if digest.number != ALL_CHANGES]
+        )
+        after = saved[same_count - 1].at if same_count else 0
+        by = saved[same_count].at if same_count < len(saved) else None
         if branch.tape.lines and (by is not None or branch.tape.lines[-1][0] > after):
-            found.append({"branch": branch.letter, "after": after, "by": by})
-    return min(found, key=lambda each: each["by"] is None, default=None)
+            differences.append({"branch": branch.letter, "after": after, "by": by})
+    return min(differences, key=lambda difference: difference["by"] is None, default=None)
 
 
 def _count_same(sandbox: Sandbox, branch: Branch, saved: list[Digest]) -> Generator[None, None, int]:
     """Replay a branch up to the first of its digests that differs. Returns how many came before that."""
-    earlier = [each for each in branch.snapshots.kept if each.position <= saved[0][:2]]
+    earlier = [snapshot for snapshot in branch.snapshots.kept if snapshot.position <= saved[0][:2]]
     cluster = restore(earlier[-1].world)[0] if earlier else Cluster(branch.tape.spec)
-    same = 0
+    same_count = 0
     try:
-        while same < len(saved):
+        while same_count < len(saved):
             with watchdog.step(sandbox.id, branch.letter, cluster.command_count, cluster.now):
-                has_arrived = guarded(_play_towards, cluster, branch, saved[same])
-            if has_arrived and Digest.of(cluster).value != saved[same].value:
+                has_arrived = guarded(_play_towards, cluster, branch, saved[same_count])
+            if has_arrived and Digest.of(cluster).value != saved[same_count].value:
                 break
-            same += has_arrived
+            same_count += has_arrived
             yield
     except StepFailed:  # this release cannot compute what the other one could
         pass
     cluster.dispose()
-    return same
+    return same_count
 
 
 def _play_towards(cluster: Cluster, branch: Branch, digest: Digest) -> bool:
@@ -62,7 +64,7 @@ def _play_towards(cluster: Cluster, branch: Branch, digest: Digest) -> bool:
     can be between two events of one instant."""
     cluster.take_changes()
     if cluster.now < digest.at - 1:
-        play(cluster, branch, digest.at - 1, EVENTS_A_CHECK)
+        play(cluster, branch, digest.at - 1, EVENTS_PER_CHECK)
         return False
-    is_there = cluster.world.journal.count >= digest.number
-    return is_there or play(cluster, branch, digest.at, 1)
+    has_arrived = cluster.world.journal.count >= digest.number
+    return has_arrived or play(cluster, branch, digest.at, 1)

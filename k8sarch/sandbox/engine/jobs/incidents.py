@@ -12,7 +12,7 @@ from k8sarch.explain import Scope
 from k8sarch.explain.script import parse_script
 from k8sarch.sandbox.checks import Evidence, Incident
 from k8sarch.sandbox.checks.headless import HeadlessCluster
-from k8sarch.sandbox.checks.incidents import Baseline, judge, tell
+from k8sarch.sandbox.checks.incidents import Baseline, build_timeline, judge
 
 Timeline = list[dict[str, Any]]  # see `tell`
 
@@ -38,7 +38,7 @@ def play_answer(
     headless.runner.files = files
     headless.runner.run_until(spec.arrival)
     headless.runner.play_script(parse_script(answer))
-    return tell(incident, headless.update_evidence())
+    return build_timeline(incident, headless.update_evidence())
 
 
 def report_incident(
@@ -47,7 +47,7 @@ def report_incident(
     """Judge how the learner handled the incident up to the instant `until`."""
     evidence = _collect_evidence(tape, until)
     marks = [asdict(mark) for mark in judge(incident, evidence, baseline)]
-    return IncidentReport(marks=marks, own=tell(incident, evidence), answer=answer)
+    return IncidentReport(marks=marks, own=build_timeline(incident, evidence), answer=answer)
 
 
 def _collect_evidence(tape: Tape, until: int) -> Evidence:

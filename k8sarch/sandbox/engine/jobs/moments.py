@@ -12,11 +12,11 @@ from k8sarch.explain.script import Runner
 from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.core.playback import Playback
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
+from k8sarch.sandbox.engine.delivery.scene_feed import build_scene_tables
 from k8sarch.sandbox.engine.jobs.replays import replay
 from k8sarch.sandbox.engine.jobs.worker_process import track_progress
 from k8sarch.sandbox.limits import LOOK_AHEAD_MAX, MOMENT_BYTES_MAX, MOMENT_JSON_BYTES_MAX, RECORDED_POINTS
-from k8sarch.sandbox.projection.known import projection_for
+from k8sarch.sandbox.projection.known import create_projection
 from k8sarch.sandbox.projection.turning_points import stops_in
 from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.protocol.requests import ShowScene
@@ -79,7 +79,7 @@ class MomentRecorder(Runner):
 
     def __init__(self, tape: Tape, start: int, focuses: Mapping[str, str]) -> None:
         cluster = Cluster(tape.spec)
-        self._projection = projection_for(cluster)
+        self._projection = create_projection(cluster)
         super().__init__(cluster, self._projection.fold)
         self.frames: list[str] = []
         self._tape = tape
@@ -107,7 +107,7 @@ class MomentRecorder(Runner):
             return
         timeline = Timeline(Branch(FIRST, self._tape), self.cluster, self._projection)
         sandbox = Sandbox(UUID(int=1), timeline, Playback(self.cluster.now, is_paused=True), is_revealed=True)
-        scenes = {name: tables_of(sandbox, ShowScene(name, self._focuses[name])) for name in SCENES}
+        scenes = {name: build_scene_tables(sandbox, ShowScene(name, self._focuses[name])) for name in SCENES}
         self.frames.append(
             encode({"projection": build_projection(sandbox) | {"faults": []}, "scenes": scenes})
         )

@@ -12,7 +12,7 @@ from k8sarch.sandbox.checks.exercises import Assessment, Criteria
 from k8sarch.sandbox.checks.experiments import Experiment, Recording
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.engine.jobs.worker_process import track_progress
-from k8sarch.sandbox.projection.known import projection_for
+from k8sarch.sandbox.projection.known import create_projection
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.timeline.checkpoint import restore_checkpoint, take_checkpoint
 
@@ -30,7 +30,7 @@ def replay(tape: Tape, until: int, checkpoint: bytes, *observers: Observer) -> t
         cluster, projection = restored.cluster, restored.projection
     else:
         cluster = Cluster(tape.spec)
-        projection = projection_for(cluster)
+        projection = create_projection(cluster)
     Runner(cluster, projection.fold, *observers).replay(tape, until)
     return cluster, projection
 

@@ -8,7 +8,7 @@ import orjson
 from k8sarch.explain.script import Execute, Wait, WaitUntil, parse_script
 from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
+from k8sarch.sandbox.engine.delivery.scene_feed import build_scene_tables
 from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.protocol.requests import ShowScene
@@ -54,5 +54,5 @@ def make_frame(sandbox: Sandbox, scene: str, focus: str) -> dict[str, Any]:
         "focus": focus,
         "now": message["at"],
         "projection": orjson.loads(encode(projection)),
-        "tables": tables_of(sandbox, ShowScene(scene, focus)),
+        "tables": build_scene_tables(sandbox, ShowScene(scene, focus)),
     }

@@ -11,15 +11,15 @@ from uuid import UUID
 from k8sarch.cluster import Solved, Tape, parse_spec
 from k8sarch.explain.script import Execute, Runner, Wait, parse_script
 from k8sarch.sandbox.checks import Evidence, Incident, IncidentMark
-from k8sarch.sandbox.checks.accidents import right_cause
+from k8sarch.sandbox.checks.accidents import find_correct_cause
 from k8sarch.sandbox.checks.evidence import DONE
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.checks.incidents import Baseline, judge
 from k8sarch.sandbox.engine.core.frames import judge_task
-from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.core.worker import Worker
-from k8sarch.sandbox.projection.turning_points import COMMAND, told
+from k8sarch.sandbox.projection.turning_points import COMMAND, visible_stops
 from k8sarch.sandbox.protocol.messages import Verdict
 from k8sarch.sandbox.protocol.rows import TurningPointRow
 
@@ -31,7 +31,7 @@ class Trial:
     CommandError."""
 
     def __init__(
-        self, spec: Mapping[str, Any], asked: Asked | None, lines: Iterable[str], files: Mapping[str, str]
+        self, spec: Mapping[str, Any], asked: TaskSpec | None, lines: Iterable[str], files: Mapping[str, str]
     ) -> None:
         worker = Worker()
         worker.templates = templates
@@ -71,7 +71,7 @@ class Trial:
         task = self.sandbox.task
         parts = task.asked.parts if task is not None else ()
         choices = next(part.arguments["choices"] for part in parts if "choices" in part.arguments)
-        return right_cause(self.evidence, self.sandbox.now, choices)
+        return find_correct_cause(self.evidence, self.sandbox.now, choices)
 
     @property
     def verdict(self) -> Verdict:
@@ -88,8 +88,8 @@ class Trial:
     def turning_points(self) -> list[TurningPointRow]:
         """The commands and the instants at which the clock stops, oldest first."""
         rows = self.sandbox.projection.turning_points.rows
-        found = told(rows, self.sandbox.turning_points, self.sandbox.now)
-        return sorted(found.values(), key=lambda row: row["at"])
+        points = visible_stops(rows, self.sandbox.turning_points, self.sandbox.now)
+        return sorted(points.values(), key=lambda row: row["at"])
 
     def durations(self) -> set[int]:
         """How long things took, in microseconds: each turning point and each part of the task since the last
@@ -102,7 +102,7 @@ class Trial:
             *(point["after"] for point in points),
             *(at - max((begun for begun in commands if begun <= at), default=at) for at in done),
             *(later - earlier for earlier, later in pairwise(links)),
-            *(found["at"] - found["begun"] for found in verdict["measured"].values()),
+            *(result["at"] - result["begun"] for result in verdict["measured"].values()),
         }
 
     @property
@@ -118,5 +118,5 @@ class Trial:
         sandbox = self.sandbox
         assert sandbox.task is not None, "only a trial with a task collects evidence"
         idle = [str(Wait(sandbox.now - sandbox.cluster.spec.arrival))]
-        without = Trial(sandbox.tape.spec.plain(), sandbox.task.asked, idle, {})
-        return judge(incident, self.evidence, Baseline.of(without.evidence))
+        idle_trial = Trial(sandbox.tape.spec.plain(), sandbox.task.asked, idle, {})
+        return judge(incident, self.evidence, Baseline.of(idle_trial.evidence))

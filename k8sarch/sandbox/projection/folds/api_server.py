@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING, Any
 from k8sarch.cluster import Change, Document, Fact, ObjectStored, RoutineStored, find_condition
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
-from k8sarch.sandbox.projection.rows import Fold, shortened
+from k8sarch.sandbox.projection.rows import Fold, truncate
 from k8sarch.sandbox.protocol.rows import PodRow, WorkloadRow
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
 
 TAINTS_SHOWN = 20  # of one node
-SCHEDULED = re.compile(r"-\d{8,}$")  # the minute in the name of a CronJob's Job
+CRON_JOB_SUFFIX = re.compile(r"-\d{8,}$")  # the minute in the name of a CronJob's Job
 
 
 def add_first_objects(projection: Projection, view: ClusterView) -> None:
@@ -108,7 +108,7 @@ def _pod_stored(
         if key in projection.tables["pods"]:
             projection.add_event(change, "pod", f"pods/{key}", f"Pod {projection.get_pod_name(key)} is gone")
         projection.remove("pods", key)
-        _count_ready(projection)
+        _update_ready_count(projection)
         return
     before = projection.tables["pods"].get(key)
     metadata, spec, status = document["metadata"], document.get("spec", {}), document.get("status", {})
@@ -142,12 +142,12 @@ def _pod_stored(
             warning=not ready,
         )
     states = status.get("containerStatuses", [])
-    word = _pod_status(document, ready)
+    status_text = _pod_status(document, ready)
     fields: PodRow = {
         "node": node,
         "phase": status.get("phase", "Pending"),
         "ready": ready,
-        "word": word,
+        "word": status_text,
         "deleting": deleting,
         "restarts": sum(state.get("restartCount", 0) for state in states),
         "ip": status.get("podIP", ""),
@@ -160,7 +160,7 @@ def _pod_stored(
         projection.set("pods", key, change=change.number)
     projection.set("pods", key, revision=fact.revision)
     projection.set("pods", key, **fields)
-    _count_ready(projection)
+    _update_ready_count(projection)
 
 
 def _version_of(image: str) -> str:
@@ -168,7 +168,7 @@ def _version_of(image: str) -> str:
     return image.partition("@")[0].rpartition("/")[2].partition(":")[2] or "latest"
 
 
-def _hue_of(projection: Projection, group: str, image: str) -> int:
+def _assign_hue(projection: Projection, group: str, image: str) -> int:
     """Return the colour (1 to 8) of a new pod. Each version of an application has its own."""
     first = projection.first_images.setdefault(group, image)
     key = group if image == first else f"{group} {image}"
@@ -179,7 +179,7 @@ def _add_pod(
     projection: Projection, change: Change, fact: ObjectStored, key: str, metadata: Document
 ) -> PodRow:
     """Add a new pod. It may replace a pod that is being deleted."""
-    app = shortened(app_of(metadata))
+    app = truncate(app_of(metadata))
     group = f"{metadata['namespace']}/{app}"
     shape = projection.shapes.setdefault(group, len(projection.shapes) % 8 + 1)
     image = fact.document["spec"]["containers"][0]["image"]
@@ -193,12 +193,12 @@ def _add_pod(
         ),
         "",
     )
-    going = [
+    terminating = [
         other
         for other, row in projection.tables["pods"].items()
         if owner and row["owner"] == owner and row["deleting"] is not None and not row.get("replaced")
     ]
-    replaces = going[0] if going else None
+    replaces = terminating[0] if terminating else None
     if replaces:
         projection.set("pods", replaces, replaced=key)
     projection.tables["pods"].pop(key, None)
@@ -208,7 +208,7 @@ def _add_pod(
         app=app,
         shape=shape,
         version=_version_of(image),
-        hue=_hue_of(projection, group, image),
+        hue=_assign_hue(projection, group, image),
         node="",
         phase="Pending",
         ready=False,
@@ -237,7 +237,7 @@ def _workload_stored(
     row_key = key if kind == "Deployment" else f"{kind}/{key}"
     if fact.verb == "deleted":
         projection.remove("workloads", row_key)
-        _count_ready(projection)
+        _update_ready_count(projection)
         return
     status = document.get("status", {})
     desired = document["spec"].get("replicas", 1)
@@ -251,7 +251,7 @@ def _workload_stored(
     if projection.tables["workloads"].get(row_key, {}).get("desired") != desired:
         projection.set("workloads", row_key, change=change.number)
     projection.set("workloads", row_key, **fields)
-    _count_ready(projection)
+    _update_ready_count(projection)
 
 
 def _service_stored(
@@ -277,16 +277,16 @@ def _slice_stored(
     for endpoint in (document.get("endpoints") or []) if fact.verb != "deleted" else []:
         target = endpoint.get("targetRef", {})
         (ready if endpoint.get("conditions", {}).get("ready") else not_ready).append(
-            shortened(f"{target.get('namespace')}/{target.get('name')}")
+            truncate(f"{target.get('namespace')}/{target.get('name')}")
         )
     row = projection.tables["services"][service]
     if row["ready"] != ready or row["not_ready"] != not_ready:
         projection.set("services", service, ready=ready, not_ready=not_ready, change=change.number)
 
 
-def _count_ready(projection: Projection) -> None:
+def _update_ready_count(projection: Projection) -> None:
     """Count the desired and the ready pods of the shop's Deployments."""
-    wanted = [
+    desired_counts = [
         row["desired"] for key, row in projection.tables["workloads"].items() if key.startswith("shop/")
     ]
     ready = sum(
@@ -297,18 +297,25 @@ def _count_ready(projection: Projection) -> None:
         and row["deleting"] is None
         and row["owner"].startswith("ReplicaSet ")
     )
-    projection.set("metrics", "shop", desired=sum(wanted), ready=ready)
+    projection.set("metrics", "shop", desired=sum(desired_counts), ready=ready)
 
 
 def app_of(metadata: Document) -> str:
     """Return the name of the workload that owns a pod, or else its own name. The label "app" would not do:
     WordPress and its MySQL have the same."""
     labels = metadata.get("labels", {})
-    owner = next((each["name"] for each in metadata.get("ownerReferences", []) if each.get("controller")), "")
+    owner = next(
+        (
+            reference["name"]
+            for reference in metadata.get("ownerReferences", [])
+            if reference.get("controller")
+        ),
+        "",
+    )
     if "kubernetes.io/config.mirror" in metadata.get("annotations", {}):  # its owner is its node
         return metadata["name"].removesuffix(f"-{owner}")
     owner = owner.removesuffix(f"-{labels.get('pod-template-hash')}")
-    return SCHEDULED.sub("", owner) or metadata["name"]
+    return CRON_JOB_SUFFIX.sub("", owner) or metadata["name"]
 
 
 def _pod_status(document: Document, ready: bool) -> str:

@@ -27,15 +27,15 @@ def update_writable(projection: Projection, change: Change) -> None:
     ]
     serving = 0
     for key in servers:
-        word = "serving"
+        status_text = "serving"
         if f"{key.partition('/')[0]}/etcd" not in voters:
-            word = "no etcd"
+            status_text = "no etcd"
         elif components[key].get("left_out"):
-            word = "left out"
+            status_text = "left out"
         elif leader is None or is_full:
-            word = "no writes"
-        serving += word == "serving"
-        projection.set("components", key, word=word)
+            status_text = "no writes"
+        serving += status_text == "serving"
+        projection.set("components", key, word=status_text)
     projection.set(
         "metrics",
         "shop",

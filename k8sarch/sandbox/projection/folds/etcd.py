@@ -32,13 +32,13 @@ def _set_role(
 
     The page shows the term from the second election on, when it tells an old leader from a new one.
     """
-    word = role if fact.term == 1 else f"{role}, term {fact.term}"
+    status_text = role if fact.term == 1 else f"{role}, term {fact.term}"
     projection.set(
         "components",
         fact.member,
         leads=role == "leader",
         term=fact.term,
-        word=word,
+        word=status_text,
         change=change.number,
     )
 

@@ -10,14 +10,14 @@ from k8sarch.sandbox.projection.rows import Fold
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
 
-LEADERS = {"kube-scheduler": "scheduler", "kube-controller-manager": "controller-manager"}
+PROGRAM_BY_LEASE = {"kube-scheduler": "scheduler", "kube-controller-manager": "controller-manager"}
 
 
 def _leadership_changed(
     projection: Projection, change: Change, fact: LeadershipAcquired | LeadershipLost
 ) -> None:
     """A scheduler or controller-manager started or stopped leading."""
-    program = LEADERS.get(fact.lease)
+    program = PROGRAM_BY_LEASE.get(fact.lease)
     leads, key = isinstance(fact, LeadershipAcquired), fact.leader
     if program is None or key not in projection.tables["components"]:
         return

@@ -64,9 +64,15 @@ def _machine_removed(projection: Projection, change: Change, fact: MachineRemove
 def _machine_went_down(projection: Projection, change: Change, fact: MachineWentDown) -> None:
     projection.set("machines", fact.machine, power=False, since=change.at, change=change.number)
     for key, component in _find_components(projection, fact.machine).items():
-        word = "stopped" if component["word"] else ""  # one that has never started has none
+        status_text = "stopped" if component["word"] else ""  # one that has never started has none
         projection.set(
-            "components", key, running=False, frozen=False, leads=False, word=word, change=change.number
+            "components",
+            key,
+            running=False,
+            frozen=False,
+            leads=False,
+            word=status_text,
+            change=change.number,
         )
     for key, pod in projection.tables["pods"].items():
         if pod["node"] == fact.machine:

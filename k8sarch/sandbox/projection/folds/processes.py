@@ -30,13 +30,13 @@ from k8sarch.cluster import (
 )
 from k8sarch.explain import NODE_PROGRAMS, STATIC_PODS, component_of, component_with_manifest, without_header
 from k8sarch.sandbox.projection.folds.availability import update_writable
-from k8sarch.sandbox.projection.rows import Fold, shortened
+from k8sarch.sandbox.projection.rows import Fold, truncate
 from k8sarch.sandbox.protocol.rows import ComponentRow, StopReason
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
 
-STARTING_WORDS = {
+STATUS_AFTER_START = {
     "scheduler": "stands by",
     "controller-manager": "stands by",
     "kubelet": "starting",
@@ -62,7 +62,7 @@ def add_component(projection: Projection, machine: str, program: str, *, running
     )
 
 
-def _row_in_trouble(projection: Projection, machine: str, program: str) -> ComponentRow | None:
+def _get_or_add_row(projection: Projection, machine: str, program: str) -> ComponentRow | None:
     """Return the row of a component. A kubelet of the control plane gets one only when it has trouble."""
     rows, key = projection.tables["components"], f"{machine}/{program}"
     if key not in rows and program in NODE_PROGRAMS:
@@ -73,7 +73,7 @@ def _row_in_trouble(projection: Projection, machine: str, program: str) -> Compo
 def _set_why(projection: Projection, key: str, why: StopReason, error: str = "") -> bool:
     """Say why a component does not run. Returns whether that is news."""
     row = projection.tables["components"].get(key)
-    if row is None or (row.get("why", ""), row.get("error", "")) == (why, shortened(error)):
+    if row is None or (row.get("why", ""), row.get("error", "")) == (why, truncate(error)):
         return False
     projection.set("components", key, why=why, error=error, change=projection.number)
     return True
@@ -86,21 +86,27 @@ def _process_started(projection: Projection, change: Change, fact: ProcessStarte
         projection.add_event(change, "event", f"components/{key}")
     if row is not None:
         # A thawed leader acts until it exits, even if its lease has expired.
-        word = "leads" if row["leads"] and fact.process != "etcd" else STARTING_WORDS[fact.process]
-        projection.set("components", key, running=True, frozen=False, word=word, change=change.number)
+        status_text = "leads" if row["leads"] and fact.process != "etcd" else STATUS_AFTER_START[fact.process]
+        projection.set("components", key, running=True, frozen=False, word=status_text, change=change.number)
         _set_why(projection, key, "")
         update_writable(projection, change)
 
 
 def _process_stopped(projection: Projection, change: Change, fact: ProcessStopped) -> None:
     key = f"{fact.machine}/{fact.process}"
-    if row := _row_in_trouble(projection, fact.machine, fact.process):
-        word = "off" if fact.process in projection.tables["switches"] else "stopped"
+    if row := _get_or_add_row(projection, fact.machine, fact.process):
+        status_text = "off" if fact.process in projection.tables["switches"] else "stopped"
         projection.set(
-            "components", key, running=False, frozen=False, leads=False, word=word, change=change.number
+            "components",
+            key,
+            running=False,
+            frozen=False,
+            leads=False,
+            word=status_text,
+            change=change.number,
         )
         is_stopped = fact.is_held or not fact.exit_code
-        if word != "off" and not row.get("why") and (is_stopped or fact.exit_code != KILLED):
+        if status_text != "off" and not row.get("why") and (is_stopped or fact.exit_code != KILLED):
             _set_why(projection, key, "stopped" if is_stopped else "exited")
     projection.add_event(change, "event", f"components/{key}", warning=True)
     update_writable(projection, change)
@@ -108,7 +114,7 @@ def _process_stopped(projection: Projection, change: Change, fact: ProcessStoppe
 
 def _process_frozen(projection: Projection, change: Change, fact: ProcessFrozen) -> None:
     key = f"{fact.machine}/{fact.process}"
-    if _row_in_trouble(projection, fact.machine, fact.process):
+    if _get_or_add_row(projection, fact.machine, fact.process):
         projection.set("components", key, running=True, frozen=True, word="frozen", change=change.number)
     projection.add_event(change, "event", f"components/{key}", warning=True)
     update_writable(projection, change)
@@ -117,7 +123,7 @@ def _process_frozen(projection: Projection, change: Change, fact: ProcessFrozen)
 def _process_failed(projection: Projection, change: Change, fact: ProcessFailed) -> None:
     """A crash loop repeats its error, which is listed only once."""
     key = f"{fact.machine}/{fact.process}"
-    row = _row_in_trouble(projection, fact.machine, fact.process)
+    row = _get_or_add_row(projection, fact.machine, fact.process)
     if row is None or _set_why(projection, key, "failed", without_header(fact.message)):
         projection.add_event(change, "event", f"components/{key}", warning=True)
 

@@ -88,11 +88,11 @@ def _count_traffic(projection: Projection, change: Change) -> None:
     for _, answered, _, path in projection.answers:
         if answered:
             for counts, pod in zip(per_pod, path, strict=False):
-                known = counts.get(pod)
-                if known is None:
+                pod_counts = counts.get(pod)
+                if pod_counts is None:
                     counts[pod] = [1, 0]
                 else:
-                    known[0] += 1
+                    pod_counts[0] += 1
         elif path[1] and path[0] in HOPS:
             per_pod[HOPS.index(path[0])].setdefault(path[1], [0, 0])[1] += 1
     seconds = max(min(change.at, WINDOW) / 1_000_000, 1)

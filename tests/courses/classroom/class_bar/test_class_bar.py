@@ -17,7 +17,7 @@ from courses.classroom.recorder import recorder
 from courses.limits import CLASS_BARS_PER_BROWSER
 from courses.models import Help, Membership, Offer, OfferKind, Spotlight
 from courses.notices import refresh_class
-from k8sarch.sandbox.api import Sent
+from k8sarch.sandbox.api import SentFork
 from k8sarch.site.limits import FULL
 from tests.courses.sockets import close_code, count_notices, open_socket
 from tests.support.markup import compact
@@ -136,7 +136,7 @@ async def test_member_notice_reaches_only_that_member(room, join, instructor, nu
         "ask": lambda: spotlight.ask(membership=amara),
         "decline": lambda: spotlight.decline(spotlight=lit),
         "end": lambda: spotlight.end(spotlight=lit),
-        "send a fork": lambda: copies.offer_fork(help=copy, sent=Sent(cluster, "B", 0), message=""),
+        "send a fork": lambda: copies.offer_fork(help=copy, sent=SentFork(cluster, "B", 0), message=""),
         "answer a fork": lambda: copies.record_answer(offer=fork, is_taken=True),
         "choose": lambda: offers.choose(offer=question, membership=amara, choice=0),
         "put away": lambda: offers.dismiss(offer=answered, membership=amara),

@@ -14,14 +14,14 @@ from courses.classroom.class_bar.state import class_bar_of
 from courses.classroom.faults import class_faults
 from courses.classroom.faults.console_parts import ClassFaultPart
 from courses.classroom.faults.forms import ClassFaultForm, build_fault, fault_buttons
-from courses.classroom.faults.recoveries import recovery_of
+from courses.classroom.faults.recoveries import load_recovery
 from courses.classroom.predictions import boards
 from courses.classroom.projector import content
 from courses.classroom.recording import sessions
 from courses.learning import progress
 from courses.limits import CURVE_BEFORE_SECONDS
 from courses.models import ClassFault, FaultOutcome, LessonProgress, Mark, Pace, Prediction, TaskPass
-from k8sarch.cluster import ClusterSpec, command_from, parse_spec
+from k8sarch.cluster import ClusterSpec, parse_command, parse_spec
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.core.frames import describe_branches
@@ -154,7 +154,7 @@ async def test_one_button_undoes_a_fault_for_everybody(class_of_three, signed_in
     class_fault = await ClassFault.objects.aget()
     records = [record async for record in SandboxRecord.objects.all()]
     acts_on = records[0]
-    await host.execute(acts_on.id, command_from("fault power_off machine=cp-1"))
+    await host.execute(acts_on.id, parse_command("fault power_off machine=cp-1"))
 
     await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: not FaultOutcome.objects.exclude(state=FaultOutcome.UNDONE).exists())
@@ -227,7 +227,7 @@ async def open_every_branch(record, at: int) -> None:
     host.worker.run_until(sandbox, at + 9 * SECOND)
     for seconds in (3, 2, 1):
         await go_back(record, at + seconds * SECOND)
-        await host.execute(record, command_from("fault power_off machine=cp-1"))
+        await host.execute(record, parse_command("fault power_off machine=cp-1"))
 
 
 async def test_undo_reports_cluster_without_free_branch(class_of_three, signed_in):
@@ -284,7 +284,7 @@ async def test_undo_does_not_move_learner_on_other_branch(class_of_one, signed_i
     class_fault = await ClassFault.objects.aget()
     record = await SandboxRecord.objects.afirst()
     await go_back(record.id, class_fault.at - SECOND)
-    await host.execute(record.id, command_from("fault power_off machine=cp-1"))
+    await host.execute(record.id, parse_command("fault power_off machine=cp-1"))
 
     await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: not FaultOutcome.objects.exclude(state=FaultOutcome.UNDONE).exists())
@@ -313,7 +313,7 @@ async def test_only_own_action_closes_prediction(class_of_one, signed_in, number
     await until(is_over)
     record = await SandboxRecord.objects.aget(owner=owner)
 
-    await host.execute(record.id, command_from("fault power_off machine=cp-1"))
+    await host.execute(record.id, parse_command("fault power_off machine=cp-1"))
 
     with pytest.raises(progress.PredictionClosed):
         await sync_to_async(progress.commit_prediction)(owner=owner, lesson=number_lesson, number=300)
@@ -501,7 +501,7 @@ async def test_curves_grow_and_the_projector_names_nobody(class_of_three, signed
         assert row.membership.nickname in names.content.decode()
         assert min(rate for _, rate in row.curve) < 100
     assert len(re.findall(r'class="thin', page)) == 1
-    recovery = await sync_to_async(recovery_of)(class_fault)
+    recovery = await sync_to_async(load_recovery)(class_fault)
     assert recovery.groups[0].head.startswith("3 of 3")
     assert "median of the lowest rates" in recovery.figures[1][1] and "group" not in str(recovery.figures)
 
@@ -536,7 +536,7 @@ async def test_zone_is_resolved_in_each_cluster(room, join, number_lesson, signe
     record = await sync_to_async(sandboxes.get_or_create_for_lesson)(
         owner, number_lesson.number, "x", spec.plain()
     )
-    await host.execute(record.id, command_from("machine add worker-3 zone=b"))
+    await host.execute(record.id, parse_command("machine add worker-3 zone=b"))
     fault = build_fault({"fault": "power_off", "where": "zone:b"})
     at = await sandboxes.reserve_instant([record.id])
     await sandboxes.schedule_fault([record.id], name="other/1", lines=fault.lines, at=at)
@@ -714,7 +714,7 @@ async def test_next_event_of_a_locked_class_needs_no_fault(class_of_one, signed_
     member = await room.memberships.afirst()
     await sync_to_async(pace.set_pace)(classroom=room, pace=Pace.LOCKED)
     record = await sync_to_async(class_faults.open_cluster)(member, number_lesson)
-    await host.execute(record, command_from("fault power_off machine=worker-2"))
+    await host.execute(record, parse_command("fault power_off machine=worker-2"))
     sandbox = await host.open(record)
 
     assert "Next event" in await page_of(signed_in, room)
@@ -795,12 +795,12 @@ async def test_learner_who_had_caused_the_fault_is_in_a_group_of_their_own(
 ):
     room, _clients = class_of_three
     early = await sync_to_async(class_faults.open_cluster)(await room.memberships.afirst(), number_lesson)
-    await host.execute(early, command_from("fault power_off machine=cp-1"))
+    await host.execute(early, parse_command("fault power_off machine=cp-1"))
 
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
 
-    recovery = await sync_to_async(recovery_of)(await ClassFault.objects.aget())
+    recovery = await sync_to_async(load_recovery)(await ClassFault.objects.aget())
     assert [(group.head[:6], group.words[0]) for group in recovery.groups] == [
         ("2 of 3", "unchanged before the fault"),
         ("1 of 3", "changed by the learner before the fault"),
@@ -817,7 +817,7 @@ async def test_projector_drops_a_cluster_that_gets_a_learners_own_words(class_of
     await socket.send_json_to({"do": "hello", "since": None})
     projection = await receive_kind(socket, "projection")
 
-    await host.execute(shown.sandbox, command_from("kubectl create namespace my-own-words"))
+    await host.execute(shown.sandbox, parse_command("kubectl create namespace my-own-words"))
 
     assert (projection["rights"], projection["tables"]["machines"]["worker-2"]["power"]) == ("watch", False)
     assert await close_code(socket) == TRY_AGAIN

@@ -16,7 +16,7 @@ from courses.classroom.projector import spotlight
 from courses.errors import Refused
 from courses.models import Hand, Help, Membership, Offer, OfferAnswer, OfferKind, Spotlight
 from k8sarch.asgi import application
-from k8sarch.cluster import ClusterSpec, command_from
+from k8sarch.cluster import ClusterSpec, parse_command
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.actions import moments as engine_moments
 from k8sarch.sandbox.engine.host.host import host
@@ -201,7 +201,7 @@ def make_fork(room, signed_in, amara, *, acts=(HEAL,)) -> Help:
 
     async def act():
         for line in acts:
-            await host.execute(made.sandbox, command_from(line))
+            await host.execute(made.sandbox, parse_command(line))
 
     asyncio.run(act())
     return Help.objects.get(pk=made.pk)

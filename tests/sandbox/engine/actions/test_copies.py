@@ -3,13 +3,13 @@
 import pytest
 from asgiref.sync import sync_to_async
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from
+from k8sarch.cluster import ClusterSpec, Tape, parse_command
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.api import CannotSend, JobFailed, Position
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.core.frames import describe_branches, judge_task
-from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import get_policy
@@ -80,7 +80,7 @@ async def test_copy_of_a_running_sandbox_starts_from_the_nearest_snapshot():
     record = await sandbox_after((40, CUT), until=100)
     source = host.worker.sandboxes[record.id]
     source.branch.snapshots.take(source.cluster, source.projection)
-    await host.execute(record.id, command_from(HEAL))
+    await host.execute(record.id, parse_command(HEAL))
     host.worker.run_until(source, 110 * SECOND)
     # This invalid line would be refused if the tape before the snapshot were replayed.
     await TapeLine.objects.filter(line=CUT).aupdate(line="fault nothing machine=nowhere")
@@ -131,7 +131,7 @@ async def test_commands_in_a_copy_do_not_change_the_source():
     before = source.cluster.digest, await sync_to_async(lines_of)(record.id), source.cluster.now
     copy = await open_copy(record, sandboxes.load_position(record.id))
 
-    await host.execute(copy.id, command_from(HEAL))
+    await host.execute(copy.id, parse_command(HEAL))
     host.worker.run_until(copy, 100 * SECOND)
 
     assert (source.cluster.digest, await sync_to_async(lines_of)(record.id), source.cluster.now) == before
@@ -165,11 +165,11 @@ async def test_sent_fork_becomes_a_branch_with_the_same_history(is_alive):
     record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
-    await host.execute(copy.id, command_from(HEAL))
+    await host.execute(copy.id, parse_command(HEAL))
     host.worker.run_until(copy, 100 * SECOND)
     host.worker.run_until(host.worker.sandboxes[record.id], 70 * SECOND)
     # the learner went on meanwhile
-    await host.execute(record.id, command_from("kubectl delete pod -n shop --all"))
+    await host.execute(record.id, parse_command("kubectl delete pod -n shop --all"))
     before = host.worker.sandboxes[record.id].cluster.digest
     if not is_alive:
         await host.lifecycle.unload(record.id)
@@ -196,7 +196,7 @@ async def test_sent_fork_includes_commands_given_while_paused(started_over):
     assert copy.playback.is_paused
     copy.viewers = 1
     for line in ("kubectl get nodes", "ssh worker-1 systemctl status kubelet", HEAL):
-        await host.execute(copy.id, command_from(line), "asked")
+        await host.execute(copy.id, parse_command(line), "asked")
         while copy.playback.search is not None:  # the clock moves until kubectl has its response
             host.worker.tick(0.05)
     if started_over:
@@ -212,13 +212,13 @@ async def test_sent_fork_is_durable_and_accepts_commands():
     record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
-    await host.execute(copy.id, command_from(HEAL))
+    await host.execute(copy.id, parse_command(HEAL))
     host.worker.run_until(copy, 100 * SECOND)
     await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
 
     host.worker.close(record.id)  # as a killed server leaves it
     source = await travel(await host.open(record.id), ToBranch("B"), Live())
-    await host.execute(record.id, command_from(CUT))
+    await host.execute(record.id, parse_command(CUT))
 
     assert [line for _at, line in source.tape.lines] == [CUT, HEAL, CUT]
     row = await sync_to_async(BranchRecord.objects.get)(sandbox=record.id, letter="B")
@@ -239,7 +239,7 @@ async def test_fork_becomes_a_sandbox_if_the_learner_started_over():
     record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
-    await host.execute(copy.id, command_from(HEAL))
+    await host.execute(copy.id, parse_command(HEAL))
     host.worker.run_until(copy, 100 * SECOND)
     await host.start_over(record.id)
 
@@ -260,11 +260,13 @@ async def test_forks_fill_branches_then_sandboxes_and_are_then_refused():
     places = []
     own = limits.SANDBOXES_PER_PERSON - 1  # the learner's sandbox that is copied is one of the learner's own
     for number in range(limits.BRANCHES_MAX - 1 + own):
-        await host.execute(copy.id, command_from(f"kubectl scale deployment web --replicas={number} -n shop"))
+        await host.execute(
+            copy.id, parse_command(f"kubectl scale deployment web --replicas={number} -n shop")
+        )
         places.append(
             await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
         )
-    await host.execute(copy.id, command_from(HEAL))
+    await host.execute(copy.id, parse_command(HEAL))
 
     with pytest.raises(CannotSend, match="no room"):
         await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
@@ -277,7 +279,7 @@ async def test_viewers_see_a_sent_branch_at_once():
     record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
-    await host.execute(copy.id, command_from(HEAL))
+    await host.execute(copy.id, parse_command(HEAL))
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("learner")) as viewer:
         await viewer.send({"do": "hello"})
         assert [branch["letter"] for branch in (await viewer.receive("branches"))["branches"]] == ["A"]
@@ -354,21 +356,21 @@ async def test_instructor_branch_is_flagged_and_gets_no_verdict():
     record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
-    await host.execute(copy.id, command_from(f"instructor {HEAL}"))
+    await host.execute(copy.id, parse_command(f"instructor {HEAL}"))
     host.worker.run_until(copy, 100 * SECOND)
     await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
     source = await host.open(record.id)
-    host.worker.watch_task(source, Asked((Part("power_cut", {"machine": "worker-2"}),)))
+    host.worker.watch_task(source, TaskSpec((Part("power_cut", {"machine": "worker-2"}),)))
 
     counts = {"A": judge_task(source, always=True) is not None}
     await travel(source, ToBranch("B"), Live())
     counts["B"] = judge_task(source, always=True) is not None
     await travel(source, Go(80 * SECOND))
     # the learner goes on from there, in a branch of their own
-    await host.execute(record.id, command_from(CUT))
+    await host.execute(record.id, parse_command(CUT))
     counts["C"] = judge_task(source, always=True) is not None
     await travel(source, ToBranch("A"), Go(50 * SECOND))
-    await host.execute(record.id, command_from(HEAL))
+    await host.execute(record.id, parse_command(HEAL))
     counts["D"] = judge_task(source, always=True) is not None
 
     counted = {

@@ -11,7 +11,7 @@ from asgiref.sync import sync_to_async
 from django.test import AsyncClient, Client
 from django.utils import timezone
 
-from k8sarch.cluster import ClusterSpec, command_from
+from k8sarch.cluster import ClusterSpec, parse_command
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.actions import moments as engine_moments
@@ -89,7 +89,7 @@ async def test_hidden_cluster_cannot_be_shared_until_revealed():
 
 async def test_moment_stores_causal_chains_for_pods_and_machines(all_answers):
     moment = await create_moment(until=NOTICED)
-    still = moments.shown_of(moment)
+    still = moments.unpack_content(moment)
     walk = still["because"]
     answer = walk["answers"]["nodes/worker-2"]
     chain = [walk["links"][place] for place in answer["links"]]
@@ -108,7 +108,7 @@ async def test_moment_stores_causal_chains_for_pods_and_machines(all_answers):
 
 async def test_moment_is_unchanged_after_its_sandbox_is_deleted():
     moment = await create_moment()
-    before = moments.shown_of(moment)
+    before = moments.unpack_content(moment)
     sandbox = host.worker.sandboxes[moment.sandbox]
     host.worker.run_until(sandbox, 40_000_000)
     await sync_to_async(store.delete)(moment.sandbox)
@@ -116,7 +116,7 @@ async def test_moment_is_unchanged_after_its_sandbox_is_deleted():
 
     again = await sync_to_async(moments.found)(moments.token_of(moment))
 
-    assert moments.shown_of(again) == before and before["projection"]["at"] == 31_000_000
+    assert moments.unpack_content(again) == before and before["projection"]["at"] == 31_000_000
 
 
 async def test_moment_records_the_shown_instant_and_branch():
@@ -126,9 +126,9 @@ async def test_moment_records_the_shown_instant_and_branch():
     while sandbox.timeline.seek is not None:
         host.worker.tick(0.05)
     past = await engine_moments.keep(host, moment.sandbox, "a", "nodes/worker-2")
-    await host.execute(moment.sandbox, command_from("heal power_off machine=worker-2"))
+    await host.execute(moment.sandbox, parse_command("heal power_off machine=worker-2"))
     fork = await engine_moments.keep(host, moment.sandbox, "a", None)
-    walk = moments.shown_of(past)["because"]
+    walk = moments.unpack_content(past)["because"]
     chain = [walk["links"][place] for place in walk["answers"]["nodes/worker-2"]["links"]]
     client = AsyncClient()
     for each in (past, fork):
@@ -165,10 +165,10 @@ async def test_replay_of_a_moment_is_reported_as_identical():
 
 async def test_replay_reports_the_first_differing_change():
     moment = await create_moment()
-    prints = moments.prints_of(moment)
+    prints = moments.unpack_change_hashes(moment)
     number = sorted(prints)[len(prints) // 2]
     prints[number] = bytes(4)
-    moment.prints, moment.digest = moments.packed_prints(prints), "0" * 32
+    moment.prints, moment.digest = moments.pack_change_hashes(prints), "0" * 32
     await moment.asave()
     url = f"/moments/{moments.token_of(moment)}/"
     client = AsyncClient()
@@ -223,7 +223,7 @@ async def test_continuing_a_moment_opens_an_independent_paused_sandbox():
     assert (sandbox.cluster.now, sandbox.cluster.digest) == (moment.at, moment.digest)
     assert sandbox.projection.tables == host.worker.sandboxes[moment.sandbox].projection.tables
     assert sandbox.tape.lines == ((30_000_000, CUT),) and sandbox.playback.is_paused
-    await host.execute(record.id, command_from("heal power_off machine=worker-2"))
+    await host.execute(record.id, parse_command("heal power_off machine=worker-2"))
     assert len(host.worker.sandboxes[moment.sandbox].tape.lines) == 1
 
 
@@ -244,8 +244,8 @@ async def test_stored_answers_are_limited_by_computing_time(monkeypatch):
     monkeypatch.setattr(engine_moments, "MOMENT_ANSWERS_SECONDS", 0.0)
     short = await engine_moments.keep(host, moment.sandbox, "a", None)
 
-    assert len(moments.shown_of(moment)["because"]["answers"]) == moments.MOMENT_ANSWERS_MAX
-    assert len(moments.shown_of(short)["because"]["answers"]) == 1
+    assert len(moments.unpack_content(moment)["because"]["answers"]) == moments.MOMENT_ANSWERS_MAX
+    assert len(moments.unpack_content(short)["because"]["answers"]) == 1
 
 
 async def test_moment_without_a_selection_replays_no_history(all_answers):
@@ -262,7 +262,7 @@ async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
     monkeypatch.setattr(engine_moments, "MOMENT_QUEUE_TIMEOUT", 0.0)
 
     async with host.moment_queue.acquire("another network"):
-        with pytest.raises(moments.NoMoment, match="other moments"):
+        with pytest.raises(moments.MomentRefused, match="other moments"):
             await engine_moments.keep(host, moment.sandbox, "a", None)
 
 
@@ -271,11 +271,11 @@ async def test_moments_are_limited_per_person_and_per_day(monkeypatch):
     monkeypatch.setattr(moments, "MOMENTS_PER_PERSON", 3)
     moment = await create_moment()
     await engine_moments.keep(host, moment.sandbox, "a", None)
-    with pytest.raises(moments.NoMoment, match="within a day"):
+    with pytest.raises(moments.MomentRefused, match="within a day"):
         await engine_moments.keep(host, moment.sandbox, "a", None)
     await Moment.objects.aupdate(created_at=timezone.now() - timedelta(days=2))
     await engine_moments.keep(host, moment.sandbox, "a", None)
-    with pytest.raises(moments.NoMoment, match="the maximum"):
+    with pytest.raises(moments.MomentRefused, match="the maximum"):
         await engine_moments.keep(host, moment.sandbox, "a", None)
     assert await Moment.objects.acount() == 3
 
@@ -287,7 +287,7 @@ async def test_total_size_of_moments_is_limited(monkeypatch):
     monkeypatch.setattr(moments, "VISITORS_MOMENTS_SHARE", 1)
     monkeypatch.setattr(moments, "MOMENTS_BYTES_MAX", moment.size + 1)
     await engine_moments.keep(host, moment.sandbox, "b", None)
-    with pytest.raises(moments.NoMoment, match="cannot store more links"):
+    with pytest.raises(moments.MomentRefused, match="cannot store more links"):
         await engine_moments.keep(host, moment.sandbox, "c", None)
 
 
@@ -300,7 +300,7 @@ async def test_visitor_moments_leave_room_for_members(monkeypatch):
     monkeypatch.setattr(moments, "MOMENTS_MAX", 2)
     moment = await create_moment()
 
-    with pytest.raises(moments.NoMoment, match="cannot store more links"):
+    with pytest.raises(moments.MomentRefused, match="cannot store more links"):
         await engine_moments.keep(host, moment.sandbox, "another visitor", None)
     await engine_moments.keep(host, moment.sandbox, "nora", None)
 
@@ -310,24 +310,24 @@ async def test_moment_with_an_oversized_tape_is_refused(monkeypatch):
     monkeypatch.setattr(moments, "MOMENT_BYTES_MAX", len(moment.shown) * 2)
     line = "kubectl annotate node worker-1 a=" + "x" * 1900
     for _ in range(len(moment.shown) // 900):
-        await host.execute(moment.sandbox, command_from(line))
+        await host.execute(moment.sandbox, parse_command(line))
 
-    with pytest.raises(moments.NoMoment, match="download the tape"):
+    with pytest.raises(moments.MomentRefused, match="download the tape"):
         await engine_moments.keep(host, moment.sandbox, "a", None)
 
 
 async def test_oversized_moment_is_refused_and_releases_the_sandbox(monkeypatch):
     monkeypatch.setattr(moments, "MOMENT_BYTES_MAX", 1000)
-    with pytest.raises(moments.NoMoment, match="download the tape"):
+    with pytest.raises(moments.MomentRefused, match="download the tape"):
         await create_moment()
     assert not await Moment.objects.aexists()
     assert not any(sandbox.is_saving for sandbox in host.worker.sandboxes.values())
 
 
 async def test_large_moment_drops_answers_but_keeps_the_selected_one(all_answers, monkeypatch):
-    whole = moments.shown_of(await create_moment(until=NOTICED))
+    whole = moments.unpack_content(await create_moment(until=NOTICED))
     monkeypatch.setattr(moments, "MOMENT_BYTES_MAX", len(zlib.compress(orjson.dumps(whole))) * 3 // 4)
-    part = moments.shown_of(await create_moment(until=NOTICED))
+    part = moments.unpack_content(await create_moment(until=NOTICED))
 
     assert 0 < len(part["because"]["answers"]) < len(whole["because"]["answers"])
     assert "nodes/worker-2" in part["because"]["answers"]
@@ -386,7 +386,7 @@ async def test_moment_limit_is_checked_before_computing(monkeypatch):
     asked = []
     monkeypatch.setattr(moments, "answers", lambda *_: asked.append(1) or ())
 
-    with pytest.raises(moments.NoMoment, match="within a day"):
+    with pytest.raises(moments.MomentRefused, match="within a day"):
         await engine_moments.keep(host, record.id, "a", None)
 
     assert asked == [] and record.id not in host.worker.sandboxes
@@ -414,7 +414,7 @@ async def test_moment_has_its_scene_the_rows_of_all_scenes_and_a_picture():
     scene, encoded_picture = ShowScene("node", "machines/worker-2"), b64encode(jpeg()).decode()
     record = await sandbox_of("a")
     moment = await engine_moments.keep(host, record.id, "a", None, scene=scene, picture=encoded_picture)
-    url, shown = f"/moments/{moments.token_of(moment)}/", moments.shown_of(moment)
+    url, shown = f"/moments/{moments.token_of(moment)}/", moments.unpack_content(moment)
 
     page, picture = await AsyncClient().get(url), await AsyncClient().get(f"{url}picture/")
 

@@ -6,7 +6,7 @@ import orjson
 import pytest
 from asgiref.sync import sync_to_async
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from
+from k8sarch.cluster import ClusterSpec, Tape, parse_command
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.actions import scheduled_faults
 from k8sarch.sandbox.engine.actions.scheduled_faults import DONE, REFUSED
@@ -237,7 +237,7 @@ async def test_fault_without_valid_lines_is_refused_and_releases_the_clock(outco
 
 async def test_outcome_reports_the_learners_preparations(outcomes):
     record = await record_of("a")
-    await host.execute(record.id, command_from("kubectl scale deployment web --replicas=1 -n shop"))
+    await host.execute(record.id, parse_command("kubectl scale deployment web --replicas=1 -n shop"))
     await schedule([record], at=60 * SECOND)
     await until(lambda: outcomes)
     prepared = dict(outcomes[0].prepared)
@@ -309,7 +309,7 @@ async def test_recovery_curve_follows_the_faulted_branch(outcomes):
 async def test_recovery_marks_ignore_the_learners_own_fault(outcomes):
     record = await record_of("a")
     sandbox = await host.open(record.id)
-    await host.execute(record.id, command_from("fault power_off machine=worker-1"))
+    await host.execute(record.id, parse_command("fault power_off machine=worker-1"))
     host.worker.run_until(sandbox, sandbox.cluster.now + 20 * SECOND)
     at = await schedule([record], event=6)
     await until(lambda: outcomes and not sandbox.is_moving)
@@ -421,7 +421,7 @@ async def test_branch_without_the_fault_is_stepped_only_if_the_clock_is_held(out
     await host.travel(record.id, Go(at - SECOND))
     while sandbox.timeline.seek is not None:
         host.worker.tick(0.0)
-    await host.execute(record.id, command_from("fault power_off machine=worker-1"))
+    await host.execute(record.id, parse_command("fault power_off machine=worker-1"))
     was = sandbox.cluster.now
 
     await go_to_event([record], at, 2)
@@ -446,7 +446,7 @@ async def test_held_clock_keeps_running_when_no_event_follows(outcomes, monkeypa
 
 async def test_clusters_with_the_same_history_share_one_look_ahead(outcomes):
     records = [await record_of(owner) for owner in "abc"]
-    await host.execute(records[2].id, command_from("kubectl scale deployment web --replicas=1 -n shop"))
+    await host.execute(records[2].id, parse_command("kubectl scale deployment web --replicas=1 -n shop"))
     at = await schedule(records)
     opened = [await host.open(record.id) for record in records]
     await until(lambda: len(outcomes) == 3 and all(each.playback.is_paused for each in opened))

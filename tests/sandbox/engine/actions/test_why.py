@@ -4,7 +4,7 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
+from k8sarch.cluster import ClusterSpec, Tape, parse_command, seconds
 from k8sarch.sandbox.limits import WARM_UP
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.protocol.requests import Caused, RequestError, Why
@@ -18,7 +18,7 @@ def lost():
     worker = new_worker()
     sandbox = worker.open(UUID(int=7), Tape(ClusterSpec(seed=7)), WARM_UP)
     line = "fault power_off machine=worker-2"
-    worker.execute(sandbox, command_from(line))
+    worker.execute(sandbox, parse_command(line))
     worker.run_until(sandbox, sandbox.cluster.now + seconds(400))
     return worker, sandbox
 
@@ -116,7 +116,7 @@ def test_replay_of_dropped_changes_is_rate_limited(monkeypatch):
     worker = new_worker()
     sandbox = worker.open(UUID(int=8), Tape(SMALL), WARM_UP)
     line = "fault power_off machine=worker-2"
-    worker.execute(sandbox, command_from(line))
+    worker.execute(sandbox, parse_command(line))
     worker.run_until(sandbox, sandbox.cluster.now + seconds(60))
     whole = worker.explain_state(sandbox, "nodes/worker-2")
     kept = sandbox.cluster.world.journal.kept

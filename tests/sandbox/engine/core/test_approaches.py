@@ -10,20 +10,20 @@ import orjson
 import pytest
 from asgiref.sync import sync_to_async
 
-from k8sarch.cluster import Tape, command_from, cost, seconds
+from k8sarch.cluster import Tape, cost, parse_command, seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.actions.scheduled_faults import lead
 from k8sarch.sandbox.engine.core import approaches
 from k8sarch.sandbox.engine.core.cpu_shares import CpuShares
 from k8sarch.sandbox.engine.core.frames import build_projection, judge_task, summarize_sandbox
-from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.delivery.connection import Connection
-from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
+from k8sarch.sandbox.engine.delivery.scene_feed import build_scene_tables
 from k8sarch.sandbox.engine.delivery.views import Views
 from k8sarch.sandbox.engine.host import memory, travel_requests
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.engine.host.saving import Saver, place_of
+from k8sarch.sandbox.engine.host.saving import Saver, take_position
 from k8sarch.sandbox.projection.turning_points import TIME, Named
 from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.protocol.requests import Approach, ComponentView, Go, RequestError, ShowScene
@@ -57,7 +57,7 @@ class Page:
         self.sandbox = sandbox or self.worker.open(sandbox_id, Tape(replace(SMALL, **spec)), 0)
         self.sandbox.viewers = 1
         self.timeline = self.sandbox.timeline
-        self.worker.watch_task(self.sandbox, Asked(PARTS, turning_points=named))
+        self.worker.watch_task(self.sandbox, TaskSpec(PARTS, turning_points=named))
         self.ticks = 0
         self.views = Views(self.worker)
         for name in scenes:
@@ -70,7 +70,7 @@ class Page:
         self.views.open(self.sandbox, Connection(None, None), view)
 
     def act(self, line: str) -> None:
-        self.worker.execute(self.sandbox, command_from(line))
+        self.worker.execute(self.sandbox, parse_command(line))
 
     def approach(self, real_seconds: int = 4) -> None:
         """The look-ahead ends before the clock starts, however slow the machine is."""
@@ -146,12 +146,12 @@ def test_recording_shows_the_same_pictures_as_a_running_cluster(hidden):
             sample = samples.pop(0)
             plain.run_plainly(sample.at)
             other.output.timers.look(other.cluster, other.projection, other.hides)
-            scenes = {each: tables_of(other, each) for each in sandbox.output.scenes}
+            scenes = {each: build_scene_tables(other, each) for each in sandbox.output.scenes}
             compared.append((scenes, other.output.timers.rows, judge_task(other, always=True)["parts"][-1]))
         plain.run_plainly(player.now)
         if compared and page.has_frame:
             scenes, timers, part = compared[-1]
-            assert {each: tables_of(sandbox, each) for each in scenes} == scenes
+            assert {each: build_scene_tables(sandbox, each) for each in scenes} == scenes
             assert page.tables == as_sent({**build_projection(other)["tables"], "timers": timers})
             assert judge_task(sandbox, always=True)["parts"][-1] in (
                 part,
@@ -234,10 +234,10 @@ def test_periodic_work_does_not_compute_the_cluster():
     saver.opened(sandbox)
     saver.due_checkpoints()
     memory.check(sandbox)
-    memory.of_sandbox(sandbox)
+    memory.estimate_sandbox_bytes(sandbox)
 
     assert (
-        place_of(sandbox).position
+        take_position(sandbox).position
         == summarize_sandbox(sandbox)["at"]
         == sandbox.now
         > page.timeline.computed.now
@@ -379,7 +379,7 @@ def test_stretch_beyond_a_limit_is_not_recorded(monkeypatch, limit):
 
 def test_search_ends_early_if_the_task_is_done_without_a_turning_point():
     page, named = Page(), (Named("alarm_raised"),)
-    page.worker.watch_task(page.sandbox, Asked(PARTS[:1], turning_points=named))
+    page.worker.watch_task(page.sandbox, TaskSpec(PARTS[:1], turning_points=named))
     begun = page.sandbox.now
 
     page.approach(0)
@@ -392,7 +392,7 @@ def test_search_ends_early_if_the_task_is_done_without_a_turning_point():
 def test_turning_point_is_found_later_than_the_lesson_expects():
     page = Page()
     parts = (Part("pods_replaced_elsewhere", {"machine": "worker-2"}),)
-    page.worker.watch_task(page.sandbox, Asked(parts, turning_points=(Named("pod_evicted"),)))
+    page.worker.watch_task(page.sandbox, TaskSpec(parts, turning_points=(Named("pod_evicted"),)))
 
     page.approach(0)
 
@@ -402,7 +402,7 @@ def test_turning_point_is_found_later_than_the_lesson_expects():
 async def hosted_page() -> Page:
     """Return a page of a saved sandbox. The clocks of the host do not run."""
     record = await sandbox_of("a", SMALL)
-    await host.execute(record.id, command_from(CUT))
+    await host.execute(record.id, parse_command(CUT))
     return Page(worker=host.worker, sandbox=await host.open(record.id))
 
 
@@ -413,7 +413,7 @@ async def test_command_in_the_middle_of_a_recording_is_saved_with_its_instant():
     page.run_until(lambda: page.sandbox.now - page.timeline.computed.now > seconds(30))
     sandbox, shown = page.sandbox, page.sandbox.now
 
-    await host.execute(sandbox.id, command_from("heal power_off machine=worker-2"))
+    await host.execute(sandbox.id, parse_command("heal power_off machine=worker-2"))
     await host.settle(sandbox)
 
     saved = await sync_to_async(store.load_tape)(sandbox.id, sandbox.attempt, sandbox.branch.letter)
@@ -428,7 +428,7 @@ async def test_spare_copy_is_freed_before_a_visitor_loses_the_sandbox(monkeypatc
     page.approach(0)
     page.arrive()
     page.sandbox.network = "10.0.0.0"
-    monkeypatch.setattr(memory, "NETWORK_MEMORY_MAX", memory.of_sandbox(page.sandbox) - 1)
+    monkeypatch.setattr(memory, "NETWORK_MEMORY_MAX", memory.estimate_sandbox_bytes(page.sandbox) - 1)
 
     await host.lifecycle.unload_surplus()
 

@@ -10,7 +10,7 @@ from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.actions import clocks
 from k8sarch.sandbox.engine.core import frames
 from k8sarch.sandbox.engine.core import worker as worker_module
-from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.delivery.connection import HIDDEN, MAP, Connection
 from k8sarch.sandbox.engine.delivery.views import Views
 from k8sarch.sandbox.engine.host import host as host_module
@@ -23,7 +23,7 @@ from tests.support.timeouts import TIMEOUT
 from tests.support.workers import act, opened
 
 POWER_CUT = "fault power_off machine=worker-2"
-TASK = Asked((Part("recorded", {"fact": "CommandGiven", "where": {"line": POWER_CUT}}),))
+TASK = TaskSpec((Part("recorded", {"fact": "CommandGiven", "where": {"line": POWER_CUT}}),))
 
 
 @pytest.fixture(autouse=True)

@@ -8,7 +8,7 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from, parse_spec, seconds
+from k8sarch.cluster import ClusterSpec, Tape, parse_command, parse_spec, seconds
 from k8sarch.sandbox.engine.core import worker as worker_module
 from k8sarch.sandbox.engine.core.frames import build_projection, list_faults, take_frame
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
@@ -172,7 +172,7 @@ def test_commands_get_increasing_instants_while_paused():
     for _ in range(2):
         worker.step_past_output(sandbox)
         line = "ssh worker-1 systemctl status kubelet"  # it answers at once
-        worker.execute(sandbox, command_from(line), "asked")
+        worker.execute(sandbox, parse_command(line), "asked")
         given.append(sandbox.cluster.now)
         worker.tick(0.5)
 

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from
+from k8sarch.cluster import ClusterSpec, Tape, parse_command
 from k8sarch.sandbox.engine.core.frames import build_projection, take_frame
 from k8sarch.sandbox.engine.delivery.connection import CLOSER, HIDDEN, MAP
 from k8sarch.sandbox.engine.delivery.streams import Streams
@@ -257,7 +257,7 @@ def test_idle_sandbox_sends_little_but_a_fault_is_sent_at_once(app):
     a_second = {level: size / 30 for level, size in bytes_sent.items()}
 
     assert a_second[MAP] < 800 and a_second[HIDDEN] < a_second[MAP] < a_second[CLOSER] / 3
-    worker.execute(sandbox, command_from("fault power_off machine=worker-2"))
+    worker.execute(sandbox, parse_command("fault power_off machine=worker-2"))
     streams.add(take_frame(sandbox, 1e9), 30.0)
     sent_to = dict(streams.due(30.0))
     assert ("machines", "worker-2") in [row[:2] for row in sent_to[MAP]["rows"]]

@@ -8,7 +8,7 @@ import orjson
 import pytest
 from asgiref.sync import sync_to_async
 
-from k8sarch.cluster import ApiCall, StatusError, command_from
+from k8sarch.cluster import ApiCall, StatusError, parse_command
 from k8sarch.gateway.sandbox_clients import SandboxGateway
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.protocol.requests import Pause, RequestError
@@ -50,7 +50,7 @@ async def test_failed_command_is_undone_and_reported(defect):
 
         assert (shown["undone"], shown["paused"], shown["stopped"]) == (line, True, "")
         assert await saved_lines(record) == [FIRST]
-        await host.execute(record.id, command_from(FIRST))
+        await host.execute(record.id, parse_command(FIRST))
         while (frame := await viewer.receive("frame"))["at"] <= shown["at"] + 200_000:
             assert "stopped" not in frame
         while (kept := await sync_to_async(store.load)(record.id)).paused:
@@ -73,9 +73,9 @@ async def test_saved_command_that_fails_is_undone_when_the_sandbox_opens(defect)
 
 async def test_failure_that_outlasts_the_undo_costs_no_more_commands():
     record = await sandbox_of("a")
-    await host.execute(record.id, command_from(FIRST))
+    await host.execute(record.id, parse_command(FIRST))
     with suppress(RequestError):
-        await host.execute(record.id, command_from("fault defective machine=raises"))
+        await host.execute(record.id, parse_command("fault defective machine=raises"))
     await host.undo_failed_command(record.id)
     sandbox = host.worker.sandboxes[record.id]
 
@@ -104,7 +104,7 @@ async def test_failure_in_the_past_costs_no_later_commands():
 
 async def test_failed_question_leaves_the_cluster_alone():
     sandbox = await host.open((await sandbox_of("a")).id)
-    await host.execute(sandbox.id, command_from(FIRST))
+    await host.execute(sandbox.id, parse_command(FIRST))
 
     with pytest.raises(RequestError, match="not affected"):
         host.worker.answer(sandbox, int, "x")
@@ -138,4 +138,4 @@ async def test_api_client_is_told_and_served_again():
         fresh = host.worker.sandboxes[record.id]
         fresh.client_api = SandboxGateway(fresh)
         await create(fresh.client_api)
-        assert isinstance(command_from((await saved_lines(record))[0]), ApiCall)
+        assert isinstance(parse_command((await saved_lines(record))[0]), ApiCall)

@@ -7,12 +7,12 @@ from uuid import uuid4
 import pytest
 from asgiref.sync import sync_to_async
 
-from k8sarch.cluster import Tape, WorldSnapshot, command_from, parse_spec
+from k8sarch.cluster import Tape, WorldSnapshot, parse_command, parse_spec
 from k8sarch.sandbox.engine.actions import questions
 from k8sarch.sandbox.engine.core import worker
 from k8sarch.sandbox.engine.host import saving, slicer
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.engine.host.saving import place_of
+from k8sarch.sandbox.engine.host.saving import take_position
 from k8sarch.sandbox.limits import COMMANDS_BURST
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import get_policy
@@ -284,7 +284,7 @@ async def test_command_queued_behind_start_over_runs_in_the_new_attempt():
     await host.open(record.id)
 
     await asyncio.gather(
-        host.start_over(record.id), host.execute(record.id, command_from("machine remove worker-1"))
+        host.start_over(record.id), host.execute(record.id, parse_command("machine remove worker-1"))
     )
     sandbox = host.worker.sandboxes[record.id]
     lines = [
@@ -315,7 +315,7 @@ async def test_stale_position_is_not_saved_into_the_next_attempt():
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
     host.worker.run_until(sandbox, sandbox.cluster.now + 5_000_000)
-    late = {record.id: place_of(sandbox)}  # collected by the saver, but not yet written
+    late = {record.id: take_position(sandbox)}  # collected by the saver, but not yet written
     await host.start_over(record.id)
 
     await sync_to_async(store.save_positions)(late)
@@ -334,9 +334,9 @@ async def test_fork_above_the_limit_per_attempt_is_refused(monkeypatch):
         while sandbox.timeline.seek is not None:
             host.worker.tick(0.05)
         if sandbox.branch.letter == "A":
-            await host.execute(record.id, command_from(line))
+            await host.execute(record.id, parse_command(line))
     with pytest.raises(RequestError, match="2 branches, the maximum"):
-        await host.execute(record.id, command_from("machine remove worker-2"))
+        await host.execute(record.id, parse_command("machine remove worker-2"))
 
     assert sandbox.branch.letter == "B" and list(sandbox.timeline.branches) == ["A", "B"]
 
@@ -373,7 +373,7 @@ async def test_replay_for_why_yields_to_other_tasks_and_is_rate_limited(monkeypa
     monkeypatch.setattr(worker, "HISTORY_REPLAY_PERIOD", float("inf"))  # between two such plays
     record = await sandbox_of("a", SMALL)
     sandbox = await host.open(record.id)
-    await host.execute(record.id, command_from("fault power_off machine=worker-2"))
+    await host.execute(record.id, parse_command("fault power_off machine=worker-2"))
     host.worker.run_until(sandbox, sandbox.cluster.now + 60_000_000)
     kept = sandbox.cluster.world.journal.kept
     answer = host.worker.explain_state(sandbox, "nodes/worker-2")
@@ -450,7 +450,7 @@ async def test_checkpoint_is_written_only_when_it_saves_enough_work(monkeypatch)
 async def test_checkpoint_restores_the_sandbox_and_serves_as_a_snapshot():
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
-    await host.execute(record.id, command_from("fault power_off machine=worker-2"))
+    await host.execute(record.id, parse_command("fault power_off machine=worker-2"))
     sandbox.cluster.run(sandbox.cluster.now + 60_000_000)  # no frame has folded these changes
     used = (await SandboxRecord.objects.aget(id=record.id)).used_at
 

@@ -5,10 +5,10 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.cluster import command_from, seconds
+from k8sarch.cluster import parse_command, seconds
 from k8sarch.sandbox.engine.host import lifecycle, memory
 from k8sarch.sandbox.engine.host.host import Host, host
-from k8sarch.sandbox.limits import UNUSED_KEPT
+from k8sarch.sandbox.limits import UNUSED_GRACE_PERIOD
 from k8sarch.sandbox.storage import checkpoint_files
 from k8sarch.sandbox.timeline.look_ahead import LookAhead
 from k8sarch.site.limits import FULL
@@ -27,7 +27,7 @@ async def test_least_recently_used_sandboxes_are_unloaded(monkeypatch):
 
     oldest = host.worker.sandboxes[names[0]]
     for name in names:
-        host.lifecycle.unwatched_since[name] -= UNUSED_KEPT
+        host.lifecycle.unwatched_since[name] -= UNUSED_GRACE_PERIOD
     host.lifecycle.unwatched_since[names[0]] -= 1
     await host.lifecycle.unload_idle()
 
@@ -55,8 +55,8 @@ async def test_command_that_makes_a_cluster_too_large_is_undone(monkeypatch):
         await viewer.send({"do": "hello"})
         await viewer.receive("projection")
         sandbox = host.worker.sandboxes[record.id]
-        monkeypatch.setattr(memory, "CLUSTER_MEMORY_MAX", memory.of_sandbox(sandbox) + 100_000)
-        await host.execute(record.id, command_from(line))
+        monkeypatch.setattr(memory, "CLUSTER_MEMORY_MAX", memory.estimate_sandbox_bytes(sandbox) + 100_000)
+        await host.execute(record.id, parse_command(line))
 
         assert (await viewer.receive("projection"))["undone"] == line
 
@@ -71,9 +71,13 @@ async def test_sandboxes_beyond_the_memory_of_their_network_are_closed(monkeypat
     small.viewers = large.viewers = 1
     sandboxes = host.worker.sandboxes.values()
 
-    monkeypatch.setattr(memory, "NETWORK_MEMORY_MAX", memory.of_sandbox(small) + memory.of_sandbox(large))
-    assert memory.surplus(sandboxes) == [unwatched]
-    monkeypatch.setattr(memory, "NETWORK_MEMORY_MAX", memory.of_sandbox(large))
+    monkeypatch.setattr(
+        memory,
+        "NETWORK_MEMORY_MAX",
+        memory.estimate_sandbox_bytes(small) + memory.estimate_sandbox_bytes(large),
+    )
+    assert memory.find_surplus(sandboxes) == [unwatched]
+    monkeypatch.setattr(memory, "NETWORK_MEMORY_MAX", memory.estimate_sandbox_bytes(large))
     await host.lifecycle.unload_surplus()
 
     assert list(sandboxes) == [member, elsewhere, small]

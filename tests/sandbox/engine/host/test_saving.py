@@ -8,7 +8,7 @@ import pytest
 from asgiref.sync import sync_to_async
 from django.db import DatabaseError
 
-from k8sarch.cluster import command_from, seconds
+from k8sarch.cluster import parse_command, seconds
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import BranchRecord
 from k8sarch.sandbox.storage import checkpoint_files, checkpoints
@@ -46,10 +46,10 @@ async def test_the_end_of_a_branch_is_saved_when_there_is_room_again():
     sandbox = await host.open(record.id)
     host.worker.run_until(sandbox, seconds(70))
     await travel_to(record, 45)
-    await host.execute(record.id, command_from("kubectl get nodes"))
+    await host.execute(record.id, parse_command("kubectl get nodes"))
 
     with files_up_to(0), pytest.raises(DatabaseError):
-        await host.saver.save_places([sandbox])
-    await host.saver.save_places([sandbox])
+        await host.saver.save_positions([sandbox])
+    await host.saver.save_positions([sandbox])
 
     assert (await BranchRecord.objects.aget(letter="A")).end == seconds(70)

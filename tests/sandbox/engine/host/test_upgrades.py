@@ -9,7 +9,7 @@ from django.test import Client
 from courses import catalogue
 from courses.learning import progress, reports
 from courses.models import TaskPass
-from k8sarch.cluster import Cluster, command_from, parse_tape, release, seconds
+from k8sarch.cluster import Cluster, parse_command, parse_tape, release, seconds
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.host.host import host
@@ -64,7 +64,7 @@ async def test_the_first_difference_is_told_until_the_next_command():
 async def test_a_difference_in_a_branch_that_is_not_shown_is_told():
     record = await saved_sandbox()
     await travel_to(record, 45)
-    await host.execute(record.id, command_from("kubectl get nodes"))
+    await host.execute(record.id, parse_command("kubectl get nodes"))
     await upgrade(record, changes=SCALE)
 
     assert await shown_difference(record) == {"branch": "A", "after": seconds(50), "by": seconds(50)}
@@ -128,7 +128,7 @@ def test_lesson_whose_prepared_cluster_changed_gets_a_new_sandbox(number):
 async def test_a_sandbox_opens_if_the_branch_of_its_saved_position_was_dropped():
     record = await saved_sandbox()
     await travel_to(record, 45)
-    await host.execute(record.id, command_from("kubectl get nodes"))
+    await host.execute(record.id, parse_command("kubectl get nodes"))
     await sync_to_async(store.drop_branch)(record.id, "B")
 
     saved = await sync_to_async(store.load)(record.id)
@@ -140,7 +140,7 @@ def test_digests_are_spread_over_the_whole_history():
     cluster, packed = Cluster(replace(SMALL, app="none")), b""
     for second in range(1, 201):
         cluster.run(seconds(second))
-        packed = digests.extended(packed, cluster)
+        packed = digests.append_digest(packed, cluster)
 
     instants = [each.at for each in digests.unpack(packed)]
 

@@ -12,7 +12,7 @@ import pytest
 from asgiref.sync import async_to_sync, sync_to_async
 from django.utils.translation import get_language, override
 
-from k8sarch.cluster import command_from
+from k8sarch.cluster import parse_command
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.jobs.pool import JobFailed, JobPool, ServerBusy, jobs
 from tests.support.timeouts import TIMEOUT
@@ -46,7 +46,7 @@ async def test_cached_result_is_computed_once():
 
 async def test_refused_command_is_the_error_of_the_job():
     with pytest.raises(JobFailed, match="'explode' is not a command"):
-        await jobs.run(command_from, "explode", owner="a")
+        await jobs.run(parse_command, "explode", owner="a")
 
 
 async def test_job_outlives_its_request_and_keeps_its_language():

@@ -46,12 +46,14 @@ def export_data(*, owner: str, user: Person) -> dict[str, Any]:
         "account": account_data(user),
         "learner": row_data(learner, without="user") if learner else None,
         "lessons": related_data(learner, without=(Membership,)) if learner else {},
-        "classes": [membership_data(membership) for membership in memberships(learner)] if learner else [],
+        "classes": [membership_data(membership) for membership in list_memberships(learner)]
+        if learner
+        else [],
         **sandboxes.export_data(owner),
     }
 
 
-def memberships(learner: Learner) -> list[Membership]:
+def list_memberships(learner: Learner) -> list[Membership]:
     return list(learner.memberships.select_related("classroom").order_by("joined_at"))
 
 

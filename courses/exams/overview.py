@@ -64,7 +64,7 @@ def context_of(exam: ClassExam) -> dict[str, object]:
     learners = [
         (row.member.pk, row.state, row.solved, row.dates, row.last and row.last.ends_at) for row in rows
     ]
-    failed = submissions.failed(exam).count()
+    failed = submissions.failed_attempts(exam).count()
     now = timezone.now()
     unused = sum(
         len(row.sittings) < exam.attempts for row in rows if not row.dates.due_at or now < row.dates.due_at

@@ -28,7 +28,7 @@ def running(exam: ClassExam, owner: str) -> Sitting | None:
     return exam.sittings.filter(learner=owner, ends_at__gt=timezone.now()).first()
 
 
-def refusal(exam: ClassExam, membership: Membership, dates: Dates) -> str:
+def find_refusal(exam: ClassExam, membership: Membership, dates: Dates) -> str:
     """Why the learner cannot begin now, or ""."""
     now = timezone.now()
     if exam.is_released or (dates.due_at and dates.due_at <= now):
@@ -51,7 +51,7 @@ def begin(exam: ClassExam, membership: Membership) -> Sitting:
     if sitting := running(exam, owner):
         return sitting
     dates = dates_for(exam.assignment, membership)
-    if reason := refusal(exam, membership, dates):
+    if reason := find_refusal(exam, membership, dates):
         raise Refused(reason)
     drawn, now = variants.draw(exam, variants.load_pool(exam), owner), timezone.now()
     sitting = exam.sittings.create(learner_id=owner, started_at=now, ends_at=deadline_for(exam, dates, now))

@@ -89,7 +89,7 @@ def _store_share(sitting: Sitting) -> None:
         Sitting.objects.filter(pk=sitting.pk, ends_at=sitting.ends_at).update(share=share)
 
 
-def failed(exam: ClassExam) -> QuerySet[ExerciseAttempt]:
+def failed_attempts(exam: ClassExam) -> QuerySet[ExerciseAttempt]:
     """The tasks that could not be judged."""
     results = ExerciseAttempt.objects.filter(exam__class_exam=exam).values_list("pk", "result")
     return ExerciseAttempt.objects.filter(pk__in=[pk for pk, result in results if "failure" in result])
@@ -97,6 +97,6 @@ def failed(exam: ClassExam) -> QuerySet[ExerciseAttempt]:
 
 @transaction.atomic
 def retry(exam: ClassExam) -> None:
-    sittings = list(failed(exam).values_list("exam", flat=True))
-    failed(exam).update(result={})
+    sittings = list(failed_attempts(exam).values_list("exam", flat=True))
+    failed_attempts(exam).update(result={})
     exam.sittings.filter(pk__in=sittings).update(share=None)

@@ -62,7 +62,7 @@ def entrance(request: HtmxRequest, assignment_id: int) -> HttpResponse:
         "minutes": exam.minutes + dates.extra_minutes,
         "left": ceil((sittings.deadline_for(exam, dates, now) - now).total_seconds() / 60),
         "running": sittings.running(exam, owner),
-        "refusal": sittings.refusal(exam, member, dates),
+        "refusal": sittings.find_refusal(exam, member, dates),
         "sittings": exam.sittings.filter(learner=owner, ends_at__lte=now).order_by("pk"),
     }
     return render_exam(request, exam, "entrance", context)

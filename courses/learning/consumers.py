@@ -142,7 +142,7 @@ class LessonConsumer(SandboxConsumer):
         if saved is not None and verdict["passed"]:
             self.is_passed, self.has_chain = saved.is_passed, saved.has_chain
         if self.is_passed or not verdict["passed"]:
-            self.decided = tries.decided(verdict["parts"])
+            self.decided = tries.decided_outcomes(verdict["parts"])
 
     def asked(self) -> TaskSpec | None:
         """What to watch in this sandbox, or None."""
@@ -162,7 +162,7 @@ class LessonConsumer(SandboxConsumer):
                 owner=self.owner, lesson=self.lesson, measured=measured
             )
             self.scored = verdict["measured"]
-        decided = tries.decided(verdict["parts"])
+        decided = tries.decided_outcomes(verdict["parts"])
         if decided != self.decided[: len(decided)]:
             await sync_to_async(tries.add_parts)(self.owner, self.lesson, verdict["parts"])
         self.decided = decided

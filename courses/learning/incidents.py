@@ -66,7 +66,7 @@ class Report:
         return [row for row in self.timelines[0].rows if row["kind"] == "change"]
 
 
-def solved(owner: str, lesson: Lesson, *, is_again: bool = False) -> Solved | None:
+def find_solved_row(owner: str, lesson: Lesson, *, is_again: bool = False) -> Solved | None:
     """Return the row that says where this learner solved the incident of a lesson, or None. `is_again` is for
     the incident with another seed.
     """

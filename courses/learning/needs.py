@@ -50,7 +50,7 @@ class Waiting:
         return self.seconds >= self.minutes * 60 * STUCK_SHARE
 
 
-def stuck(waiting: Mapping[int, Waiting]) -> set[int]:
+def find_stuck(waiting: Mapping[int, Waiting]) -> set[int]:
     """Members who made no progress for long, measured by their lesson and by the others in the class.
 
     So this is never true for a whole class: then an explanation or a break holds everybody up.

@@ -418,7 +418,7 @@ def strip_of(owner: str, lesson: Lesson) -> StripState:
     rows = rows_of(progress, lesson)
     prediction, answers, attempt = rows.prediction, rows.answers, rows.attempt
     facts = facts_of(rows, lesson)
-    solved = incidents.solved(owner, lesson) if is_begun else None
+    solved = incidents.find_solved_row(owner, lesson) if is_begun else None
     is_finished = facts.done[Step.WATCH]  # the experiment is finished
     return StripState(
         is_new=not is_begun,

@@ -90,7 +90,7 @@ def add_check(owner: str, subject: str, result: Assessment, *, since: datetime |
         add(owner, subject, part_key(0), Choice(unmet, result.is_passed), since=since)
 
 
-def decided(parts: Sequence[Mapping[str, Any]]) -> tuple[bool, ...]:
+def decided_outcomes(parts: Sequence[Mapping[str, Any]]) -> tuple[bool, ...]:
     """For each part of a verdict that is done or has failed: whether it is done."""
     return tuple(
         part["state"] == DONE
@@ -109,7 +109,7 @@ def add_parts(owner: str, lesson: Lesson, parts: Sequence[Mapping[str, Any]]) ->
     since: datetime | None = prediction.created_at if prediction else opened_at
     right = Try.objects.filter(learner_id=owner, subject=lesson.number, is_right=True)
     saved = set(right.values_list("question", flat=True))
-    for index, is_done in enumerate(decided(parts)):
+    for index, is_done in enumerate(decided_outcomes(parts)):
         if part_key(index) not in saved:
             add(owner, lesson.number, part_key(index), Choice(parts[index]["message"], is_done), since=since)
             since = None

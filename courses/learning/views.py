@@ -264,7 +264,7 @@ def again_strip(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
 
 def _again_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
     owner = owner_of(request.session)
-    solved = incidents.solved(owner, lesson, is_again=True)
+    solved = incidents.find_solved_row(owner, lesson, is_again=True)
     report = incidents.report_of(solved) if solved else None
     standing = mastery.standing_of(owner, lesson)
     lesson = with_variant(lesson, standing.mastery.seed) if standing.mastery else lesson
@@ -305,7 +305,7 @@ async def incident(request: HtmxRequest, module: str, slug: str, *, is_again: bo
     """
     _course, lesson = catalogue.lesson_or_404(module, slug)
     owner = await sync_to_async(owner_of)(request.session)
-    solved = await sync_to_async(incidents.solved)(owner, lesson, is_again=is_again)
+    solved = await sync_to_async(incidents.find_solved_row)(owner, lesson, is_again=is_again)
     if solved is None:
         raise Http404(_("You have not solved this incident yet."))
     context: dict[str, object] = {"lesson": lesson, "is_again": is_again}
@@ -330,7 +330,7 @@ def post_mortem(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """Sum up an incident on a page to print, for the learner who solved it."""
     _course, lesson = catalogue.lesson_or_404(module, slug)
     owner = owner_of(request.session)
-    solved = incidents.solved(owner, lesson)
+    solved = incidents.find_solved_row(owner, lesson)
     strip = reports.strip_of(owner, lesson)
     if solved is None or not solved.judged or not strip.knows_cause:
         raise Http404(_("Solve the incident first. Then you find its post-mortem here."))

@@ -69,7 +69,7 @@ def find(owner: str, key: str) -> ExerciseAttempt | None:
 
 
 @transaction.atomic
-def saved(attempt: ExerciseAttempt) -> ExerciseAttempt:
+def ensure_saved(attempt: ExerciseAttempt) -> ExerciseAttempt:
     """Return an attempt from `find` as a saved row."""
     if attempt.pk is None:
         Learner.objects.select_for_update().get_or_create(id=attempt.learner_id)
@@ -87,7 +87,7 @@ def begin(*, exam: Sitting, exercise: Exercise) -> ExerciseAttempt:
     return exam.attempts.create(learner_id=exam.learner_id, exercise=exercise.slug, variant=variant)
 
 
-def solved(owner: str) -> set[str]:
+def load_solved_slugs(owner: str) -> set[str]:
     """The slugs of the exercises that the learner has solved."""
     rows = ExerciseAttempt.objects.filter(learner_id=owner).exclude(solved_at=None)
     return set(rows.values_list("exercise", flat=True))

@@ -28,7 +28,7 @@ class ExerciseConsumer(SandboxConsumer):
             raise RequestError(_("There is no such task, or your browser blocks cookies. Reload the page."))
         if obstacle := secrecy.obstacle(attempt):
             raise RequestError(obstacle[1])
-        return attempts.open_sandbox(attempts.saved(attempt))
+        return attempts.open_sandbox(attempts.ensure_saved(attempt))
 
     async def before_projection(self, sandbox: Sandbox) -> None:
         if not sandbox.tape.lines and sandbox.now == sandbox.tape.spec.arrival:

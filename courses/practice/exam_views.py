@@ -24,7 +24,7 @@ def practice(request: HtmxRequest) -> HttpResponse:
     if request.GET.get("exam") in exams_by_name:
         request.session["exam"] = request.GET["exam"]
     exam = exams_by_name.get(request.session.get("exam", "")) or next(iter(exams_by_name.values()))
-    solved, by_domain = attempts.solved(owner), domains.tasks_of(exam)
+    solved, by_domain = attempts.load_solved_slugs(owner), domains.tasks_of(exam)
     tasks = [task for _domain, domain_tasks in by_domain for task in domain_tasks]
     begun = ExerciseAttempt.objects.filter(learner_id=owner, exam=None)
     mocks = Sitting.objects.filter(learner_id=owner, name=exam.name).order_by("-pk")

@@ -59,7 +59,7 @@ def _attempt_or_404(request: HtmxRequest, key: str) -> ExerciseAttempt:
     attempt, is_form = attempts.find(owner_of(request.session), key), request.method == "POST"
     if attempt is None or (is_form and (attempt.exam_id or secrecy.obstacle(attempt))):
         raise Http404(f"There is no task {key}.")
-    return attempts.saved(attempt) if is_form else attempt
+    return attempts.ensure_saved(attempt) if is_form else attempt
 
 
 def _render_strip(request: HtmxRequest, attempt: ExerciseAttempt, refusal: str = "") -> HttpResponse:

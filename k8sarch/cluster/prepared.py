@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from .api.document import Document, merged
 from .api.x509 import CERTIFICATE
-from .apiserver.first_objects import shared, stored
+from .apiserver.first_objects import make_entry, make_shared_entry
 from .client.dialing import FIRST_MACHINE
 from .cni.configuration import CNI_FILE, cni_configuration
 from .etcd.data_directory import prepared_directory
@@ -43,7 +43,7 @@ def addon_objects(config: ClusterConfiguration) -> list[Document]:
     ]
 
 
-SHARED = tuple(map(shared, addon_objects(ClusterConfiguration())))
+SHARED = tuple(map(make_shared_entry, addon_objects(ClusterConfiguration())))
 
 
 def prepare_bare_machine(machine: Machine) -> None:
@@ -96,5 +96,5 @@ def prepared_objects(
         node = merged(node_document(name, zone, readiness(0, 0), 0, config.version), marks)
         documents += [node, *mirror_pods(node, manifests(config, name, members))]
     return tuple(
-        SHARED[SHARED.index(entry)] if entry in SHARED else entry for entry in map(stored, documents)
+        SHARED[SHARED.index(entry)] if entry in SHARED else entry for entry in map(make_entry, documents)
     )

@@ -8,7 +8,7 @@ from .api.resources import BY_KIND, DaemonSet, ReplicaSet
 from .api.resources.priorityclass import SYSTEM_CLASSES
 from .apiserver.admission.default_tolerations import DEFAULTS, tolerates
 from .apiserver.admission.service_account import with_token
-from .apiserver.first_objects import stored
+from .apiserver.first_objects import make_entry
 from .apiserver.names import generated_name
 from .apiserver.storage import decode
 from .cni.address_plan import node_address
@@ -39,14 +39,17 @@ def dns_pods(deployment: Document, nodes: tuple[str, ...]) -> list[Document]:
         "ownerReferences": [owner_reference(BY_KIND["Deployment"](deployment))],
     }
     pod = new_pod(ReplicaSet(as_stored(replica_set)), template)
-    return [replica_set, *(bound(pod, node, rng) for node in (nodes * 2)[:2])]
+    return [replica_set, *(admit_and_bind(pod, node, rng) for node in (nodes * 2)[:2])]
 
 
 def daemon_pods(document: Document, nodes: tuple[str, ...]) -> list[Document]:
     """Return the running pods of a DaemonSet."""
     view = DaemonSet(as_stored(document))
     template, revision = pod_template(view), template_hash(view.template, 0)
-    pods = [bound(pod_for(view, template, node, revision), node, Rng(0, view.name + node)) for node in nodes]
+    pods = [
+        admit_and_bind(pod_for(view, template, node, revision), node, Rng(0, view.name + node))
+        for node in nodes
+    ]
     return [with_status(pod, running(as_stored(pod))) for pod in pods]
 
 
@@ -63,10 +66,10 @@ def mirror_pods(node: Document, manifests: dict[str, str]) -> list[Document]:
 
 def as_stored(document: Document) -> Document:
     """Return an object with its uid and its defaults."""
-    return decode(stored(document))
+    return decode(make_entry(document))
 
 
-def bound(pod: Document, node: str, rng: Rng) -> Document:
+def admit_and_bind(pod: Document, node: str, rng: Rng) -> Document:
     """Return a new pod after admission and scheduling."""
     spec = with_token(pod["spec"], rng)
     tolerations = spec["tolerations"]

@@ -1,7 +1,7 @@
 """Explains a cluster from its record: causes, timers, and the inside of components. Changes nothing."""
 
 from . import components, records
-from .causes import OF_MAX, Records, because, caused, records_of
+from .causes import OF_MAX, Records, because, explain_consequences, records_of
 from .causes.stops import without_header
 from .knowledge import HIDDEN_MESSAGE, is_known
 from .scope import NODE_PROGRAMS, STATIC_PODS, Scope, component_of, component_with_manifest
@@ -21,7 +21,7 @@ __all__ = [
     "TimerWatcher",
     "Timer",
     "because",
-    "caused",
+    "explain_consequences",
     "component_of",
     "component_with_manifest",
     "components",

@@ -32,21 +32,23 @@ def suggest_fields(cluster: Cluster, text: str) -> ManifestSuggestions:
     *above, last = text.split("\n")
     match = LINE.match(last)
     if match is None or last.lstrip().startswith("#") or (match[4] and not match[3]):
-        return answer([], [])
+        return build_suggestions([], [])
     column, key, colon, value = len(match[1]), match[2], match[3], match[4]
     path, siblings = locate_cursor(above, column, "- " in match[1])
     kinds = (*RESOURCES, *cluster.custom_kinds())
     head = dict(re.findall(r"^(apiVersion|kind): *[\"']?([\w./-]+)", text, flags=re.MULTILINE))
     kind = next((resource for resource in kinds if resource.kind == head.get("kind")), None)
     if colon and not path and key in ("apiVersion", "kind"):
-        return answer([key], [row(option) for option in values_of_head(key, kinds, head, value)], row(key))
+        return build_suggestions(
+            [key], [row(option) for option in values_of_head(key, kinds, head, value)], row(key)
+        )
     if kind is None:
         names = (
             []
             if path or colon
             else [name for name in ("apiVersion", "kind", "metadata") if name not in siblings]
         )
-        return answer([], [row(name) for name in names if name.startswith(key)])
+        return build_suggestions([], [row(name) for name in names if name.startswith(key)])
     return suggest_from_schema(cluster, kind, path, siblings, key, value if colon else None)
 
 
@@ -99,18 +101,20 @@ def suggest_from_schema(
     for name in path if value is None else [*path, begun]:
         schema = None if schema is None else find_field(schema, name, schemas)
     if schema is None:
-        return answer(path, [])
+        return build_suggestions(path, [])
     if value is not None:
         options = schema.get("enum") or (["false", "true"] if schema.get("type") == "boolean" else [])
         about = row(begun, type_of(schema, schemas), descriptions(schema, schemas))
-        return answer([*path, begun], [row(option) for option in options if option.startswith(value)], about)
+        return build_suggestions(
+            [*path, begun], [row(option) for option in options if option.startswith(value)], about
+        )
     rows = [
         row(name, type_of(field, schemas), descriptions(field, schemas), name in required)
         for fields, required in structures(schema, schemas)
         for name, field in fields.items()
         if name.lower().startswith(begun.lower()) and name not in siblings and name not in SET_BY_SERVER
     ]
-    return answer(path, sorted(rows, key=lambda entry: (not entry["needed"], entry["name"])))
+    return build_suggestions(path, sorted(rows, key=lambda entry: (not entry["needed"], entry["name"])))
 
 
 def row(name: str, type: str = "", about: list[str] | None = None, is_needed: bool = False) -> ManifestField:
@@ -120,7 +124,7 @@ def row(name: str, type: str = "", about: list[str] | None = None, is_needed: bo
     return {"name": name, "type": type, "help": text, "needed": is_needed}
 
 
-def answer(
+def build_suggestions(
     path: list[str], rows: list[ManifestField], about: ManifestField | None = None
 ) -> ManifestSuggestions:
     """Return the answer for a place. `about`: the field whose value is written there."""

@@ -91,10 +91,10 @@ def list_timers(cluster: Cluster) -> list[Timer]:
         for name, armed in component.armed.items()
     ]
     scope = Scope(cluster.spec.shown_system_pods)
-    return [*within(scope, timers), *node_lease_timers(cluster), *leader_lease_timers(cluster)]
+    return [*filter_by_scope(scope, timers), *node_lease_timers(cluster), *leader_lease_timers(cluster)]
 
 
-def within(scope: Scope, timers: list[Timer]) -> list[Timer]:
+def filter_by_scope(scope: Scope, timers: list[Timer]) -> list[Timer]:
     """Return the timers that are not only about things that are left out."""
 
     def is_omitted(timer: Timer) -> bool:
@@ -143,7 +143,7 @@ class TimerWatcher:
                 else:
                     timers.append(describe_timer(component, name, armed[name]))
         timers = [
-            *within(self.scope, timers),
+            *filter_by_scope(self.scope, timers),
             *node_lease_timers(self.cluster),
             *leader_lease_timers(self.cluster),
         ]
@@ -156,13 +156,13 @@ def is_routine(component: Component, name: str) -> bool:
     if label is not None:
         return label[1] == ROUTINE
     if name.startswith("queue: "):
-        return not failures(component, name)
+        return not count_failures(component, name)
     return name.startswith("check ")
 
 
 def is_touched(component: Component, name: str, down: dict[str, bool]) -> bool:
     """Whether a fault affects what the timer waits for. `down` caches the results."""
-    names = (awaited(component, name), component.machine.name if name in OVER_A_CONNECTION else "")
+    names = (awaited_target(component, name), component.machine.name if name in OVER_A_CONNECTION else "")
     for target in names:
         if target not in down:
             down[target] = is_affected(component.world, target)
@@ -176,7 +176,7 @@ def describe_timer(component: Component, name: str, armed: ArmedTimer) -> Timer:
     about, waits_on = f"components/{address}", ""
     if label is not None:
         what, kind = label
-        waits_on = awaited(component, name)
+        waits_on = awaited_target(component, name)
     elif name.startswith("silence of "):
         node = name.removeprefix("silence of ")
         what, kind, about, waits_on = f"Grace period for {node}", WATCH, f"nodes/{node}", node
@@ -184,7 +184,7 @@ def describe_timer(component: Component, name: str, armed: ArmedTimer) -> Timer:
         pod = name.removeprefix("eviction of ")
         what, kind, about = f"{pod}: tolerates the taint of its node", WAIT, f"pods/{pod}"
     elif name.startswith("queue: "):
-        what, kind = queued(component, name)
+        what, kind = describe_queue_timer(component, name)
     else:
         what, kind, about = describe_pod_timer(component, name, armed.argument)
     if name in OVER_A_CONNECTION and not is_affected(world, waits_on):
@@ -205,7 +205,7 @@ def describe_timer(component: Component, name: str, armed: ArmedTimer) -> Timer:
     )
 
 
-def awaited(component: Component, name: str) -> str:
+def awaited_target(component: Component, name: str) -> str:
     """Return the machine or process whose sign a timer with that name waits for, or ""."""
     if name not in AWAITING:
         return ""
@@ -214,15 +214,15 @@ def awaited(component: Component, name: str) -> str:
     return server_of(component)
 
 
-def queued(component: Component, name: str) -> tuple[str, str]:
+def describe_queue_timer(component: Component, name: str) -> tuple[str, str]:
     """Describe a timer of a controller's queue: a back-off after a failure, or another check."""
     controller, _, key = name.removeprefix("queue: ").partition(" ")
-    if failures(component, name):
+    if count_failures(component, name):
         return f"{controller} controller: back-off for {key}", WAIT
     return f"{controller} controller: looks at {key} again", ROUTINE
 
 
-def failures(component: Component, name: str) -> int:
+def count_failures(component: Component, name: str) -> int:
     """Return how often a key in a controller's queue has failed in a row."""
     controller, _, key = name.removeprefix("queue: ").partition(" ")
     runner = cast(ControllerManager, component).runners.get(controller)

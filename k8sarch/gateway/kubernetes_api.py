@@ -341,7 +341,7 @@ class Gateway:
     ) -> AsyncIterator[tuple[int, asyncio.Future[Response]]]:
         """Send a request to the cluster. Yields its number and the future answer. Raises StatusError."""
         if self.task is not None and self.task.done():
-            raise broken()
+            raise stopped_cluster_error()
         self.check_waiting()
         self._last_call = call = self._last_call + 1
         future = self.answers[call] = asyncio.get_running_loop().create_future()
@@ -461,7 +461,7 @@ class Gateway:
         log.error("the cluster stopped", exc_info=task.exception())
         for future in self.answers.values():
             if not future.done():
-                future.set_exception(broken())
+                future.set_exception(stopped_cluster_error())
         for queue in self.streams.values():
             queue.put_nowait(None)
 
@@ -499,7 +499,7 @@ def too_large_status(bytes_max: int) -> bytes:
     return orjson.dumps(RequestEntityTooLarge(f"limit is {bytes_max}").status())
 
 
-def broken() -> InternalError:
+def stopped_cluster_error() -> InternalError:
     """Return the error for clients of a stopped cluster."""
     return InternalError("the simulated cluster stopped because of an error in k8sarch; start it again")
 

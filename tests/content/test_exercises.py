@@ -122,7 +122,7 @@ def test_output_of_the_setup_is_hidden_from_questions(hides):
     [printed] = [each for each in changes if type(each.fact).__name__ == "TerminalPrinted"]
 
     of = f"change/{printed.number}"
-    answer = why.because(sandbox.cluster, sandbox.projection, of, lambda *_: [], hides=hides)
+    answer = why.explain_state(sandbox.cluster, sandbox.projection, of, lambda *_: [], hides=hides)
 
     assert ("first created" in str(answer)) != hides
 

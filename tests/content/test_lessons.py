@@ -24,7 +24,7 @@ from courses.learning.progress import grade
 from k8sarch.cluster import CommandGiven, ObjectStored, ProcessStopped, seconds
 from k8sarch.diagrams.figures import FIGURES
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, LINKS, MEASURES, Evidence, locate
-from k8sarch.sandbox.checks.chains import chains
+from k8sarch.sandbox.checks.chains import find_chains
 from k8sarch.sandbox.checks.general import recorded
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.checks.history import is_inspection
@@ -393,7 +393,7 @@ def test_every_solution_produces_the_whole_chain(lesson):
         assert played(lesson, way)["passed"], way
         sandbox = sandbox_after(lesson, way)
         evidence, find = sandbox.task.evidence, sandbox.cluster.world.journal.find
-        chain = next(filter(None, chains(find, evidence, asked)), None)
+        chain = next(filter(None, find_chains(find, evidence, asked)), None)
         assert chain is not None, f"the record of {way} lacks one of {asked.links}"
         assert list(chain) == [*asked.links, asked.effect]
         effect = chain.pop(asked.effect)
@@ -411,7 +411,7 @@ def test_chain_never_uses_a_missing_change(lesson):
     sandbox = sandbox_after(lesson, lesson.task.answer)
     find, evidence = sandbox.cluster.world.journal.find, sandbox.task.evidence
     asked = lesson.explain.asked
-    chain = next(filter(None, chains(find, evidence, asked)))
+    chain = next(filter(None, find_chains(find, evidence, asked)))
 
     for name in asked.links:
         gone = chain[name].change.number
@@ -419,7 +419,8 @@ def test_chain_never_uses_a_missing_change(lesson):
         rest.begin_again(change for change in evidence.changes if change.number != gone)
         found = next(
             filter(
-                None, chains(lambda number, gone=gone: find(number) if number != gone else None, rest, asked)
+                None,
+                find_chains(lambda number, gone=gone: find(number) if number != gone else None, rest, asked),
             ),
             {},
         )

@@ -101,7 +101,7 @@ class Student:
         if assignment.lesson:
             results = self.do_lesson(catalogue.current().numbered(assignment.lesson)) or [True]
         else:
-            row, results = attempts.saved(attempts.find(self.mind.owner, assignment.exercise)), [True]
+            row, results = attempts.ensure_saved(attempts.find(self.mind.owner, assignment.exercise)), [True]
             row.passed_at = row.solved_at = timezone.now()
             row.save()
         self.points[assignment] = assignment.points * kept * (0.3 + 0.7 * sum(results) / len(results))

@@ -8,7 +8,14 @@ from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.explain.__main__ import main
-from k8sarch.explain.causes import UnknownReference, as_lines, because, caused, format_brief, named_by
+from k8sarch.explain.causes import (
+    UnknownReference,
+    as_lines,
+    because,
+    explain_consequences,
+    format_brief,
+    named_by,
+)
 from k8sarch.explain.story import Player
 
 pytestmark = pytest.mark.slow
@@ -447,7 +454,7 @@ def test_a_slice_is_not_yet_what_every_node_knows():
 def test_the_reverse_tree_counts_everything_once_and_every_leaf_walks_back_to_its_root():
     player = lost_worker()
     number = because(player.cluster, "machines/worker-2")["command"]
-    tree = caused(player.cluster, f"change/{number}")
+    tree = explain_consequences(player.cluster, f"change/{number}")
 
     def nodes(node):
         yield node
@@ -467,7 +474,7 @@ def test_a_change_that_caused_nothing_or_is_none_says_so():
     player = lost_worker()
     last = player.cluster.world.journal.count
 
-    assert caused(player.cluster, f"change/{last}")["message"] == "Nothing so far."
+    assert explain_consequences(player.cluster, f"change/{last}")["message"] == "Nothing so far."
     for of in (
         "change/0",
         "change/x",
@@ -476,7 +483,7 @@ def test_a_change_that_caused_nothing_or_is_none_says_so():
         "change/-1",
         "change/" + "9" * 300,
     ):
-        answer = caused(player.cluster, of)
+        answer = explain_consequences(player.cluster, of)
         assert answer["tree"] is None and answer["missing"] and answer["total"] == 0
 
 
@@ -557,7 +564,7 @@ def test_asking_changes_nothing():
     asked, unasked = played("run 60s", CUT, "run 60s"), played("run 60s", CUT, "run 60s")
     for of in ("nodes/worker-2", "waiting", "leader/etcd", "services/shop/web"):
         because(asked.cluster, of)
-    caused(asked.cluster, "change/1")
+    explain_consequences(asked.cluster, "change/1")
     for player in (asked, unasked):
         player.play("run 60s")
 

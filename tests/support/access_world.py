@@ -105,7 +105,7 @@ def create_world_without_moment() -> World:
 async def create_world() -> World:
     """The same with a moment that Amara kept."""
     world = await sync_to_async(create_world_without_moment)()
-    world.moment = await engine_moments.keep(host, world.sandbox.id, world.amara, None, picture="AAAA")
+    world.moment = await engine_moments.save_moment(host, world.sandbox.id, world.amara, None, picture="AAAA")
     world.token = moments.token_of(world.moment)
     return world
 

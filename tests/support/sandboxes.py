@@ -117,7 +117,7 @@ async def create_moment(*, until: int = 31_000_000) -> Moment:
     sandbox = await host.open(record.id)
     await host.execute(record.id, parse_command(CUT))
     host.worker.run_until(sandbox, until)
-    return await engine_moments.keep(host, record.id, "a", "nodes/worker-2")
+    return await engine_moments.save_moment(host, record.id, "a", "nodes/worker-2")
 
 
 async def wait_for_jobs() -> None:

@@ -35,7 +35,7 @@ def begin(request: HttpRequest, provider_id: str) -> HttpResponse:
             return redirect("courses:mine")
         url = flow.begin(asks_again=bool(connecting_user_id) or sessions.SIGNED_OUT_COOKIE in request.COOKIES)
     except Refused as refusal:
-        return failure(request, flow, refusal)
+        return render_failure(request, flow, refusal)
     # Chromium applies `form-action` to each redirect after a form, and a provider may redirect to hosts that
     # we do not know. A refresh is a new navigation.
     response = render(request, "courses/accounts/oidc_begin.html", {"provider": flow.provider, "url": url})
@@ -50,7 +50,7 @@ def callback(request: HttpRequest, provider_id: str) -> HttpResponse:
     try:
         response = connect_or_sign_in(request, flow)
     except Refused as refusal:
-        response = failure(request, flow, refusal)
+        response = render_failure(request, flow, refusal)
     return flow.save(response)
 
 
@@ -75,7 +75,7 @@ def connect_or_sign_in(request: HttpRequest, flow: Flow) -> HttpResponse:
     return response
 
 
-def failure(request: HttpRequest, flow: Flow, refusal: Refused) -> HttpResponse:
+def render_failure(request: HttpRequest, flow: Flow, refusal: Refused) -> HttpResponse:
     context = {**flow.data, "provider": flow.provider, "why": str(refusal)}
     status = 503 if isinstance(refusal, Unreachable) else 400
     return render(request, "courses/accounts/oidc_failed.html", context, status=status)

@@ -116,7 +116,7 @@ def wall_at(session: ClassSession, second: int) -> WallState:
         return WallState(second, instant, None, (), 0)
     members = {member.pk: member for member in Membership.objects.filter(classroom_id=session.classroom_id)}
     states = unpack(bytes(frame.shown))
-    stuck = needs.stuck(dict(_waiting(states, frame.recorded_at)))
+    stuck = needs.find_stuck(dict(_waiting(states, frame.recorded_at)))
     tiles = tuple(
         _tile(each, members[each.member], frame, is_stuck=each.member in stuck)
         for each in states

@@ -125,7 +125,7 @@ def summaries_of(classroom: Classroom) -> dict[str, dict[str, Any]]:
 def wall_of(classroom: Classroom) -> Wall:
     rows, summaries = rows_of(classroom), summaries_of(classroom)
     now = timezone.now()
-    stuck = needs.stuck(
+    stuck = needs.find_stuck(
         {
             row.membership_id: needs.Waiting((now - row.progressed_at).total_seconds(), row.lesson.minutes)
             for row in rows

@@ -73,7 +73,7 @@ def parse_template(template: str) -> list[Node]:
             steps, body = open_nodes.pop()
             open_nodes[-1][1].append(Node("range", steps, tuple(body)))
         elif action[:1] in ('"', "'"):
-            open_nodes[-1][1].append(Node("text", literal(action)))
+            open_nodes[-1][1].append(Node("text", unquote(action)))
         elif CONSTANT.fullmatch(action):
             open_nodes[-1][1].append(Node("text", action))
         else:
@@ -92,7 +92,7 @@ def check_length(text: str) -> None:
         raise Invalid(f"more than {TEMPLATE_MAX} characters")
 
 
-def literal(text: str) -> str:
+def unquote(text: str) -> str:
     """The value of a text in quotes."""
     return ESCAPE.sub(lambda match: ESCAPES.get(match[1]) or chr(int(match[1][1:], 16)), text[1:-1])
 
@@ -115,18 +115,18 @@ def parse_path(path: str) -> list[Step]:
         elif match["key"]:
             steps.append(Step("key", re.sub(r"\\(.)", r"\1", match["key"])))
         elif match["bracket"] is not None:
-            steps += bracket(match["bracket"].strip())
+            steps += parse_bracket(match["bracket"].strip())
     return steps
 
 
-def bracket(text: str) -> list[Step]:
+def parse_bracket(text: str) -> list[Step]:
     """Parse the contents of brackets. Raises Invalid."""
     if text == "*":
         return [Step("every")]
     if not text.startswith("?(") and len(parts := UNION_PART.findall(text)) > 1:
-        return [Step("union", [bracket(part.strip()) for part in parts])]
+        return [Step("union", [parse_bracket(part.strip()) for part in parts])]
     if text.startswith("'"):  # also within quotes, a dot without a backslash separates two keys
-        return [Step("key", key.replace("\\.", ".")) for key in re.split(r"(?<!\\)\.", literal(text))]
+        return [Step("key", key.replace("\\.", ".")) for key in re.split(r"(?<!\\)\.", unquote(text))]
     if text.startswith("?(") and text.endswith(")") and (test := text[2:-1].strip()):
         if wrong := re.search(r"[&|~]", QUOTED.sub("", test)):
             raise Invalid(f"unrecognized character in action: U+{ord(wrong[0]):04X} '{wrong[0]}'")
@@ -151,7 +151,7 @@ def bracket(text: str) -> list[Step]:
 def parse_operand(text: str) -> Any:
     """The right side of a filter: a text, a number, true or false, or a path."""
     if text[:1] in ('"', "'"):
-        return literal(text)
+        return unquote(text)
     if text in ("true", "false"):
         return text == "true"
     if re.fullmatch(r"-?[0-9]{1,18}", text):

@@ -207,7 +207,7 @@ def issue(
         raise TLSError("unable to sign certificate: x509: invalid name or validity") from None
 
 
-def authority(common_name: str, now: Instant) -> str:
+def make_ca_certificate(common_name: str, now: Instant) -> str:
     """Return the certificate of an authority whose key is derived from its name."""
     name, key = name_of(common_name), derive_key(common_name)
     draft = make_builder(name, key.public_key(), "", now - BACKDATE, now + days(3650), name)
@@ -217,4 +217,4 @@ def authority(common_name: str, now: Instant) -> str:
     return draft.sign(key, None).public_bytes(Encoding.PEM).decode()
 
 
-CERTIFICATE = authority("kubernetes", 0)
+CERTIFICATE = make_ca_certificate("kubernetes", 0)

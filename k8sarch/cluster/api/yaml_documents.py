@@ -62,13 +62,13 @@ def build_documents(events: Iterable[yaml.Event], is_strict: bool = True) -> lis
         if not isinstance(event, yaml.NodeEvent):
             continue
         if isinstance(event, yaml.AliasEvent) or event.anchor:
-            raise wrong("anchors and aliases are not possible here", event)
+            raise yaml_error("anchors and aliases are not possible here", event)
         parent = parents[-1]
         if isinstance(parent, dict) and keys[-1] is None:
             if not isinstance(event, yaml.ScalarEvent):
-                raise wrong("a key must be text", event)
+                raise yaml_error("a key must be text", event)
             if is_strict and event.value in parent:
-                raise wrong(f'key "{event.value}" already set in map', event)
+                raise yaml_error(f'key "{event.value}" already set in map', event)
             keys[-1] = event.value
             continue
         value: Any = {} if isinstance(event, yaml.MappingStartEvent) else []
@@ -83,11 +83,11 @@ def build_documents(events: Iterable[yaml.Event], is_strict: bool = True) -> lis
             parents.append(value)
             keys.append(None)
             if len(parents) > DEPTH_MAX:
-                raise wrong(f"exceeded max depth of {DEPTH_MAX}", event)
+                raise yaml_error(f"exceeded max depth of {DEPTH_MAX}", event)
     return documents
 
 
-def wrong(message: str, event: Any) -> yaml.MarkedYAMLError:
+def yaml_error(message: str, event: Any) -> yaml.MarkedYAMLError:
     return yaml.MarkedYAMLError(problem=message, problem_mark=event.start_mark)
 
 

@@ -68,7 +68,7 @@ def discovery_document(
         case ["api"]:
             return aggregated_document([""], kinds) if is_aggregated else api_versions(server_address)
         case ["apis"]:
-            return aggregated_document(group_names(kinds), kinds) if is_aggregated else groups(kinds)
+            return aggregated_document(group_names(kinds), kinds) if is_aggregated else group_list(kinds)
         case ["api", "v1"]:
             return resource_list("v1", kinds)
         case ["apis", group]:
@@ -92,7 +92,7 @@ def group_names(kinds: Kinds) -> list[str]:
     return sorted({kind.group(): True for kind in kinds if kind.group()})
 
 
-def groups(kinds: Kinds) -> Document:
+def group_list(kinds: Kinds) -> Document:
     """/apis."""
     return {
         "kind": "APIGroupList",

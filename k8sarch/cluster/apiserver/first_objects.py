@@ -113,10 +113,10 @@ def first_objects(namespaces: tuple[str, ...], control_planes: int = 1) -> tuple
     """The entries in etcd. `namespaces`: those that exist from the start, besides the system's."""
     documents = [API_SERVICE, api_slice(control_planes), api_endpoints(control_planes)]
     documents += [document for namespace in namespaces for document in namespace_objects(namespace)]
-    return (*POLICY, *SYSTEM_OBJECTS, *map(stored, documents))
+    return (*POLICY, *SYSTEM_OBJECTS, *map(make_entry, documents))
 
 
-def stored(document: Document) -> KeyValue:
+def make_entry(document: Document) -> KeyValue:
     """The entry in etcd for an object."""
     kind, metadata = BY_KIND[document["kind"]], document["metadata"]
     key = etcd_key(kind, metadata.get("namespace"), metadata["name"])
@@ -129,15 +129,15 @@ def stored(document: Document) -> KeyValue:
     return KeyValue(key, value, FIRST_REVISION, FIRST_REVISION, 1)
 
 
-def shared(document: Document) -> KeyValue:
+def make_shared_entry(document: Document) -> KeyValue:
     """The entry in etcd for an object that is the same in all clusters."""
-    entry = stored(document)
+    entry = make_entry(document)
     return replace(entry, value=share(entry.key, entry.value, decode(entry)))
 
 
-POLICY = tuple(map(shared, policy_objects()))
+POLICY = tuple(map(make_shared_entry, policy_objects()))
 SYSTEM_OBJECTS = tuple(
-    shared(document)
+    make_shared_entry(document)
     for document in (
         *(priority_class(name, value) for name, value in SYSTEM_CLASSES.items()),
         *default_objects(),

@@ -80,7 +80,7 @@ def openapi_document(path: str, custom: CustomKinds = ()) -> bytes:
             info = {"title": "Kubernetes", "version": RELEASE}
             return orjson.dumps({"swagger": "2.0", "info": info, "paths": {}})
         case ["openapi", "v3"]:
-            return orjson.dumps(index(custom))
+            return orjson.dumps(index_document(custom))
         case ["openapi", "v3", "api", "v1"]:
             return built_in("v1")
         case ["openapi", "v3", "apis", group, version]:
@@ -97,12 +97,12 @@ def built_in(group_version: str) -> bytes:
     return orjson.dumps(group_version_document(group_version, SERVED))
 
 
-def folder(group_version: str) -> str:
+def group_version_path(group_version: str) -> str:
     """The path of a group and version: "api/v1", "apis/apps/v1"."""
     return f"apis/{group_version}" if "/" in group_version else f"api/{group_version}"
 
 
-def index(custom: CustomKinds) -> Document:
+def index_document(custom: CustomKinds) -> Document:
     """/openapi/v3. Clients cache each document until its hash changes, with the release or a definition."""
     versions = dict.fromkeys((kind.api_version for kind in SERVED), RELEASE)
     for kind in custom:
@@ -112,7 +112,9 @@ def index(custom: CustomKinds) -> Document:
         versions[kind.api_version] = str(crc32(content))
     return {
         "paths": {
-            folder(version): {"serverRelativeURL": f"/openapi/v3/{folder(version)}?hash={digest}"}
+            group_version_path(version): {
+                "serverRelativeURL": f"/openapi/v3/{group_version_path(version)}?hash={digest}"
+            }
             for version, digest in versions.items()
         }
     }
@@ -136,7 +138,7 @@ def group_version_document(group_version: str, kinds: Kinds) -> Document:
 
 def paths_of(kind: type[Resource]) -> Document:
     """The paths of a kind with their operations."""
-    root = f"/{folder(kind.api_version)}"
+    root = f"/{group_version_path(kind.api_version)}"
     collection = f"{root}/namespaces/{{namespace}}" if kind.namespaced else root
     collection, root = f"{collection}/{path_name(kind)}", f"{root}/{path_name(kind)}"
     scope_params = ("namespace",) if kind.namespaced else ()

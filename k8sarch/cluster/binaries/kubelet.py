@@ -306,7 +306,7 @@ def eviction_thresholds(start: Startup, fields: dict[str, Any]) -> list[int]:
     if fields.get("mergeDefaultEvictionSettings"):
         configured = EVICTION_HARD | configured
     try:
-        bytes_by_signal = {signal: threshold(signal, text) for signal, text in configured.items()}
+        bytes_by_signal = {signal: parse_threshold(signal, text) for signal, text in configured.items()}
     except ValueError as error:
         raise StartError(f"{ERROR_PREFIX}{error}") from None
     for signal in OTHER_SIGNALS:
@@ -315,7 +315,7 @@ def eviction_thresholds(start: Startup, fields: dict[str, Any]) -> list[int]:
     return [bytes_by_signal.get(signal, 0) for signal in EVICTION_HARD]
 
 
-def threshold(signal: str, text: str) -> int:
+def parse_threshold(signal: str, text: str) -> int:
     """Return the bytes of a quantity or a percentage. Raises ValueError."""
     if signal not in (*EVICTION_HARD, *OTHER_SIGNALS):
         raise ValueError(f"unsupported eviction signal {signal}")

@@ -86,24 +86,26 @@ def parse_kubeconfig(text: str) -> Kubeconfig:
 @unmetered()
 def parse_text(text: str) -> Kubeconfig:
     try:
-        document = checked(next(iter(parse_yaml_documents(text)), None), dict, "")
+        document = require_type(next(iter(parse_yaml_documents(text)), None), dict, "")
     except NotYaml as error:
         raise TLSError(f"yaml: {error}") from None
-    config = Kubeconfig(current=checked(document.get("current-context"), str, ".current-context"))
+    config = Kubeconfig(current=require_type(document.get("current-context"), str, ".current-context"))
     for section in SECTIONS:
         entries, field_path = {}, f".{section}s"
-        for entry in checked(document.get(f"{section}s"), list, field_path):
-            entry = checked(entry, dict, field_path)
-            entries[checked(entry.get("name"), str, f"{field_path}.name")] = {
-                str(name): checked(value, bool if name == INSECURE else str, f"{field_path}.{section}.{name}")
-                for name, value in checked(entry.get(section), dict, f"{field_path}.{section}").items()
+        for entry in require_type(document.get(f"{section}s"), list, field_path):
+            entry = require_type(entry, dict, field_path)
+            entries[require_type(entry.get("name"), str, f"{field_path}.name")] = {
+                str(name): require_type(
+                    value, bool if name == INSECURE else str, f"{field_path}.{section}.{name}"
+                )
+                for name, value in require_type(entry.get(section), dict, f"{field_path}.{section}").items()
                 if name not in ("extensions", "exec", "auth-provider", "as-groups", "disable-compression")
             }
         config = config.with_entries(section, entries)
     return config
 
 
-def checked(value: Any, expected: type, place: str) -> Any:
+def require_type(value: Any, expected: type, place: str) -> Any:
     """Return a value, or the empty one for null. Raises TLSError if it has another type."""
     if value is None or isinstance(value, expected):
         return value or expected()

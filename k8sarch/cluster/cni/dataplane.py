@@ -22,7 +22,7 @@ from .address_plan import machine_of, node_address
 from .facts import RouteChanged
 from .packets import Endpoint, HealthAnswer, HealthCheck, Question
 from .policies import Policies
-from .routes import CONNECT_TIMEOUT, ask, refuse
+from .routes import CONNECT_TIMEOUT, refuse, send_request
 from .services import KnownService
 
 ROUTES_PERIOD = seconds(10)  # kindnetd checks the routes this often
@@ -175,9 +175,9 @@ class Dataplane(Component):
         if chosen is not None:
             refusal = None if self.policies is None else self.cause_of_refusal(self.policies, chosen)
             if refusal is None:
-                ask(component, chosen)
+                send_request(component, chosen)
             else:
-                component.after(CONNECT_TIMEOUT, drop, (component, chosen), refusal)
+                component.after(CONNECT_TIMEOUT, report_policy_drop, (component, chosen), refusal)
             return
         rule = self.rules.get(question.service)
         service = question.service
@@ -231,7 +231,7 @@ def report_no_local_endpoint(entry: tuple[Component, Question]) -> None:
     refuse(component, question, why, component.world.because, "no_rule")
 
 
-def drop(entry: tuple[Component, Question]) -> None:
+def report_policy_drop(entry: tuple[Component, Question]) -> None:
     """Report a connection whose packets a NetworkPolicy drops."""
     component, question = entry
     refuse(

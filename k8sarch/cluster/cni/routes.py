@@ -61,7 +61,7 @@ def cause_of_missing_route(component: Component, ip: str, *, is_from_pod: bool) 
     return tuple(missing[pair] for pair in needed if pair in missing)
 
 
-def ask(component: Component, question: Question) -> None:
+def send_request(component: Component, question: Question) -> None:
     """Send a request to its endpoint. If that machine does not respond, the sender gets an error after one
     second.
 

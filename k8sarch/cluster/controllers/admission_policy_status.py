@@ -18,7 +18,7 @@ from ..api.resources import BY_PLURAL
 from ..api.resources.admissionpolicy import VARIABLES
 from ..api.schema import Shape, shapes
 from ..kernel.cost import TooExpensive, budget, charge
-from .controller import DEFINITIONS, Cache, Controller, Watch, itself
+from .controller import DEFINITIONS, Cache, Controller, Watch, own_key
 from .plan import Patch, Step, Why
 
 POLICIES = "validatingadmissionpolicies"
@@ -80,7 +80,7 @@ class AdmissionPolicyStatusController(Controller):
     """The keys are ValidatingAdmissionPolicies."""
 
     name = "validatingadmissionpolicy-status"
-    watches = (Watch(POLICIES, itself),)
+    watches = (Watch(POLICIES, own_key),)
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         policy = cache.find(POLICIES, key)

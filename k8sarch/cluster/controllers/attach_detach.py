@@ -20,7 +20,7 @@ from ..api.times import instant_of
 from ..api.volumes import can_attach_twice, is_attachable, unique_name
 from ..client.informer import Event
 from ..kernel.clock import Instant, minutes
-from .controller import Cache, Controller, Watch, claims_of, itself
+from .controller import Cache, Controller, Watch, claims_of, own_key
 from .network_disks import ATTACHMENTS, disk_of, volume_of_attachment
 from .plan import Create, Delete, Patch, Requeue, StartTimer, Step, StopTimer, Why, WriteEvent
 from .pod_garbage_collector import OUT_OF_SERVICE
@@ -89,7 +89,7 @@ class AttachDetachController(Controller):
     name = "persistentvolume-attach-detach"
     source = "attachdetach-controller"
     watches = (
-        Watch(VOLUMES, itself),
+        Watch(VOLUMES, own_key),
         Watch(CLAIMS, volume_of_claim),
         Watch(ATTACHMENTS, volume_of_attachment),
         Watch("pods", volumes_of_pod),

@@ -16,7 +16,7 @@ from ..api.resources.certificatesigningrequest import (
 from ..api.x509 import parse_request
 from ..kernel.clock import Duration, ms, seconds
 from .certificate_signer import REQUESTS, refusal
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, own_key
 from .plan import Create, Requeue, Step, Update, Why
 
 BACK_OFF_FIRST, BACK_OFF_MAX = ms(200), seconds(1000)
@@ -37,7 +37,7 @@ class CertificateApprover(Controller):
 
     name = "certificatesigningrequest-approving"
     workers = 1  # so that the answer to a review belongs to `self.asking`
-    watches = (Watch(REQUESTS, itself),)
+    watches = (Watch(REQUESTS, own_key),)
 
     def __init__(self) -> None:
         self.reviews: dict[str, Reviews] = {}

@@ -11,7 +11,7 @@ from ..api.times import instant_of
 from ..api.x509 import expiry_of
 from ..kernel.clock import Instant, days, minutes
 from .certificate_signer import REQUESTS
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, own_key
 from .plan import Delete, Requeue, Step, Why
 
 PERIOD = FINISHED_LIFE = minutes(60)
@@ -22,7 +22,7 @@ class CertificateCleaner(Controller):
     """The keys are CertificateSigningRequests."""
 
     name = "certificatesigningrequest-cleaner"
-    watches = (Watch(REQUESTS, itself),)
+    watches = (Watch(REQUESTS, own_key),)
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         document = cache.find(REQUESTS, key)

@@ -17,7 +17,7 @@ from ..api.resources.certificatesigningrequest import (
 from ..api.x509 import CertificateRequest, parse_request, sign_request
 from ..apiserver.authentication import NODE_PREFIX, NODES
 from ..kernel.clock import days, seconds
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, own_key
 from .plan import Step, Update, Why
 
 REQUESTS = CertificateSigningRequest.plural
@@ -29,7 +29,7 @@ class CertificateSigner(Controller):
     """The keys are CertificateSigningRequests."""
 
     name = "certificatesigningrequest-signing"
-    watches = (Watch(REQUESTS, itself),)
+    watches = (Watch(REQUESTS, own_key),)
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         view = CertificateSigningRequest(cache.find(REQUESTS, key) or {})

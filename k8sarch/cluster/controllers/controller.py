@@ -182,7 +182,7 @@ class Watch(NamedTuple):
     delay: Duration = 0
 
 
-def itself(event: Event, cache: Cache) -> Iterable[str]:
+def own_key(event: Event, cache: Cache) -> Iterable[str]:
     """Return the key of the changed object."""
     return (event.key,)
 
@@ -240,7 +240,7 @@ __all__ = [
     "claims_of",
     "controller_of",
     "controller_uid",
-    "itself",
+    "own_key",
     "namespace_of",
     "node_of",
     "orphan_namespace",

@@ -17,7 +17,7 @@ from ..api.times import EPOCH, MICROSECOND, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Instant, ms
 from ..kernel.cost import charge
-from .controller import Cache, Controller, Watch, controller_of, itself
+from .controller import Cache, Controller, Watch, controller_of, own_key
 from .facts import counted_in_words
 from .ownership import controlled
 from .plan import Create, Delete, InParallel, Patch, Requeue, Step, Why, WriteEvent
@@ -63,7 +63,7 @@ class CronJobController(Controller):
 
     name = "cronjob"
     source = "cronjob-controller"
-    watches = Watch("cronjobs", itself), Watch("jobs", cron_job_of)
+    watches = Watch("cronjobs", own_key), Watch("jobs", cron_job_of)
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         document = cache.find("cronjobs", key)

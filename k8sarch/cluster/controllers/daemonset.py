@@ -19,7 +19,7 @@ from ..api.taints import is_tolerated, taint_of
 from ..client.informer import Event
 from ..kernel.clock import Instant, seconds
 from ..kernel.cost import charge
-from .controller import Cache, Controller, Watch, controller_uid, itself
+from .controller import Cache, Controller, Watch, controller_uid, own_key
 from .facts import counted_in_words
 from .ownership import (
     OwnerOf,
@@ -187,7 +187,7 @@ class DaemonSetController(Controller):
     source = "daemonset-controller"
     workers = 2
     watches = (
-        Watch("daemonsets", itself),
+        Watch("daemonsets", own_key),
         Watch("pods", OwnerOf("daemonsets")),
         Watch("nodes", affected_by_node),
         Watch("controllerrevisions", OwnerOf("daemonsets")),

@@ -22,7 +22,7 @@ from ..api.times import instant_of, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Instant, seconds
 from .annotations import annotated_number
-from .controller import Cache, Controller, Watch, controller_of, itself, transition_time
+from .controller import Cache, Controller, Watch, controller_of, own_key, transition_time
 from .facts import counted_in_words
 from .ownership import OwnerOf, claims, controlled, is_selected
 from .plan import AGAIN, Create, Delete, Patch, Requeue, Step, Update, Why, WriteEvent
@@ -124,7 +124,7 @@ class DeploymentController(Controller):
     name = "deployment"
     source = "deployment-controller"
     watches = (
-        Watch("deployments", itself),
+        Watch("deployments", own_key),
         Watch("replicasets", OwnerOf("deployments")),
         Watch("pods", keys_for_pod_event),
     )

@@ -15,7 +15,7 @@ from ..api.selectors import document_selects, from_label_selector, selects
 from ..api.times import instant_of
 from ..client.informer import Event
 from ..kernel.clock import minutes
-from .controller import Cache, Controller, Watch, controller_of, controller_uid, itself, transition_time
+from .controller import Cache, Controller, Watch, controller_of, controller_uid, own_key, transition_time
 from .facts import counted_in_words
 from .plan import Patch, Requeue, Step, Why, WriteEvent
 from .scales import NoObject, NoScale, NotScalable, Scale, find_scale
@@ -46,7 +46,7 @@ class DisruptionController(Controller):
     name = "disruption"
     source = "controllermanager"
     workers = 1
-    watches = (Watch(BUDGETS, itself), Watch("pods", budgets_of_pod))
+    watches = (Watch(BUDGETS, own_key), Watch("pods", budgets_of_pod))
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         document = cache.find(BUDGETS, key)

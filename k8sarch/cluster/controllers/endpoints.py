@@ -13,7 +13,7 @@ from ..api.resources import Endpoints, Pod, Service
 from ..api.resources.endpoints import MANAGED_BY
 from ..client.informer import Event
 from ..kernel.cost import charge
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, own_key
 from .plan import Create, Delete, Step, Update, WriteEvent
 from .service_pods import (
     TRIGGER_TIME,
@@ -37,7 +37,7 @@ class EndpointsController(Controller):
 
     name = "endpoints"
     source = "endpoint-controller"
-    watches = (Watch("services", itself), Watch("pods", services_of_pod))
+    watches = (Watch("services", own_key), Watch("pods", services_of_pod))
 
     def __init__(self) -> None:
         self.trigger_times = TriggerTimes()

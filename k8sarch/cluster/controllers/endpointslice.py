@@ -10,7 +10,7 @@ from ..api.document import Document, get
 from ..api.resources import Pod, Service
 from ..client.informer import Event
 from ..kernel.clock import seconds
-from .controller import Cache, Controller, Watch, itself, service_of
+from .controller import Cache, Controller, Watch, own_key, service_of
 from .plan import Create, Requeue, Step, Why
 from .service_pods import (
     TRIGGER_TIME,
@@ -70,7 +70,7 @@ class EndpointSliceController(Controller):
     name = "endpointslice"
     source = "endpoint-slice-controller"
     watches = (
-        Watch("services", itself),
+        Watch("services", own_key),
         Watch("pods", services_of_pod),
         Watch("endpointslices", services_of_slice),
     )

@@ -17,7 +17,7 @@ from ..api.times import timestamp
 from ..kernel.clock import Instant, seconds
 from ..kernel.cost import charge
 from ..kernel.journal import merge
-from .controller import Cache, Controller, Watch, itself, transition_time
+from .controller import Cache, Controller, Watch, own_key, transition_time
 from .plan import AGAIN, Patch, Read, Requeue, Step, Update, Why, WriteEvent
 from .replica_calculator import Proposal, Unknown, failure_messages, proposal_for
 from .scales import NoScale, Scale, find_scale
@@ -73,7 +73,7 @@ class HorizontalPodAutoscalerController(Controller):
 
     name = "horizontal-pod-autoscaler"
     source = "horizontal-pod-autoscaler"
-    watches = (Watch("horizontalpodautoscalers", itself),)
+    watches = (Watch("horizontalpodautoscalers", own_key),)
 
     def __init__(self) -> None:
         self.known: dict[str, Memory] = {}

@@ -12,7 +12,7 @@ from ..api.document import get
 from ..api.ingress_controllers import controller_in
 from ..api.resources import Pod
 from ..client.informer import Event
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, own_key
 from .plan import Patch, Step, Why
 
 
@@ -28,7 +28,7 @@ class IngressStatusController(Controller):
     name = "ingress-status"
     source = "nginx-ingress-controller"
     watches = (
-        Watch("ingresses", itself),
+        Watch("ingresses", own_key),
         Watch("ingressclasses", all_ingresses),
         Watch("pods", all_ingresses),
     )

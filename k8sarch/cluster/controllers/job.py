@@ -17,7 +17,7 @@ from ..api.times import instant_of, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Duration, Instant, minutes, seconds
 from .annotations import annotated_number
-from .controller import Cache, Controller, Watch, controller_of, itself
+from .controller import Cache, Controller, Watch, controller_of, own_key
 from .facts import counted_in_words
 from .job_indexes import Indexes
 from .job_policies import failure_action, met_success_rule
@@ -363,7 +363,7 @@ class JobController(Controller):
     name = "job"
     source = "job-controller"
     watches = (
-        Watch("jobs", itself),
+        Watch("jobs", own_key),
         Watch("pods", OwnerOf("jobs"), BATCH_PERIOD),
         Watch("pods", after_orphaning),
     )

@@ -23,7 +23,7 @@ from ..api.volumes import NETWORK_DISK, storage_of
 from ..client.informer import Event
 from ..kernel.clock import Instant, seconds
 from ..kernel.rng import Rng
-from .controller import Cache, Controller, Watch, claims_of, itself
+from .controller import Cache, Controller, Watch, claims_of, own_key
 from .plan import Patch, StartTimer, Step, Why, WriteEvent
 from .provisioner import Provisioner, reached_from
 from .volume_binder import CLAIMS, VOLUMES
@@ -86,7 +86,7 @@ class NetworkDiskAttacher(Controller):
     """Attaches and detaches disks as VolumeAttachments request. The keys are VolumeAttachments."""
 
     name = "network-disk-attacher"
-    watches = (Watch(ATTACHMENTS, itself),)
+    watches = (Watch(ATTACHMENTS, own_key),)
 
     def __init__(self) -> None:
         # key → whether the disk is being attached (or else detached), and since when
@@ -133,7 +133,7 @@ class NetworkDiskResizer(Controller):
 
     name = "network-disk-resizer"
     source = f"external-resizer {NETWORK_DISK}"
-    watches = (Watch(CLAIMS, itself), Watch("pods", claims_of_started_pod))
+    watches = (Watch(CLAIMS, own_key), Watch("pods", claims_of_started_pod))
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         document = cache.find(CLAIMS, key) or {}

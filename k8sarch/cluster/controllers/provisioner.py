@@ -12,7 +12,7 @@ from typing import Any
 from ..api.document import Document
 from ..api.resources import PersistentVolume, PersistentVolumeClaim
 from ..api.volumes import PROVISIONED_BY, PROVISIONER, SELECTED_NODE, reference_to
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, own_key
 from .plan import Create, Delete, Step, Why, WriteEvent
 from .volume_binder import CLAIMS, CLASSES, VOLUMES
 
@@ -21,7 +21,7 @@ class Provisioner(Controller):
     """The keys are claims (`shop/data`) and volumes (`pvc-…`). `driver`: the name in StorageClasses."""
 
     driver: str
-    watches: tuple[Watch, ...] = (Watch(CLAIMS, itself), Watch(VOLUMES, itself))
+    watches: tuple[Watch, ...] = (Watch(CLAIMS, own_key), Watch(VOLUMES, own_key))
 
     def problem(self, claim: PersistentVolumeClaim, node: str) -> str:
         """Return why the claim cannot get a volume, or an empty text. `node`: the node that the scheduler

@@ -20,7 +20,7 @@ from ..api.times import instant_of, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Duration, Instant, seconds
 from .annotations import annotated_number
-from .controller import Cache, Controller, Watch, controller_uid, itself
+from .controller import Cache, Controller, Watch, controller_uid, own_key
 from .facts import counted_in_words
 from .ownership import (
     OwnerOf,
@@ -149,7 +149,7 @@ class ReplicaSetController(Controller):
     name = "replicaset"
     source = "replicaset-controller"
     resource = "replicasets"
-    watches = Watch("replicasets", itself), Watch("pods", OwnerOf("replicasets"))
+    watches = Watch("replicasets", own_key), Watch("pods", OwnerOf("replicasets"))
 
     def __init__(self) -> None:
         self.refusals: dict[str, str] = {}  # key → why the API server refused its last pod
@@ -257,4 +257,4 @@ class ReplicationControllerController(ReplicaSetController):
     name = "replicationcontroller"
     source = "replication-controller"
     resource = "replicationcontrollers"
-    watches = Watch(resource, itself), Watch("pods", OwnerOf(resource))
+    watches = Watch(resource, own_key), Watch("pods", OwnerOf(resource))

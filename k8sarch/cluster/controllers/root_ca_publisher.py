@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from ..api.document import get
 from ..api.resources.serviceaccount import DESCRIPTION, ROOT_CERTIFICATE, root_certificate
 from ..client.informer import Event
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, own_key
 from .plan import Create, Step, Update, Why
 from .service_account import is_active
 
@@ -24,7 +24,7 @@ class RootCAPublisher(Controller):
 
     name = "root-ca-certificate-publisher"
     workers = 1
-    watches = (Watch("namespaces", itself), Watch("configmaps", namespace_of_certificate))
+    watches = (Watch("namespaces", own_key), Watch("configmaps", namespace_of_certificate))
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         if not is_active(key, cache):

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from ..api.resources.serviceaccount import DEFAULT_ACCOUNT, service_account
 from ..apiserver.bootstrap_policy import CONTROLLER_ACCOUNTS, SYSTEM
 from ..client.informer import Event
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, own_key
 from .plan import Create, Step, Why
 
 
@@ -29,7 +29,7 @@ class ServiceAccountController(Controller):
     name = "serviceaccount"
     source = "service-account-controller"
     workers = 1
-    watches = (Watch("namespaces", itself), Watch("serviceaccounts", namespace_of_deleted))
+    watches = (Watch("namespaces", own_key), Watch("serviceaccounts", namespace_of_deleted))
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         if not is_active(key, cache):

@@ -20,7 +20,7 @@ from ..api.resources.statefulset import DELETE, ON_DELETE, PARALLEL, ROLLING
 from ..kernel.clock import Instant, seconds
 from ..kernel.cost import charge
 from .annotations import whole_number
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, own_key
 from .facts import counted_in_words
 from .ownership import OwnerOf, claims, controlled, is_selected, new_pod, owner_of_step
 from .plan import AGAIN, Create, Delete, InParallel, Patch, Requeue, Step, Update, Why, WriteEvent
@@ -150,7 +150,7 @@ class StatefulSetController(Controller):
     name = "statefulset"
     source = "statefulset-controller"
     watches = (
-        Watch("statefulsets", itself),
+        Watch("statefulsets", own_key),
         Watch("pods", OwnerOf("statefulsets")),
         Watch("controllerrevisions", OwnerOf("statefulsets")),
         Watch("persistentvolumeclaims", OwnerOf("statefulsets")),

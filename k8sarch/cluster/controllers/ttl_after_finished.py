@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from ..api.resources import Job
 from ..api.times import instant_of
 from ..kernel.clock import seconds
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, own_key
 from .plan import Delete, Requeue, Step, Why
 
 
@@ -17,7 +17,7 @@ class TTLAfterFinishedController(Controller):
 
     name = "ttl-after-finished"
     source = "ttl-after-finished-controller"
-    watches = (Watch("jobs", itself),)
+    watches = (Watch("jobs", own_key),)
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         document = cache.find("jobs", key)

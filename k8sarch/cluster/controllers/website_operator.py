@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from ..api.document import Document, get
 from ..client.informer import Event
 from .add_ons import AllOnStart, is_running
-from .controller import Cache, Controller, Watch, controller_of, controller_uid, itself
+from .controller import Cache, Controller, Watch, controller_of, controller_uid, own_key
 from .plan import Create, Patch, Step, Why, WriteEvent
 
 IMAGE = "ghcr.io/example/website-operator"
@@ -49,7 +49,7 @@ class WebsiteOperator(Controller):
     watches = (Watch("deployments", its_website), Watch("pods", AllOnStart(IMAGE, WEBSITES)))
 
     def watch_of(self, resource: str) -> Watch | None:
-        return Watch(resource, itself) if resource == WEBSITES else None
+        return Watch(resource, own_key) if resource == WEBSITES else None
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         website = cache.find(WEBSITES, key)

@@ -219,7 +219,7 @@ def endpoints(etcd: Connection) -> list[str]:
     return sorted(filter(None, map(client_url, members)))
 
 
-def took(exchange: Exchange) -> str:
+def format_duration(exchange: Exchange) -> str:
     return f"{exchange.took / 1e3:g}ms" if exchange.took < 1e6 else f"{exchange.took / 1e6:g}s"
 
 
@@ -231,7 +231,7 @@ def health(etcd: Connection, _: list[str]) -> None:
     rows = []
     for exchange in reads:
         error = "Active Alarm(s): NOSPACE " if exchange.endpoint in alarmed else exchange.error
-        rows.append((exchange.endpoint, not error, took(exchange), error))
+        rows.append((exchange.endpoint, not error, format_duration(exchange), error))
     if etcd.line.get("write-out") not in ("", "simple"):
         documents = [dict(zip(("endpoint", "health", "took", "error"), row, strict=True)) for row in rows]
         etcd.print(etcd.line.formatted("ENDPOINT,HEALTH,TOOK,ERROR", rows, documents))
@@ -312,7 +312,7 @@ def status(etcd: Connection, _: list[str]) -> int:
 # Maintenance
 
 
-def alarm(etcd: Connection, words: list[str]) -> None:
+def run_alarm(etcd: Connection, words: list[str]) -> None:
     if words not in (["list"], ["disarm"]):
         raise ToolError(f'unknown command for "etcdctl alarm"\n{USAGE}')
     if members := etcd.ask(lambda number: Alarm(number, words[0])).members:
@@ -329,10 +329,14 @@ def defragment(etcd: Connection, _: list[str]) -> int:
     exchanges = [etcd.ask_all([endpoint], Defragment)[0] for endpoint in endpoints(etcd)]
     for exchange in exchanges:
         if exchange.error:
-            failure = f"Failed to defragment etcd member[{exchange.endpoint}]. took {took(exchange)}."
+            failure = (
+                f"Failed to defragment etcd member[{exchange.endpoint}]. took {format_duration(exchange)}."
+            )
             etcd.print(f"{failure} ({exchange.error})", 2)
         else:
-            etcd.print(f"Finished defragmenting etcd member[{exchange.endpoint}]. took {took(exchange)}")
+            etcd.print(
+                f"Finished defragmenting etcd member[{exchange.endpoint}]. took {format_duration(exchange)}"
+            )
     return int(any(exchange.error for exchange in exchanges))
 
 
@@ -353,7 +357,7 @@ def save(etcd: Connection, words: list[str]) -> None:
 
 # Each command with its own flags.
 COMMANDS: dict[str, tuple[Callable[[Connection, list[str]], Outcome], str]] = {
-    "alarm": (alarm, ""),
+    "alarm": (run_alarm, ""),
     "compact": (compact, "--physical"),
     "compaction": (compact, "--physical"),
     "defrag": (defragment, "--cluster"),

@@ -11,7 +11,7 @@ from ipaddress import ip_network
 from typing import NamedTuple
 
 from ..api.document import Document
-from ..api.x509 import authority, derive_key, issue, key_text, public_key_text
+from ..api.x509 import derive_key, issue, key_text, make_ca_certificate, public_key_text
 from ..apiserver.authentication import ADMINS
 from ..client.kubeconfig import Kubeconfig, encode
 from ..cni.address_plan import node_address
@@ -65,7 +65,9 @@ KUBECONFIGS = {
 
 def authority_files(name: str, now: Instant) -> dict[str, str]:
     """`name`: one of AUTHORITIES."""
-    return pair_files(name, authority(AUTHORITIES[name], now), key_text(derive_key(AUTHORITIES[name])))
+    return pair_files(
+        name, make_ca_certificate(AUTHORITIES[name], now), key_text(derive_key(AUTHORITIES[name]))
+    )
 
 
 def pair_files(name: str, certificate: str, key: str) -> dict[str, str]:

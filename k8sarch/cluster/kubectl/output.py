@@ -34,7 +34,7 @@ class Fragment(str):
     __slots__ = ()
 
 
-def joined(texts: list[str]) -> str:
+def join_output(texts: list[str]) -> str:
     """Return what a command has printed as one text."""
     return "".join(text if isinstance(text, Fragment) else f"{text}\n" for text in texts)
 

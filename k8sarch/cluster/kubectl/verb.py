@@ -29,7 +29,7 @@ from ..kernel.journal import Causes, merge
 from .command_client import CommandClient, DisconnectedClient
 from .kubeconfig import ConfigFiles, identity
 from .local_port import LocalRequest
-from .output import OUTPUT_FLAGS, Notice, OutputFormat, joined
+from .output import OUTPUT_FLAGS, Notice, OutputFormat, join_output
 from .parser import Arguments, UsageError, kind_of, parse_go_duration, parse_targets
 from .printers import OUTPUT_MAX, full_name
 from .protocols import ScriptRun, Terminal
@@ -259,7 +259,7 @@ class Verb:
         if reply.ok:
             for document in reply.body["items"]:
                 self.has_found = True
-                self.visit(reference(kind, document))
+                self.visit(make_reference(kind, document))
         else:
             self.print_refused_list(reply, kind)
         if not (self.lists or self.has_found or self.has_failed):
@@ -366,7 +366,7 @@ class Verb:
                 self.show(kind, patched(kind.kind, document, patch, patch_type), operation)
             return
         options = {**self.write_options, "patchType": patch_type}
-        target = reference(kind, document)
+        target = make_reference(kind, document)
         self.request("patch", target, then or self.written, (target, operation), patch, options, subresource)
 
     def written(self, reply: Reply, asked: tuple[Reference, str]) -> None:
@@ -486,7 +486,7 @@ class Verb:
         if self.warnings and self.arguments.has("warnings-as-errors") and not self.has_failed:
             count = len(self.warnings)
             self.print_error(f"error: {count} warning{'s' * (count > 1)} received")
-        text = joined([*self.printed, *self.error_lines()]).removesuffix("\n")
+        text = join_output([*self.printed, *self.error_lines()]).removesuffix("\n")
         self.terminal.ended(self, text, self.exit_code if self.has_failed else 0)
 
     def hang_up(self) -> None:
@@ -501,7 +501,7 @@ class Verb:
         self.end()
 
 
-def reference(kind: type[Resource], document: Document) -> Reference:
+def make_reference(kind: type[Resource], document: Document) -> Reference:
     """Return the reference to a stored object."""
     return Reference(kind, document["metadata"]["name"], document["metadata"].get("namespace"))
 

@@ -40,7 +40,7 @@ def pod_requests(pod: Document) -> dict[str, int]:
     return {PODS: 1000, **{name: requests.get(name, ZERO).size for name in names}}
 
 
-def refusal(
+def check_admission(
     pod: Document, node: Document, used: dict[str, int], others: Iterable[Document], settings: KubeletSettings
 ) -> Refusal | None:
     """Return why a pod cannot run on a node, or None. `used` and `others`: the requests of the pods that run

@@ -108,18 +108,18 @@ def conditions_of(worker: PodWorker, phase: str, at: str) -> list[Document]:
     pod_ready = ("False", "ReadinessGatesNotReady", gates_message) if gates_message else ready
     has_network = ("True" if worker.sandbox == READY else "False", "", "")
     verdicts = zip(OWN_CONDITIONS, (has_network, initialized, pod_ready, ready), strict=True)
-    own = [condition(worker, type_, *verdict, at) for type_, verdict in verdicts]
+    own = [update_condition(worker, type_, *verdict, at) for type_, verdict in verdicts]
     present = (worker.pod.get("status") or {}).get("conditions") or ()
     foreign = [
         entry for entry in present if entry["type"] not in (*OWN_CONDITIONS, SCHEDULED, RESIZE_PENDING)
     ]
-    own.append(condition(worker, SCHEDULED, "True", "", "", at))
+    own.append(update_condition(worker, SCHEDULED, "True", "", "", at))
     if worker.resize:
-        own.append(condition(worker, RESIZE_PENDING, "True", *worker.resize, at))
+        own.append(update_condition(worker, RESIZE_PENDING, "True", *worker.resize, at))
     if worker.killed and worker.is_disrupted:
         foreign = [entry for entry in foreign if entry["type"] != "DisruptionTarget"]
         own.append(
-            condition(worker, "DisruptionTarget", "True", "TerminationByKubelet", worker.killed[1], at)
+            update_condition(worker, "DisruptionTarget", "True", "TerminationByKubelet", worker.killed[1], at)
         )
     return own + foreign
 
@@ -137,7 +137,9 @@ def unmet_gates_message(worker: PodWorker) -> str:
     return ", ".join(messages)
 
 
-def condition(worker: PodWorker, type_: str, status: str, reason: str, message: str, at: str) -> Document:
+def update_condition(
+    worker: PodWorker, type_: str, status: str, reason: str, message: str, at: str
+) -> Document:
     """Return a condition. Its transition time changes only with its status."""
     previous = worker.conditions.get(type_)
     since = (
@@ -283,7 +285,7 @@ def terminated(
     return state
 
 
-def differs(worker: PodWorker) -> bool:
+def was_status_overwritten(worker: PodWorker) -> bool:
     """Return whether someone else changed the status in the API since the kubelet last wrote it."""
     if worker.status is None:
         return False

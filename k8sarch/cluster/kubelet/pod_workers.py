@@ -36,11 +36,11 @@ from ..runtime.messages import (
     StopContainer,
 )
 from .admission import (
+    check_admission,
     check_feasibility,
     check_free_capacity,
     is_selected,
     pod_requests,
-    refusal,
     tolerates_node,
 )
 from .back_off import BackOff
@@ -76,7 +76,14 @@ from .pod_actions import (
     WaitForVolumes,
     plan,
 )
-from .pod_status import UNKNOWN_CODE, UNKNOWN_REASON, differs, image_present_message, instance, statuses_in
+from .pod_status import (
+    UNKNOWN_CODE,
+    UNKNOWN_REASON,
+    image_present_message,
+    instance,
+    statuses_in,
+    was_status_overwritten,
+)
 from .sandbox_errors import SANDBOX_RETRY_PERIOD, find_sandbox_error
 from .sources import Unavailable
 from .static_pods import mirrored_uid
@@ -203,7 +210,7 @@ class PodWorkers:
 
     def correct_status(self, worker: PodWorker, because: Causes) -> None:
         """Write the status again if someone else has changed it."""
-        if not worker.is_writing and differs(worker):
+        if not worker.is_writing and was_status_overwritten(worker):
             worker.status = None
             worker.status_causes = merge(because, worker.status_causes)
             self.kubelet.status.write(worker)
@@ -278,7 +285,7 @@ class PodWorkers:
             others = (other.pod for other in self.workers.values() if other.requests and not is_static)
             node = kubelet.heartbeat.node or {}
             rejection = kubelet.eviction.refusal(document)
-            if rejection := rejection or refusal(document, node, self.used, others, kubelet.settings):
+            if rejection := rejection or check_admission(document, node, self.used, others, kubelet.settings):
                 worker.rejected = rejection[0], f"Pod was rejected: {rejection[1]}"
                 change = kubelet.record(
                     PodRejected(kubelet.machine.name, key, uid, *worker.rejected), because

@@ -107,7 +107,7 @@ class SchedulerRole(Role):
             pod.key, name, table, summarize_verdicts(outcome.verdicts), scheduler.address, 1
         )
         self.decision = Change(0, self.world.now, (), fact)
-        grade, reason = compare(name, outcome)
+        grade, reason = grade_binding(name, outcome)
         return Judgement(grade, f'POST {path}/binding\n{{"target": {{"name": "{name}"}}}}', reason)
 
     def effect(self) -> str:
@@ -130,7 +130,7 @@ class SchedulerRole(Role):
         return not self.first_key()
 
 
-def compare(node: str, outcome: Choice | NoFit) -> tuple[str, str]:
+def grade_binding(node: str, outcome: Choice | NoFit) -> tuple[str, str]:
     """Return the grade of a binding, and the reason."""
     for name, plugin, why in summarize_verdicts(outcome.verdicts):
         if name == node:

@@ -11,7 +11,7 @@ from ..kernel.cost import charge_bytes
 from ..kernel.files import Files
 from ..shell.call import MARK
 from .images.unknown import response_of
-from .policy_server import RULES_FILE, log_line, reviewed
+from .policy_server import RULES_FILE, answer_review, log_line
 from .root_files import ROOTS
 from .surroundings import Surroundings
 
@@ -59,11 +59,11 @@ def page(
         return (200, "ok") if age < seconds(10) else (500, f"error: {age / 1_000_000}")
     if content and image.name == "policy":
         rules = files.read(RULES_FILE) if files.is_file(RULES_FILE) else dict(config.env).get("RULES", "")
-        answer = reviewed(content, rules)
+        answer = answer_review(content, rules)
         surroundings.log.write(surroundings.containers.now, log_line(content, *answer))
         return answer
     if not image.is_known and '"AdmissionReview"' in content[:100]:
-        return reviewed(content, "")
+        return answer_review(content, "")
     if image.program == "http-echo":
         arguments = " ".join((*config.command, *config.args))
         charge_bytes(len(arguments))

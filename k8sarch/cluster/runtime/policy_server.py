@@ -33,7 +33,7 @@ class InvalidInput(Exception):
     """The rules or the request are invalid. The text says why."""
 
 
-def reviewed(content: str, rules: str) -> tuple[int, str]:
+def answer_review(content: str, rules: str) -> tuple[int, str]:
     """Return the status and the body of the answer to an AdmissionReview."""
     try:
         with budget(COST_MAX):

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from ..kernel.cost import charge, charge_bytes
 from .arithmetic import ArithmeticFault, evaluate
 from .code import Arithmetic, Parameter, Substitution, Text, Word, WordPart
-from .patterns import Pattern, escape_glob, matches, search, wildcard
+from .patterns import Pattern, compile_glob, escape_glob, matches, search
 
 if TYPE_CHECKING:
     from .task import Task
@@ -224,7 +224,7 @@ class Expansion:
         if not pattern:
             return value
         text = text.replace("\\", "")
-        program = wildcard(pattern) if re.search(r"[*?\[\\]", pattern) else Pattern(pattern)
+        program = compile_glob(pattern) if re.search(r"[*?\[\\]", pattern) else Pattern(pattern)
         while at <= len(value) and length < VALUE_MAX:
             spans = search(program, value, at)
             if spans is None or spans[1] == spans[0]:
@@ -250,7 +250,7 @@ class Expansion:
 
 def trim_affix(value: str, operator: str, pattern: str) -> str:
     """Remove the shortest (% #) or longest (%% ##) suffix or prefix that matches the pattern."""
-    spans = search(wildcard(pattern, *TRIMS[operator]), value)
+    spans = search(compile_glob(pattern, *TRIMS[operator]), value)
     return value if spans is None else value[: spans[2]] + value[spans[3] :]
 
 

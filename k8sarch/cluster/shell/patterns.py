@@ -66,7 +66,7 @@ def compile_regex(text: str, is_extended: bool = True, ignore_case: bool = False
             at += 2 * is_plain
             part = "(?:" if is_plain or groups > GROUPS_MAX else "("
         elif character == "[":
-            part, at = bracket(text, at, "^")
+            part, at = translate_bracket(text, at, "^")
         elif character == "\\" and at < len(text):
             if text[at] in "123456789":
                 raise BadPattern(f"the back-reference \\{text[at]} is not simulated")
@@ -80,7 +80,7 @@ def compile_regex(text: str, is_extended: bool = True, ignore_case: bool = False
     return compile_re2(source, is_longest=not LAZY.search(source))
 
 
-def wildcard(text: str, form: str = "{}", star: str = ".*") -> Pattern:
+def compile_glob(text: str, form: str = "{}", star: str = ".*") -> Pattern:
     """Compile a shell pattern with * ? [ ] and backslashes. `form` and `star` are in the syntax of RE2: what
     surrounds the pattern, and what `*` means. Raises BadPattern."""
     check_length(text)
@@ -89,7 +89,7 @@ def wildcard(text: str, form: str = "{}", star: str = ".*") -> Pattern:
         character = text[at]
         at += 1
         if character == "[" and last_bracket > at:
-            part, at = bracket(text, at, "^!")
+            part, at = translate_bracket(text, at, "^!")
         elif character == "\\" and at < len(text):
             part = literal(text[at])
             at += 1
@@ -111,7 +111,7 @@ def literal(character: str) -> str:
     return f"\\x{{{ord(character):x}}}"
 
 
-def bracket(text: str, at: int, inverters: str) -> tuple[str, int]:
+def translate_bracket(text: str, at: int, inverters: str) -> tuple[str, int]:
     """Translate the rest of a set such as [^a-z[:digit:]]. Returns it, and the position behind it. Raises
     BadPattern."""
     is_inverted = text.startswith(tuple(inverters), at)
@@ -184,4 +184,4 @@ def matches(pattern: str, text: str) -> bool:
     charge_bytes(len(pattern))
     if not any(character in pattern for character in "*?[\\"):
         return pattern == text
-    return pattern == "*" or search(wildcard(pattern, "^{}$"), text) is not None
+    return pattern == "*" or search(compile_glob(pattern, "^{}$"), text) is not None

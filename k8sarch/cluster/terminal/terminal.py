@@ -26,7 +26,7 @@ from ..kernel.machine import Machine
 from ..kernel.tls import Endpoint
 from ..kubectl.command_client import CommandClient
 from ..kubectl.kubeconfig import ConfigFiles
-from ..kubectl.output import joined
+from ..kubectl.output import join_output
 from ..kubectl.parser import DISCOVERED, Arguments, UsageError, parse
 from ..kubectl.printers import PRINTED_MAX
 from ..kubectl.raw_request import Raw
@@ -48,28 +48,34 @@ DIAL_TIMEOUT = seconds(30)  # the time-out of net.Dialer in client-go
 RUNNING_MAX = 64  # commands at the same time
 NO_PROCESS = "bash: fork: retry: Resource temporarily unavailable"
 READ_ONLY_CACHE_MAX = 20_000
-judged: dict[bytes, bool] = {}  # digest of a line → `changes_nothing`; the lines themselves can be long
+read_only_cache: dict[
+    bytes, bool
+] = {}  # digest of a line → `changes_nothing`; the lines themselves can be long
 
 
 def changes_nothing(line: str) -> bool:
     """Whether a line only reads, or is refused before kubectl sends anything."""
     digest = blake2b(line.encode(errors="replace"), digest_size=16).digest()
-    answer = judged.get(digest)
+    answer = read_only_cache.get(digest)
     if answer is None:
-        if len(judged) >= READ_ONLY_CACHE_MAX:
-            judged.clear()
-        answer = judged[digest] = only_reads(line)
+        if len(read_only_cache) >= READ_ONLY_CACHE_MAX:
+            read_only_cache.clear()
+        answer = read_only_cache[digest] = only_reads(line)
     return answer
 
 
 def only_reads(line: str) -> bool:
     if needs_shell(line) or not line.startswith("kubectl"):
         commands = extract_kubectl_commands(split_session_line(line)[1])
-        return commands is not None and all(map(reads, commands)) and leaves_machines_unchanged(line, reads)
-    return reads(line)
+        return (
+            commands is not None
+            and all(map(is_read_only_kubectl, commands))
+            and leaves_machines_unchanged(line, is_read_only_kubectl)
+        )
+    return is_read_only_kubectl(line)
 
 
-def reads(line: str) -> bool:
+def is_read_only_kubectl(line: str) -> bool:
     """Whether one kubectl command only reads."""
     try:
         arguments = parse(line, VERBS)
@@ -207,7 +213,7 @@ class Terminal(Component):
             verb.run.write(texts)
             verb.printed, verb.shown, verb.size = [], 0, 0  # in a script, a watch can print without end
             return
-        fact = TerminalWrote(verb.arguments.line, joined(texts)[:PRINTED_MAX])
+        fact = TerminalWrote(verb.arguments.line, join_output(texts)[:PRINTED_MAX])
         self.record(fact, merge(verb.because, self.world.because))
         if verb.size > PRINTED_MAX:
             self.interrupt(verb.arguments.line)
@@ -218,7 +224,7 @@ class Terminal(Component):
             script.interrupt()
         for verb in [verb for verb in self.running if verb.run is None and verb.arguments.line == line]:
             verb.hang_up()
-            self.ended(verb, f"{joined(verb.printed)}^C", INTERRUPTED)
+            self.ended(verb, f"{join_output(verb.printed)}^C", INTERRUPTED)
 
     def drop(self, script: Script) -> None:
         """End the commands of a script whose process has ended."""

@@ -7,7 +7,7 @@ how to refer to things.
 
 from .because import because
 from .chain import chain
-from .consequences import caused
+from .consequences import explain_consequences
 from .context import UnknownReference, records_of
 from .records import Records
 from .references import OF_MAX, named_by
@@ -18,7 +18,7 @@ __all__ = [
     "Records",
     "UnknownReference",
     "because",
-    "caused",
+    "explain_consequences",
     "chain",
     "format_brief",
     "named_by",

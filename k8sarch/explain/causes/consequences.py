@@ -35,7 +35,7 @@ CHILDREN_MAX = 12
 LEAVES_MAX = 3  # of one kind, before they become a group
 
 
-def caused(cluster: Cluster, of: str, records: Records | None = None) -> Consequences:
+def explain_consequences(cluster: Cluster, of: str, records: Records | None = None) -> Consequences:
     """Return what the change `of` ("change/N") has caused."""
     records = records or records_of(cluster.world.journal)
     text = of.removeprefix("change/")

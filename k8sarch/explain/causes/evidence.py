@@ -44,7 +44,7 @@ def collect_evidence(records: Records, change: Change, plan: Change | None = Non
     """Return the tables for a link, the most important first."""
     tables = collect_evidence(records, plan) if plan is not None else []
     if has_fact(change, ObjectStored):
-        changed_fields = diff(records, change)
+        changed_fields = diff_table(records, change)
         tables += [
             *([changed_fields] if changed_fields else []),
             *request(change),
@@ -55,11 +55,11 @@ def collect_evidence(records: Records, change: Change, plan: Change | None = Non
     elif has_fact(change, PodUnschedulable):
         tables.append(refusals(change.fact.refusals, f"Why no node could take {change.fact.pod}"))
     elif has_fact(change, PlanMade):
-        tables.append(comparison(change))
+        tables.append(plan_table(change))
     elif has_fact(change, LeaderElected):
-        tables.append(votes(records, change))
+        tables.append(votes_table(records, change))
     elif has_fact(change, RequestRefused):
-        tables.append(refused(change))
+        tables.append(refused_request_table(change))
     return tables
 
 
@@ -107,7 +107,7 @@ def refusals(verdicts: Iterable[Iterable[str]], title: str) -> EvidenceTable:
 # Controllers
 
 
-def comparison(change: Change[PlanMade]) -> EvidenceTable:
+def plan_table(change: Change[PlanMade]) -> EvidenceTable:
     """Return what a controller compared, and its steps."""
     fact = change.fact
     rows = [[what, desired, observed] for what, desired, observed in fact.compared]
@@ -190,7 +190,7 @@ def raft_round_tables(records: Records, change: Write) -> list[EvidenceTable]:
     return [table("round", "The Raft round", ["what", "value"], rows, notes)]
 
 
-def votes(records: Records, change: Change[LeaderElected]) -> EvidenceTable:
+def votes_table(records: Records, change: Change[LeaderElected]) -> EvidenceTable:
     """Return who voted for a leader, and when."""
     fact = change.fact
     voted_at = {
@@ -220,7 +220,7 @@ def votes(records: Records, change: Change[LeaderElected]) -> EvidenceTable:
     )
 
 
-def refused(change: Change[RequestRefused]) -> EvidenceTable:
+def refused_request_table(change: Change[RequestRefused]) -> EvidenceTable:
     """Return the stages that a refused write has passed, and the one that refused it."""
     fact = change.fact
     last_stage, _, plugin = fact.stage.partition(": ")
@@ -250,7 +250,7 @@ def refused(change: Change[RequestRefused]) -> EvidenceTable:
     return table("request", "The stages of the request", ["stage", "outcome"], rows, notes, len(rows) - 1)
 
 
-def diff(records: Records, change: Write) -> EvidenceTable | None:
+def diff_table(records: Records, change: Write) -> EvidenceTable | None:
     """Return the fields that differ from the previous revision."""
     fact = change.fact
     if fact.verb != "updated":

@@ -16,13 +16,13 @@ from .evidence import refusals, table
 from .records import Write
 from .sentences import endpoints_of
 from .stops import why_stopped
-from .waiting import absent, last_stop_number, waits
+from .waiting import last_stop_number, list_absent, waits
 from .words import capital, counted, listed, program, seconds_of
 
 DEFAULT_SCHEDULER = "default-scheduler"
 
 
-def unschedulable(context: Context, key: str, document: Document | None) -> Answer:
+def explain_unscheduled(context: Context, key: str, document: Document | None) -> Answer:
     """Explain why a pod has no node."""
     if document is None:
         return Answer(f"Why does {key} have no node?", missing=f"There is no pod {key} now.")
@@ -70,7 +70,7 @@ def last_verdict(
 
 def explain_no_scheduler(context: Context, key: str, answer: Answer) -> Answer:
     """Explain that no scheduler works: which are missing, and what the cluster believes about them."""
-    answer.absent = absent(context, ("scheduler",))
+    answer.absent = list_absent(context, ("scheduler",))
     answer.number = last_stop_number(context, answer.absent) or answer.number
     running = [
         scheduler
@@ -198,7 +198,7 @@ def why_never_listed(
         answer.number = versions[-1].number if versions else 0
         answer.waits = waits(context, (pod,))
     else:
-        answer.absent = absent(context, ("controller-manager",))
+        answer.absent = list_absent(context, ("controller-manager",))
         answer.message = "It matches and has an address; the EndpointSlice controller has not added it yet."
         answer.number = last_stop_number(context, answer.absent)
     return answer

@@ -41,12 +41,12 @@ from ..scope import component_of
 from .context import Answer, Context, UnknownReference
 from .evidence import table
 from .fields import MISSING, parts_of, shown, value_at
-from .missing import explain_missing_endpoint, unschedulable
+from .missing import explain_missing_endpoint, explain_unscheduled
 from .records import Write
 from .requests import request_answer
 from .sentences import new_readiness
 from .stops import last_obstacle, why_stopped
-from .waiting import LEASES, absent, describe_first_timer, last_stop_number, waits
+from .waiting import LEASES, describe_first_timer, last_stop_number, list_absent, waits
 from .words import capital, program, seconds_of
 
 LEADER_FACTS = (LeaderElected, LeaderFollowed, LeaderSteppedDown, LeaderLost)
@@ -93,32 +93,32 @@ def pod(context: Context, key: str) -> Answer:
     """Explain why a pod is here, waits, or is gone."""
     address = "" if context.records.hides else component_of(key)
     if address.partition("/")[0] in context.world.machines and context.world.process(address) is None:
-        return component(context, address)
+        return explain_component(context, address)
     document = context.object("pods", key)
     change = significant_version(context, "pods", key)
     if document is None:
-        return gone(context, "pods", key)
+        return explain_missing_object(context, "pods", key)
     node, status = document["spec"].get("nodeName", ""), document.get("status") or {}
     if document["metadata"].get("deletionTimestamp"):
-        return ending(context, key, node)
+        return explain_terminating(context, key, node)
     if not node:
-        return unschedulable(context, key, document)
+        return explain_unscheduled(context, key, document)
     ready = is_ready(document)
     phase = status.get("phase", "Pending")
     if phase in FINISHED_PHASES:
         return Answer(f"Why has {key} {phase.lower()} on {node}?", context.change(change))
     if phase == "Pending" or not ready:
-        return starting(context, key, node, phase, context.change(change))
+        return explain_not_ready(context, key, node, phase, context.change(change))
     return Answer(f"Why is {key} ready on {node}?", context.change(change))
 
 
-def starting(context: Context, key: str, node: str, phase: str, number: int) -> Answer:
+def explain_not_ready(context: Context, key: str, node: str, phase: str, number: int) -> Answer:
     """Explain why a pod that has a node is not ready."""
     word = "starting" if phase == "Pending" else "not ready"
     newest = newest_about(context, key)
     answer = Answer(f"Why is {key} {word} on {node}?", max(number, newest))
     answer.waits = waits(context, (key, context.object("pods", key)["metadata"]["uid"]))  # type: ignore[index]
-    answer.absent = absent(context, ("kubelet", "runtime"), (node,))[::-1]
+    answer.absent = list_absent(context, ("kubelet", "runtime"), (node,))[::-1]
     if answer.absent:
         first = answer.absent[0]
         answer.message = f"{capital(program(first['process']))} has to act next, and {first['so']}."
@@ -141,13 +141,13 @@ def newest_about(context: Context, key: str) -> int:
     )
 
 
-def ending(context: Context, key: str, node: str) -> Answer:
+def explain_terminating(context: Context, key: str, node: str) -> Answer:
     """Explain why a pod that is marked for deletion still exists."""
     versions = context.records.versions_of("pods", key)
     marked = [version for version in versions if version.fact.find(MarkedForDeletion)]
     answer = Answer(f"Why is {key} being deleted?", context.change(marked[-1] if marked else None))
     if node:
-        answer.absent = absent(context, ("kubelet",), (node,))
+        answer.absent = list_absent(context, ("kubelet",), (node,))
         if answer.absent:
             answer.message = (
                 f"It still exists because the kubelet of {node} must first stop it and report that, "
@@ -157,7 +157,7 @@ def ending(context: Context, key: str, node: str) -> Answer:
     return answer
 
 
-def gone(context: Context, resource: str, key: str) -> Answer:
+def explain_missing_object(context: Context, resource: str, key: str) -> Answer:
     """Explain why an object does not exist, from its last recorded change."""
     versions = context.records.versions_of(resource, key)
     noun = BY_PLURAL[resource].kind if resource in BY_PLURAL else resource
@@ -182,13 +182,13 @@ def node(context: Context, name: str) -> Answer:
     """Explain the Ready condition of a node."""
     document = context.object("nodes", name)
     if document is None:
-        return gone(context, "nodes", name)
+        return explain_missing_object(context, "nodes", name)
     ready = condition_status(document, "Ready") or "not said"
     answer = Answer(
         f"Why does the cluster believe {name} is Ready={ready}?",
         context.change(significant_version(context, "nodes", name)),
     )
-    absences = absent(context, ("kubelet",), (name,))
+    absences = list_absent(context, ("kubelet",), (name,))
     if absences and ready == "True":
         answer.message = (
             f"This belief is wrong: {absences[0]['so']}. Its last heartbeat is not old enough yet."
@@ -217,7 +217,7 @@ def machine(context: Context, name: str) -> Answer:
     return Answer(f"Why is {name} {word}?", context.world.state_changes.get(name, 0))
 
 
-def component(context: Context, address: str) -> Answer:
+def explain_component(context: Context, address: str) -> Answer:
     """Explain the state of a program: stopped, leading, following, or with new rules."""
     name, _, process = address.partition("/")
     host = context.world.machines.get(name)
@@ -234,7 +234,7 @@ def component(context: Context, address: str) -> Answer:
     if not running:
         answer.title, answer.number = f"Why does {title} not run?", last_obstacle(context, address)
         answer.message = why_stopped(context, address)
-    answer.absent = absent(context, (process,), (name,))
+    answer.absent = list_absent(context, (process,), (name,))
     answer.waits = [timer for timer in waits(context) if timer["owner"] == address]
     return answer
 
@@ -254,7 +254,7 @@ def last_of_program(context: Context, address: str, machine_name: str, process: 
     )
 
 
-def leader(context: Context, of: str) -> Answer:
+def explain_leader(context: Context, of: str) -> Answer:
     """Explain the last change of leadership, of etcd or of a lease."""
     if of == "etcd":
         election = context.records.last(LeaderElected)
@@ -293,7 +293,7 @@ def leader(context: Context, of: str) -> Answer:
             f"Nobody leads {of[:40]!r}; ask about etcd, kube-scheduler or kube-controller-manager."
         )
     program_name = of.removeprefix("kube-")
-    answer.absent = absent(context, (program_name,))
+    answer.absent = list_absent(context, (program_name,))
     return answer
 
 
@@ -316,7 +316,7 @@ def service(context: Context, key: str) -> Answer:
     ]
     change = max(slices, key=lambda version: version.number, default=None)
     if context.object("services", key) is None:
-        return gone(context, "services", key)
+        return explain_missing_object(context, "services", key)
     return Answer(
         title, context.change(change) or context.change(significant_version(context, "services", key))
     )
@@ -349,7 +349,7 @@ def object_answer(context: Context, resource: str, key: str) -> Answer:
         return explain(context, key)
     document = context.object(resource, key)
     if document is None:
-        return gone(context, resource, key)
+        return explain_missing_object(context, resource, key)
     return Answer(
         f"Why is {document['kind']} {key} in this state?",
         context.change(significant_version(context, resource, key)),
@@ -405,11 +405,13 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
             f"It has had this value since the object was created: rev {fact.revision} at "
             f"{seconds_of(setter.at)}."
         )
-    answer.tables.append(table("diff", f"The field {path}", ["rev", "at", "value"], history(versions, parts)))
+    answer.tables.append(
+        table("diff", f"The field {path}", ["rev", "at", "value"], field_history(versions, parts))
+    )
     return answer
 
 
-def history(alive: list[Write], parts: list[str]) -> list[list[str]]:
+def field_history(alive: list[Write], parts: list[str]) -> list[list[str]]:
     """Return the last twelve values of a field, newest first."""
     rows: list[list[str]] = []
     last: object = None
@@ -442,7 +444,7 @@ def waiting_answer(context: Context, of: str) -> Answer:
         case "components":
             machines, programs = (key.partition("/")[0],), (key.partition("/")[2],)
     timers = waits(context, about)
-    absences = absent(context, programs, machines)
+    absences = list_absent(context, programs, machines)
     answer = Answer(
         f"Why has nothing happened yet to {key}?" if key else "Why has nothing happened yet?",
         last_stop_number(context, absences),
@@ -461,9 +463,9 @@ def waiting_answer(context: Context, of: str) -> Answer:
 
 __all__ = [
     "change_answer",
-    "component",
+    "explain_component",
     "field_answer",
-    "leader",
+    "explain_leader",
     "machine",
     "explain_missing_endpoint",
     "node",

@@ -19,7 +19,7 @@ from k8sarch.cluster.cluster import Cluster
 from ..knowledge import HIDDEN_MESSAGE
 from . import questions
 from .context import Answer, Context, UnknownReference
-from .missing import explain_missing_endpoint, unschedulable
+from .missing import explain_missing_endpoint, explain_unscheduled
 from .requests import request_answer
 
 OF_MAX = 400
@@ -59,7 +59,7 @@ def answer_question(context: Context, of: str) -> Answer:
         case "machines":
             return questions.machine(context, rest)
         case "components":
-            return questions.component(context, rest)
+            return questions.explain_component(context, rest)
         case "change":
             return questions.change_answer(context, rest)
         case "object":
@@ -69,7 +69,7 @@ def answer_question(context: Context, of: str) -> Answer:
         case "request" if rest.isascii() and rest.isdigit() and len(rest) < 16:
             return request_answer(context, int(rest))
         case "leader":
-            return questions.leader(context, rest)
+            return questions.explain_leader(context, rest)
         case "missing":
             return missing(context, rest)
         case "waiting":
@@ -97,13 +97,13 @@ def missing(context: Context, text: str) -> Answer:
     what, _, rest = text.partition("/")
     parts = rest.split("/")
     if what == "schedule" and len(parts) == 2:
-        return unschedulable(context, rest, context.object("pods", rest))
+        return explain_unscheduled(context, rest, context.object("pods", rest))
     if what == "endpoint" and len(parts) == 3:
         return explain_missing_endpoint(context, f"{parts[0]}/{parts[1]}", f"{parts[0]}/{parts[2]}")
     if what == "object":
         resource, key, _ = resource_and_key(rest)
         return (
-            questions.gone(context, resource, key)
+            questions.explain_missing_object(context, resource, key)
             if context.object(resource, key) is None
             else (questions.object_answer(context, resource, key))
         )

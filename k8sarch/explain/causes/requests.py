@@ -25,12 +25,12 @@ def request_answer(context: Context, number: int) -> Answer:
             missing=f"Nothing is recorded about request {number}, or it is too old.",
         )
     if has_fact(change, RequestAnswered):
-        return answered(context, change)
+        return explain_success(context, change)
     assert has_fact(change, RequestFailed), "only these two were searched for"
-    return failed(context, change)
+    return explain_failure(context, change)
 
 
-def failed(context: Context, change: Change[RequestFailed]) -> Answer:
+def explain_failure(context: Context, change: Change[RequestFailed]) -> Answer:
     """Explain a failed request."""
     fact = change.fact
     source, _, target = fact.hop.partition(">")
@@ -103,7 +103,7 @@ def find_drop_from_rules(context: Context, node: str, service: str, pod: str, nu
     return None
 
 
-def answered(context: Context, change: Change[RequestAnswered]) -> Answer:
+def explain_success(context: Context, change: Change[RequestAnswered]) -> Answer:
     """Explain a successful request: each hop with the rules that chose its endpoint."""
     fact = change.fact
     rows, node, caller = [], fact.entry, "users"

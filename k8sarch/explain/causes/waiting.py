@@ -70,7 +70,7 @@ def is_name_character(letter: str) -> bool:
     return letter.isalnum() or letter == "-"
 
 
-def absent(
+def list_absent(
     context: Context, programs: tuple[str, ...] = (), machines: tuple[str, ...] = ()
 ) -> list[AbsentProcess]:
     """Return the processes that are missing or unreachable.
@@ -95,7 +95,7 @@ def absent(
                     {
                         "process": f"{machine.name}/{name}",
                         "so": problem,
-                        "believed": believed(context, machine.name, name),
+                        "believed": describe_belief(context, machine.name, name),
                         "since": None if change is None else change.at,
                         "number": number,
                     }
@@ -116,7 +116,7 @@ def state_of(context: Context, machine: str, name: str) -> str:
     return "its machine is cut off from the network" if machine in context.world.links.cuts else ""
 
 
-def believed(context: Context, machine: str, name: str) -> str:
+def describe_belief(context: Context, machine: str, name: str) -> str:
     """Return what the cluster believes about a process, from the stored objects."""
     if name in LEASES:
         lease = context.object("leases", f"kube-system/{LEASES[name]}")

@@ -17,7 +17,7 @@ def check(cluster: Cluster, of: str, lifelines: tuple[str, ...] = ()) -> None:
     for line in lifelines:
         address_of(cluster, f"components/{line}")
     if not of.startswith(message_bytes.REFERENCE):
-        sequence.chosen(cluster, of, [])
+        sequence.default_lifelines(cluster, of, [])
 
 
 __all__ = [

@@ -22,7 +22,7 @@ from k8sarch.cluster.etcd.messages import (
 EMPTY = "empty"
 
 
-def about(command: Command | None) -> dict[str, str]:
+def describe_entry(command: Command | None) -> dict[str, str]:
     """Return {what, full, verb, key} for the command of a log entry; None is the empty entry of a new leader.
     `what` is short enough for a cell, `full` is a sentence, `verb` is create, update, delete, compact,
     alarm, member or empty."""
@@ -49,14 +49,14 @@ def about(command: Command | None) -> dict[str, str]:
         return {"what": f"member {request.action}", "full": full, "verb": "member", "key": ""}
     operation = main_operation(request)
     if isinstance(operation, Delete):
-        name = called(operation.key)
-        full = f"Delete {operation.key}{' and what follows' if operation.end else ''}{condition(request)}."
+        name = short_name(operation.key)
+        full = f"Delete {operation.key}{' and what follows' if operation.end else ''}{describe_condition(request)}."
         return {"what": f"delete {name}", "full": full, "verb": "delete", "key": operation.key}
     verb = "create" if any(compare.value == 0 for compare in request.compares) else "update"
     writer = writer_of(operation.value) or "etcdctl"
     return {
         "what": describe_put(operation.key, operation.value, verb),
-        "full": f"Put {operation.key}{condition(request)}; written by {writer}.",
+        "full": f"Put {operation.key}{describe_condition(request)}; written by {writer}.",
         "verb": verb,
         "key": operation.key,
     }
@@ -70,7 +70,7 @@ def main_operation(request: Txn) -> Any:
     return (objects or writes)[0]
 
 
-def condition(request: Txn) -> str:
+def describe_condition(request: Txn) -> str:
     """Describe the condition of a transaction."""
     for compare in request.compares:
         if compare.target == "mod":
@@ -78,7 +78,7 @@ def condition(request: Txn) -> str:
     return ""
 
 
-def called(key: str) -> str:
+def short_name(key: str) -> str:
     """Return a short name for a key: "/registry/leases/kube-node-lease/worker-1" → "lease worker-1"."""
     parsed_key = parse_key(key)
     if parsed_key is None:
@@ -105,29 +105,29 @@ def describe_put(key: str, value: Any, verb: str) -> str:
     """Describe the purpose of a write, which depends on its author."""
     parsed_key = parse_key(key)
     if parsed_key is None or not isinstance(value, dict):
-        return f"{verb} {called(key)}"
+        return f"{verb} {short_name(key)}"
     plural, writer = parsed_key[0], writer_of(value)
     if plural == "leases":
-        return called(key)
+        return short_name(key)
     if plural == "events":
         return "event"
     if value.get("metadata", {}).get("deletionTimestamp"):
-        return f"end {called(key)}"
+        return f"end {short_name(key)}"
     if verb == "create":
         return f"create {parsed_key[1] if plural == 'pods' else parsed_key[1].rpartition('/')[2]}"
     if plural == "pods":
         if writer == "system:kube-scheduler":
-            return f"bind {called(key)}"
-        return f"status {called(key)}" if writer.startswith("system:node:") else called(key)
-    return called(key)
+            return f"bind {short_name(key)}"
+        return f"status {short_name(key)}" if writer.startswith("system:node:") else short_name(key)
+    return short_name(key)
 
 
 def describe_request(request: Range | Txn | Compact) -> str:
     """Describe a client's request to etcd: "put lease worker-1", "read pod shop/web-x"."""
     if isinstance(request, Range):
-        return f"{called(request.key)}{' and what follows' if request.end else ''}"
+        return f"{short_name(request.key)}{' and what follows' if request.end else ''}"
     if isinstance(request, Txn):
         operation = main_operation(request)
         verb = "delete" if isinstance(operation, Delete) else "put" if isinstance(operation, Put) else "read"
-        return f"{verb} {called(operation.key)}"
+        return f"{verb} {short_name(operation.key)}"
     return f"compact before rev {request.revision}"

@@ -22,7 +22,7 @@ MACHINE_MESSAGES = {
 }
 
 
-def marks(cluster: Cluster, since: Instant, lifelines: tuple[str, ...]) -> list[SequenceMark]:
+def list_marks(cluster: Cluster, since: Instant, lifelines: tuple[str, ...]) -> list[SequenceMark]:
     """Return the marks on these lifelines since `since`, oldest first."""
     marks = []
     journal = cluster.world.journal

@@ -23,7 +23,7 @@ from ..replies import AbsentView, BytesField, BytesView
 from . import messages as wire
 from .messages import Message, kind_of, row
 from .reference import UnknownPlace
-from .sequence import chosen
+from .sequence import default_lifelines
 
 REFERENCE = "message/"
 BYTES_MAX = 4_096
@@ -125,7 +125,7 @@ def find_message(cluster: Cluster, of: str, messages: list[Message]) -> Message 
         return next(
             (message for message in messages if message.sent == int(sent) and message.id == name), None
         )
-    lines = chosen(cluster, of, messages)
+    lines = default_lifelines(cluster, of, messages)
     address = of.removeprefix("components/")
     candidates = [message for message in messages if message.sender in lines and message.to in lines]
     candidates = [

@@ -18,7 +18,7 @@ from k8sarch.cluster.kernel.world import WireRecord
 from k8sarch.cluster.runtime import messages as runtime
 
 from ..replies import SequenceMessage
-from .entry_words import about, called, describe_request
+from .entry_words import describe_entry, describe_request, short_name
 
 KINDS = ("raft", "request", "response", "watch", "probe", "traffic")
 BETWEEN_WORDS = re.compile(r"(?<=[a-z])(?=[A-Z])")
@@ -127,13 +127,13 @@ def describe_generic(content: Any) -> str:
     return name
 
 
-def append(message: etcd.AppendEntries) -> str:
+def describe_append(message: etcd.AppendEntries) -> str:
     after = f"after {message.previous_index} of term {message.previous_term}"
     if not message.entries:
         return f"MsgApp, no entry, {after}"
     first, last = message.entries[0], message.entries[-1]
     if first is last:
-        return f"MsgApp {first.index} {about(first.command)['what']}, term {first.term}"
+        return f"MsgApp {first.index} {describe_entry(first.command)['what']}, term {first.term}"
     return f"MsgApp {first.index} to {last.index}, {after}"
 
 
@@ -178,7 +178,7 @@ def describe_etcd_events(message: etcd.WatchResponse) -> str:
         return f"progress: nothing up to rev {message.revision} is missing"
     event = message.events[0]
     more = f" and {len(message.events) - 1} more" if len(message.events) > 1 else ""
-    return f"{event.kind} {called(event.key_value.key)}{more}, rev {message.revision}"
+    return f"{event.kind} {short_name(event.key_value.key)}{more}, rev {message.revision}"
 
 
 def question(message: packets.Question) -> str:
@@ -199,10 +199,10 @@ DESCRIBERS: dict[type, Callable[[Any], str]] = {
     etcd.TimeoutNow: lambda message: f"MsgTimeoutNow, term {message.term}",
     etcd.Heartbeat: lambda message: f"MsgHeartbeat, term {message.term}",
     etcd.HeartbeatReply: lambda message: f"MsgHeartbeatResp, term {message.term}",
-    etcd.AppendEntries: append,
+    etcd.AppendEntries: describe_append,
     etcd.AppendReply: describe_append_reply,
     etcd.InstallSnapshot: lambda message: f"MsgSnap, everything up to {message.snapshot.index}",
-    etcd.Forward: lambda message: f"MsgProp {about(message.command)['what']}",
+    etcd.Forward: lambda message: f"MsgProp {describe_entry(message.command)['what']}",
     etcd.ReadIndexRequest: lambda message: "MsgReadIndex: up to where may I read?",
     etcd.ReadIndexReply: lambda message: f"MsgReadIndexResp: up to {message.index}",
     etcd.Range: lambda message: f"Range {describe_request(message)}",

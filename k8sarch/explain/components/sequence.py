@@ -13,7 +13,7 @@ from k8sarch.cluster.kernel.facts import CableCut, CableJoined
 from ..replies import Lifeline, SequenceBand, SequenceMark, SequenceMessage, SequenceView
 from . import messages as wire
 from .link import ends_of, touches
-from .marks import marks
+from .marks import list_marks
 from .messages import Message
 from .reference import address_of
 
@@ -28,8 +28,8 @@ def between(
 ) -> SequenceView:
     """Return the view of the messages between the lifelines `lines`, or the default ones for `of`. `kinds`
     limits the messages if it is not empty. Raises UnknownPlace."""
-    lines = lines or chosen(cluster, of, messages)
-    exchanged = among(messages, lines)
+    lines = lines or default_lifelines(cluster, of, messages)
+    exchanged = messages_among(messages, lines)
     counts = Counter(wire.kind_of(message.content) for message in exchanged)
     selected = [message for message in exchanged if not kinds or wire.kind_of(message.content) in kinds]
     since = min([cluster.now - WINDOW, *(message.sent for message in selected[-ROWS_MAX:])])
@@ -48,7 +48,7 @@ def between(
         "kinds": {kind: counts.get(kind, 0) for kind in wire.KINDS},
         "lifelines": [describe_lifeline(line, is_subject=line == subject) for line in lines],
         "rows": list_rows(cluster, lines, selected, since),
-        "bands": bands(cluster, since, lines),
+        "bands": list_bands(cluster, since, lines),
         "since": since,
     }
 
@@ -59,7 +59,7 @@ def busiest_programs(messages: list[Message]) -> tuple[str, ...]:
     return tuple(sorted(sorted(counts, key=lambda line: (-counts[line], line))[:LINES_MAX]))
 
 
-def among(messages: list[Message], lines: tuple[str, ...]) -> list[Message]:
+def messages_among(messages: list[Message], lines: tuple[str, ...]) -> list[Message]:
     """Return the messages with both ends among the lifelines."""
     return [message for message in messages if message.sender in lines and message.to in lines]
 
@@ -91,7 +91,7 @@ def peers_of(address: str, messages: list[Message]) -> tuple[str, ...]:
     return tuple(sorted(best, key=lambda peer: (not peer.startswith(f"{machine}/"), peer)))
 
 
-def chosen(cluster: Cluster, of: str, messages: list[Message]) -> tuple[str, ...]:
+def default_lifelines(cluster: Cluster, of: str, messages: list[Message]) -> tuple[str, ...]:
     """Return the default lifelines for a reference. Raises UnknownPlace."""
     if of.startswith("links/"):
         ends = ends_of(cluster, of)
@@ -117,7 +117,7 @@ def list_rows(
     """Return the last ROWS_MAX messages and marks on the lifelines. At one instant, marks come first."""
     recent = [message for message in messages if message.sent >= since]
     timed: list[tuple[Instant, SequenceMessage | SequenceMark]] = []
-    timed += [(mark["at"], mark) for mark in marks(cluster, since, lines)]
+    timed += [(mark["at"], mark) for mark in list_marks(cluster, since, lines)]
     timed += [(message.sent, wire.row(message)) for message in recent[-ROWS_MAX:]]
     timed.sort(key=itemgetter(0))
     return [row for _at, row in timed[-ROWS_MAX:]]
@@ -128,7 +128,7 @@ def describe_lifeline(address: str, *, is_subject: bool) -> Lifeline:
     return {"address": address, "name": machine, "program": program, "here": is_subject}
 
 
-def bands(cluster: Cluster, since: Instant, lines: tuple[str, ...]) -> list[SequenceBand]:
+def list_bands(cluster: Cluster, since: Instant, lines: tuple[str, ...]) -> list[SequenceBand]:
     """Return when each program led, and when its cable was cut."""
     bands: list[SequenceBand] = []
     recent = []

@@ -5,7 +5,7 @@ from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.member import EtcdMember
 from k8sarch.cluster.etcd.messages import Command, Delete, Entry, Put, Txn
 
-from ..components.entry_words import about
+from ..components.entry_words import describe_entry
 from ..components.reference import address_of
 from ..replies import AbsentView, RaftLogEntry, RaftRecord
 
@@ -63,7 +63,7 @@ def describe_command(command: Command | None) -> tuple[str, str]:
         return "empty: the first entry of a new leader", ""
     request = command.request
     if not isinstance(request, Txn):
-        sentence = about(command)["full"]
+        sentence = describe_entry(command)["full"]
         return sentence[0].lower() + sentence[1:-1], ""
     parts, by = [], ""
     for operation in request.success:

@@ -114,7 +114,7 @@ def is_presentable(sandbox_id: UUID) -> bool:
 
 def list_pending_faults(sandbox_ids: list[UUID]) -> dict[UUID, str]:
     """Map each sandbox with a scheduled fault to the name of the fault."""
-    return fault_rows.pending(sandbox_ids)
+    return fault_rows.load_pending(sandbox_ids)
 
 
 @dataclass(frozen=True, slots=True)

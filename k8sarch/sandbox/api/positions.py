@@ -153,4 +153,4 @@ def describe_command(line: str) -> str:
 
 def is_moment(token: str) -> bool:
     """Whether a shared moment with this token in its link exists."""
-    return moments.found(token) is not None
+    return moments.find_by_token(token) is not None

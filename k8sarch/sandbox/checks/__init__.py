@@ -12,7 +12,7 @@ from k8sarch.sandbox.checks.chains import (
     PLACEHOLDERS,
     WRONG_MAX,
     Explained,
-    question,
+    build_cards,
 )
 from k8sarch.sandbox.checks.effects import EFFECTS
 from k8sarch.sandbox.checks.evidence import Begun, Evidence, Measured, PartState
@@ -56,5 +56,5 @@ __all__ = [
     "RecordedLink",
     "is_subject",
     "locate",
-    "question",
+    "build_cards",
 ]

@@ -1,6 +1,6 @@
 """Makes the cards of the Explain step: one for each link from the learner's command to an effect.
 
-`question` returns plain data, or None if the record has no chain with every link that the lesson names.
+`build_cards` returns plain data, or None if the record has no chain with every link that the lesson names.
 """
 
 import re
@@ -48,7 +48,7 @@ class Explained:
         return own.effects(evidence) if own else EFFECTS[self.effect](evidence, **self.arguments)
 
 
-def question(
+def build_cards(
     find: Find,
     evidence: Evidence,
     asked: Explained,
@@ -65,7 +65,7 @@ def question(
 
     A moment is {"at", "after"}: its instant, and the time since `start`, in microseconds.
     """
-    chain = next(filter(None, chains(find, evidence, asked, after)), None)
+    chain = next(filter(None, find_chains(find, evidence, asked, after)), None)
     if chain is None:
         return None
 
@@ -97,7 +97,7 @@ def question(
     return [cards[index] for index in order]
 
 
-def chains(
+def find_chains(
     find: Find, evidence: Evidence, asked: Explained, after: int = 0
 ) -> Iterator[dict[str, Link] | None]:
     """Yield the links by name for each effect after the change with that number, oldest first; None if one is

@@ -55,7 +55,7 @@ class ComparedCommand(NamedTuple):
         return f"{who} typed {quote_as_code(typed)}" if is_typed else describes.replace("`", "'")
 
 
-def history(
+def compare_commands(
     evidence: Evidence, answers: Sequence[Sequence[str]], ends: Sequence[int]
 ) -> list[ComparedCommand]:
     """Return the commands since the learner's arrival, oldest first. `answers`: the commands of each part.

@@ -197,7 +197,7 @@ def first_instant(states: Iterable[tuple[int, bool]], since: int) -> int | None:
     return None if start is None else max(start, since)
 
 
-def counts(evidence: Evidence, workload: str) -> Iterator[tuple[int, int, int]]:
+def replica_counts(evidence: Evidence, workload: str) -> Iterator[tuple[int, int, int]]:
     """Yield (instant, ready pods, desired pods) of the Deployment after each change of them. A pod that is
     being deleted is not ready."""
     ready: set[str] = set()
@@ -228,7 +228,7 @@ def program(process: str) -> str:
     return NAMES.get(process, f"The {process}")
 
 
-def restarted(evidence: Evidence, process: str, since: int, machine: str = "") -> int | None:
+def find_restart(evidence: Evidence, process: str, since: int, machine: str = "") -> int | None:
     """Return the instant, from `since` on, at which the process began to run again, or None."""
     ends = [until for host, _, until in outages(evidence, process) if machine in ("", host)]
     if not ends or None in ends:

@@ -7,7 +7,7 @@ from typing import Any
 
 from k8sarch.cluster import Change, CommandGiven, RequestFailed, Solved
 from k8sarch.sandbox.checks.evidence import DONE, Evidence
-from k8sarch.sandbox.checks.history import app_of, counts, is_inspection, learners_commands, plural
+from k8sarch.sandbox.checks.history import app_of, is_inspection, learners_commands, plural, replica_counts
 from k8sarch.sandbox.checks.parts import Part
 
 SPAN = 10_000_000  # microseconds in which failed requests are counted and compared
@@ -144,7 +144,7 @@ def _find_excess_failure(evidence: Evidence, baseline: Baseline, end: int) -> in
 
 def _ready_counts(evidence: Evidence, workload: str) -> list[tuple[int, int]]:
     """Return (instant, ready pods) after each change of the Deployment and its pods."""
-    return [(at, ready) for at, ready, _desired in counts(evidence, workload)]
+    return [(at, ready) for at, ready, _desired in replica_counts(evidence, workload)]
 
 
 def _fewest_ready(ready: list[tuple[int, int]], start: int, end: int) -> int:

@@ -16,6 +16,7 @@ from k8sarch.cluster import (
 from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, todo, working
 from k8sarch.sandbox.checks.history import (
+    find_restart,
     first_instant,
     hold_duration,
     is_learners,
@@ -23,7 +24,6 @@ from k8sarch.sandbox.checks.history import (
     outages,
     plural,
     program,
-    restarted,
     seconds_text,
     stored,
 )
@@ -158,7 +158,7 @@ def node_closed(evidence: Evidence, since: int, machine: str) -> PartState:
 def node_unknown(evidence: Evidence, since: int, machine: str) -> PartState:
     """The cluster believes that the node is Unknown, while its machine runs without a kubelet."""
     at = _find_ready_status_time(evidence, machine, "Unknown", since)
-    restarted_at = restarted(evidence, "kubelet", since, machine)
+    restarted_at = find_restart(evidence, "kubelet", since, machine)
     if at is not None:
         return done(at, f"{machine} is Unknown.")
     if restarted_at is not None:
@@ -290,7 +290,7 @@ def request_misled(evidence: Evidence, since: int, machine: str, seconds: str) -
         for change in evidence.of(RequestFailed)
         if change.at > since + PROXY_SYNC_DELAY and change.fact.by == machine
     ]
-    restarted_at = restarted(evidence, "kube-proxy", since, machine)
+    restarted_at = find_restart(evidence, "kube-proxy", since, machine)
     if failed and max(failed[0].at, wait_ends_at) <= (restarted_at or evidence.at):
         message = f"{plural(len(failed), 'request')} failed by way of {machine}."
         return done(max(failed[0].at, wait_ends_at), message)
@@ -301,7 +301,7 @@ def request_misled(evidence: Evidence, since: int, machine: str, seconds: str) -
 
 def rules_current(evidence: Evidence, since: int, machine: str, service: str) -> PartState:
     """kube-proxy of the machine runs, and its rules lead to the pods of the Service that are ready."""
-    restarted_at = restarted(evidence, "kube-proxy", evidence.arrival, machine)
+    restarted_at = find_restart(evidence, "kube-proxy", evidence.arrival, machine)
     if restarted_at is None:
         return todo(f"kube-proxy of {machine} does not run.")
     pods = evidence.now["pods"]

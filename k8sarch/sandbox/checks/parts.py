@@ -177,7 +177,9 @@ class Judge:
         if part.is_goal:  # the learner has to find a way, so no command is a detour
             return state
         done_times = [done_state.at or 0 for done_state in self.done]
-        history = detours.history(evidence, [task_part.commands for task_part in self.parts], done_times)
+        history = detours.compare_commands(
+            evidence, [task_part.commands for task_part in self.parts], done_times
+        )
         part_commands = [command for command in history if command.part == index]
         strays = [command for command in history if command.is_detour]
         has_strayed = any(command.is_detour for command in part_commands)

@@ -7,7 +7,7 @@ from k8sarch.sandbox.checks.history import (
     app_of,
     belongs_to,
     bindings,
-    counts,
+    find_restart,
     first_instant,
     hold_duration,
     is_learners,
@@ -15,7 +15,7 @@ from k8sarch.sandbox.checks.history import (
     pods_deleted_by_hand,
     program,
     ready_pods,
-    restarted,
+    replica_counts,
     stored,
 )
 
@@ -26,7 +26,8 @@ def pods_ready(evidence: Evidence, since: int, workload: str, count: str = "1") 
     ready = len(ready_pods(evidence, workload))
     desired = evidence.now["workloads"].get(workload, {}).get("desired", 0)
     history = (
-        (at, ready_count >= replicas >= wanted) for at, ready_count, replicas in counts(evidence, workload)
+        (at, ready_count >= replicas >= wanted)
+        for at, ready_count, replicas in replica_counts(evidence, workload)
     )
     at = first_instant(history, since)
     if at is None and ready >= desired >= wanted:  # the record of an old cluster is not complete
@@ -43,7 +44,9 @@ def pod_replaced(evidence: Evidence, since: int, workload: str) -> PartState:
     deleted = pod_deleted(evidence, since, workload)
     if deleted.at is None:
         return deleted
-    history = ((at, ready_count >= replicas > 0) for at, ready_count, replicas in counts(evidence, workload))
+    history = (
+        (at, ready_count >= replicas > 0) for at, ready_count, replicas in replica_counts(evidence, workload)
+    )
     at = first_instant(history, deleted.at)
     if at is not None:
         return done(at, f"All pods of {app_of(workload)} are ready again, and one of them is new.")
@@ -56,7 +59,7 @@ def pod_deleted(
     """The learner deleted a pod, while the process `without` of the machine did not run."""
     app = app_of(workload)
     deleted = _find_deletion_times(evidence, since, workload)
-    restarted_at = restarted(evidence, without, since, machine) if without else None
+    restarted_at = find_restart(evidence, without, since, machine) if without else None
     if deleted and (restarted_at is None or deleted[0] < restarted_at):
         return done(deleted[0], f"You deleted a pod of {app}.")
     if restarted_at is not None:
@@ -81,7 +84,7 @@ def pod_missing(evidence: Evidence, since: int, workload: str, seconds: str) -> 
             return done(at + span, f"For {seconds} s, nothing replaced the pod.")
         if replaced_at is None:
             return working(f"Nothing has replaced the pod. Continue until {seconds} s have passed.")
-    restarted_at = restarted(evidence, "controller-manager", since)
+    restarted_at = find_restart(evidence, "controller-manager", since)
     if restarted_at is not None:
         message = f"The controller-manager ran again before a pod had been missing for {seconds} s."
         return missed(restarted_at, message)
@@ -134,7 +137,7 @@ def _check_pods_waited(
     if len(waiting) >= count:
         message = f"Continue until {seconds} s have passed."
         return working(f"New pods that wait for {what}: {count} of {count}. {message}")
-    restarted_at = restarted(evidence, process, since)
+    restarted_at = find_restart(evidence, process, since)
     if restarted_at is not None:
         message = f"{program(process)} ran again before {pods} had waited {seconds} s for {what}."
         return missed(restarted_at, message)

@@ -6,7 +6,7 @@ from typing import Any
 from k8sarch.cluster import Change, Cluster
 from k8sarch.explain import Records as Recorded
 from k8sarch.explain import because as because_of
-from k8sarch.explain import caused as caused_by
+from k8sarch.explain import explain_consequences as caused_by
 from k8sarch.explain import records_of
 from k8sarch.sandbox.limits import LINE_LENGTH_MAX
 from k8sarch.sandbox.projection.projection import Projection
@@ -17,7 +17,7 @@ REPLAYED_CHANGES = 2_000  # changes before the first recorded one that are repla
 History = Callable[[int, int], list[Change]]
 
 
-def because(
+def explain_state(
     cluster: Cluster, projection: Projection, of: str, history: History | None = None, hides: bool = False
 ) -> BecauseMessage:
     """Explain the state of the thing `of` at the instant of `cluster`; see explain/causes/references.py.
@@ -35,7 +35,9 @@ def because(
     return message
 
 
-def caused(cluster: Cluster, projection: Projection, of: str, hides: bool = False) -> CausedMessage:
+def list_consequences(
+    cluster: Cluster, projection: Projection, of: str, hides: bool = False
+) -> CausedMessage:
     """Return what the change `of` ("change/N") has caused so far."""
     answer = caused_by(cluster, of, records_of(cluster.world.journal, hides))
     return _insert_pod_names(answer, projection) | {"of": of}

@@ -41,7 +41,7 @@ def load_scheduled_fault(sandbox_id: UUID) -> ScheduledFault | None:
     return ScheduledFault(row.name, row.at, tuple(row.lines), row.event, stops)
 
 
-def pending(sandbox_ids: list[UUID]) -> dict[UUID, str]:
+def load_pending(sandbox_ids: list[UUID]) -> dict[UUID, str]:
     """Map each sandbox with a scheduled fault to the name of the fault."""
     return dict(ScheduledFaultRecord.objects.filter(sandbox__in=sandbox_ids).values_list("sandbox", "name"))
 

@@ -61,7 +61,7 @@ def token_of(moment: Moment) -> str:
     return _signer().sign(moment.id.hex)
 
 
-def found(token: str) -> Moment | None:
+def find_by_token(token: str) -> Moment | None:
     """Return the moment of a token; None if it does not exist any more or the token is not valid."""
     try:
         return Moment.objects.filter(id=UUID(hex=_signer().unsign(token))).first()
@@ -109,7 +109,7 @@ def answers(
         yield reference, answer
 
 
-def shared(answered: dict[str, BecauseMessage]) -> dict[str, Any]:
+def deduplicate_links(answered: dict[str, BecauseMessage]) -> dict[str, Any]:
     """Return answers as plain data in which each step of a chain is stored once: {links, answers}. The links
     of an answer are indexes into `links`."""
     link_indexes: dict[str, int] = {}
@@ -128,7 +128,7 @@ def pack_content(shown: dict[str, Any]) -> bytes:
     left out."""
     answered = shown["because"]
     while True:
-        text = encode({**shown, "because": shared(answered)}).encode()
+        text = encode({**shown, "because": deduplicate_links(answered)}).encode()
         if len(text) <= MOMENT_JSON_BYTES_MAX or not answered:
             content = zlib.compress(text, 6)
             if len(content) <= MOMENT_BYTES_MAX or not answered:

@@ -113,12 +113,12 @@ def check(lines: list[str], tape: Tape) -> None:
         raise TapeError(_("the list of objects %(problem)s") % {"problem": problem})
     line_numbers = [number for number, line in enumerate(lines, start=1) if line.startswith("@")]
     for number, (at, line) in zip(line_numbers, tape.lines, strict=True):
-        problem = refusal(at, line)
+        problem = find_refusal(at, line)
         if problem:
             raise TapeError(_("line {place}: {problem}").format(place=number, problem=problem))
 
 
-def refusal(at: int, line: str) -> str:
+def find_refusal(at: int, line: str) -> str:
     """Return why a command cannot be imported, or ""."""
     if at > TAPE_FILE_INSTANT_MAX:
         return _("%(at)s is after %(most)s of cluster time, the maximum") % {

@@ -281,9 +281,9 @@ class SandboxConsumer(PromptConsumer):
             case requests.Undo(at):
                 await undo.undo_own(host, self.sandbox_id, at)
             case requests.Why(of):
-                await self.send_message(await questions.because(host, self.sandbox_id, of))
+                await self.send_message(await questions.answer_because(host, self.sandbox_id, of))
             case requests.Caused(of):
-                await self.send_message(await questions.caused(host, self.sandbox_id, of))
+                await self.send_message(await questions.answer_caused(host, self.sandbox_id, of))
             case requests.ShowScene():
                 await questions.open_scene(host, self.sandbox_id, self.connection, request)
             case requests.ComponentView():
@@ -329,7 +329,7 @@ class SandboxConsumer(PromptConsumer):
         scene = requests.ShowScene(request.scene or "cluster", request.focus, system=request.system)
         picture = request.picture if request.picture and is_preview(request.picture) else ""
         try:
-            moment = await engine_moments.keep(
+            moment = await engine_moments.save_moment(
                 host,
                 self.sandbox_id,
                 owner,

@@ -36,7 +36,7 @@ def _record_or_404(request: HttpRequest, sandbox_id: UUID) -> SandboxRecord:
     return SandboxRecord.objects.get(id=sandbox_id)
 
 
-async def opened(request: HttpRequest, sandbox_id: UUID) -> tuple[SandboxRecord, Sandbox]:
+async def open_or_404(request: HttpRequest, sandbox_id: UUID) -> tuple[SandboxRecord, Sandbox]:
     """Return the record and its running cluster."""
     record = await sync_to_async(_record_or_404)(request, sandbox_id)
     try:
@@ -61,7 +61,7 @@ async def _render_svg(account: Account, drawing: Drawing, name: str, links: Mapp
 @require_GET
 async def graph(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Return the ownership graph of ?of=REFERENCE as SVG for the page; with &file=svg, as a file."""
-    record, sandbox = await opened(request, sandbox_id)
+    record, sandbox = await open_or_404(request, sandbox_id)
     reference = request.GET.get("of", "")
     if not 0 < len(reference) <= REFERENCE_LENGTH_MAX:
         return HttpResponse(

@@ -44,7 +44,7 @@ def owner_of_visit(visit: UUID | str) -> str:
 @require_GET
 def embed(request: HttpRequest, token: str, *, is_live: bool = False) -> HttpResponse:
     """Show the moment, or a live cluster that starts from it."""
-    moment = moments.found(token)
+    moment = moments.find_by_token(token)
     if moment is None:  # a frame would not show the usual error page
         return HttpResponse(_(MISSING), status=404, content_type="text/plain; charset=utf-8")
     if is_live and request.headers.get("Sec-Fetch-Site") in ("cross-site", "same-site"):
@@ -98,7 +98,7 @@ class EmbedConsumer(SandboxConsumer):
 
     async def _create_sandbox(self) -> None:
         """Raises RequestError."""
-        moment = await sync_to_async(moments.found)(self.scope["url_route"]["kwargs"]["token"])
+        moment = await sync_to_async(moments.find_by_token)(self.scope["url_route"]["kwargs"]["token"])
         if moment is None:
             raise RequestError(_(MISSING))
         try:

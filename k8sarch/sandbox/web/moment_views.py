@@ -39,7 +39,7 @@ MISSING = gettext_noop("This moment does not exist. The link may be incomplete, 
 
 
 def moment_or_404(token: str) -> Moment:
-    moment = moments.found(token)
+    moment = moments.find_by_token(token)
     if moment is None:
         raise Http404(_(MISSING))
     return moment

@@ -1,7 +1,7 @@
 """Small worlds that tests of the API server begin with: machines, a load balancer, and somebody who asks."""
 
 from k8sarch.cluster.api.document import guard_documents
-from k8sarch.cluster.apiserver.first_objects import POLICY, stored
+from k8sarch.cluster.apiserver.first_objects import POLICY, make_entry
 from k8sarch.cluster.apiserver.messages import Request, Response, WatchEvents
 from k8sarch.cluster.apiserver.server import APIServer
 from k8sarch.cluster.etcd.member import EtcdMember
@@ -15,7 +15,7 @@ from k8sarch.cluster.outside.load_balancer import LoadBalancer
 from k8sarch.cluster.terminal.terminal import Terminal
 
 WARM_UP, MOMENT, TERMINAL_MOMENT = seconds(4), ms(50), ms(300)
-ADMIN_BINDING = stored(admin_binding())
+ADMIN_BINDING = make_entry(admin_binding())
 
 
 class Asker(Component):

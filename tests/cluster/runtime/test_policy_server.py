@@ -3,7 +3,7 @@
 import orjson
 import pytest
 
-from k8sarch.cluster.runtime.policy_server import reviewed
+from k8sarch.cluster.runtime.policy_server import answer_review
 
 POD = {"metadata": {"name": "web", "labels": {"app": "web"}}}
 
@@ -32,7 +32,7 @@ def review(new: dict | None = POD, **request) -> str:
     ],
 )
 def test_rules_decide_the_response(rules, wanted):
-    status, text = reviewed(review(), rules)
+    status, text = answer_review(review(), rules)
 
     assert (status, orjson.loads(text)["response"]) == (200, {"uid": "1", **wanted})
 
@@ -49,6 +49,6 @@ def test_rules_decide_the_response(rules, wanted):
     ],
 )
 def test_what_cannot_be_decided_is_an_error(content, rules, why):
-    status, text = reviewed(content, rules)
+    status, text = answer_review(content, rules)
 
     assert status == 500 and text.startswith(why)

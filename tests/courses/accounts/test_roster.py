@@ -219,7 +219,9 @@ def test_class_requires_sign_in(room, signed_in, join, links):
     assert "now requires an account" in early.get("/lessons/").text
     assignment = room.assignments.create(title="Final")
     exam, dates = ClassExam.objects.create(assignment=assignment), effective(assignment, None)
-    assert "requires an account" in sittings.refusal(exam, Membership.objects.get(nickname="Early"), dates)
+    assert "requires an account" in sittings.find_refusal(
+        exam, Membership.objects.get(nickname="Early"), dates
+    )
     account("yaw").post("/join/", form)
 
     assert nicknames(accepted(links[0], **NEW_ACCOUNT)) == ["Learner 1"]

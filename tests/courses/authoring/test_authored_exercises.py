@@ -72,7 +72,7 @@ def test_our_own_tasks_are_within_the_limits():
 async def test_attempt_keeps_its_version_and_a_proof_continues_where_it_was(instructor):
     row = await sync_to_async(published)(instructor)
     await Learner.objects.acreate(id="ines", user=instructor)
-    attempt = await sync_to_async(lambda: attempts.saved(attempts.find("ines", row.slug)))()
+    attempt = await sync_to_async(lambda: attempts.ensure_saved(attempts.find("ines", row.slug)))()
     await sync_to_async(drafts.save)(row, TEXT.replace("blue", "<a>") + "values: {a: [red, green]}")
     assert (await sync_to_async(attempts.find_exercise)(row.slug)).version == 1
     row.proofs[0]["problem"] = ""  # by a process that has died

@@ -210,7 +210,7 @@ async def test_nothing_is_told_before_the_release(exam, task, amara, signed_in, 
     await host.saver.write_checkpoint(sandbox)  # the check starts from it
     assert (await time_is_over()).share == 1
     assert await told() == [] and await is_closed()
-    assert not await sync_to_async(attempts.solved)(task.learner_id)
+    assert not await sync_to_async(attempts.load_solved_slugs)(task.learner_id)
     socket = await open_socket(f"/ws{practice}", amara)
     assert "was in this exam" in (await receive_kind(socket, "error"))["message"]
     await socket.disconnect()
@@ -352,7 +352,7 @@ async def test_task_that_fails_after_an_update_is_reported(exam, task, line, dou
 
     await background.judge_all()
 
-    assert await (await sync_to_async(submissions.failed)(exam)).acount() == doubts
+    assert await (await sync_to_async(submissions.failed_attempts)(exam)).acount() == doubts
 
 
 @pytest.mark.parametrize("is_judged", [True, False])

@@ -3,7 +3,7 @@
 import pytest
 
 from courses.learning import needs
-from courses.learning.needs import Action, Waiting, stuck
+from courses.learning.needs import Action, Waiting, find_stuck
 
 PODS = Action("kubectl", "kubectl get pods -n shop")
 REPEATED = "repeated `kubectl get pods -n shop` 4 times"
@@ -82,11 +82,11 @@ MINUTE = 60
 def test_stuck_is_measured_against_the_lesson_and_the_class(minutes, waited, who):
     waiting = {member: Waiting(each * MINUTE, minutes) for member, each in enumerate(waited)}
 
-    assert stuck(waiting) == who
+    assert find_stuck(waiting) == who
 
 
 def test_whole_class_is_never_stuck():
     for hours in (1, 24):
         waiting = {member: Waiting(hours * 60 * MINUTE + member * 70, 12) for member in range(12)}
 
-        assert stuck(waiting) == set()
+        assert find_stuck(waiting) == set()

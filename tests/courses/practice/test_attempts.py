@@ -56,7 +56,7 @@ async def test_check_changes_nothing_and_tells_the_cause_only_after_the_repair(a
     assert cause in await sync_to_async(post)(client, "check") and not sandbox.hides
     await sync_to_async(post)(client, "another")
     assert not await SandboxRecord.objects.aexists()
-    assert await sync_to_async(attempts.solved)(attempt.learner_id) == {SLUG}
+    assert await sync_to_async(attempts.load_solved_slugs)(attempt.learner_id) == {SLUG}
     await attempt.arefresh_from_db()
     assert attempts.variant_of(attempt).cause != cause and not attempt.is_passed
 

@@ -8,7 +8,7 @@ import pytest
 
 from k8sarch.cluster import Change, Cluster, ClusterSpec, ObjectStored
 from k8sarch.explain.script import Runner, parse_script
-from k8sarch.sandbox.checks import Evidence, Explained, Judge, Part, RecordedLink, question
+from k8sarch.sandbox.checks import Evidence, Explained, Judge, Part, RecordedLink, build_cards
 from k8sarch.sandbox.projection.known import create_projection
 
 CONTENT = Path(__file__).parents[3] / "courses" / "content"
@@ -53,7 +53,7 @@ def judge(cluster: Cluster, changes: list[Change]) -> dict:
     return {
         "stops": projection.turning_points.rows,
         "parts": Judge(PARTS).look(evidence),
-        "chains": [question(by_number.get, evidence, chain, str, "seed", 0) for chain in CHAINS],
+        "chains": [build_cards(by_number.get, evidence, chain, str, "seed", 0) for chain in CHAINS],
     }
 
 

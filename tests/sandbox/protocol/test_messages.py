@@ -7,7 +7,7 @@ from k8sarch.explain import components, records
 from k8sarch.explain.replies import BytesView, Record, SequenceView
 from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.projection.turning_points import visible_stops
-from k8sarch.sandbox.projection.why import because, caused
+from k8sarch.sandbox.projection.why import explain_state, list_consequences
 from k8sarch.sandbox.protocol.messages import MESSAGE_TYPES, BecauseMessage, CausedMessage
 from k8sarch.sandbox.protocol.rows import Tables
 from tests.support.protocol import find_mismatches
@@ -68,11 +68,14 @@ def test_rows_and_causes_match_their_types():
         points = visible_stops(projection.turning_points.rows, (), cluster.now)
         tables = projection.tables | {"timers": timers.rows, "turning_points": points}
         assert find_mismatches(tables, Tables) == []
-    causes = because(cluster, projection, "machines/worker-2")
+    causes = explain_state(cluster, projection, "machines/worker-2")
 
     assert all(tables.values()) and causes["links"]
     assert find_mismatches(causes, BecauseMessage) == []
-    assert find_mismatches(caused(cluster, projection, f"change/{causes['command']}"), CausedMessage) == []
+    assert (
+        find_mismatches(list_consequences(cluster, projection, f"change/{causes['command']}"), CausedMessage)
+        == []
+    )
 
 
 def test_records_and_component_views_match_their_types():

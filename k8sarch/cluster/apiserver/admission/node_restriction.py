@@ -51,7 +51,7 @@ def is_restricted(label: str) -> bool:
     return is_reserved and label not in KUBELET_LABELS and not domain.endswith(KUBELET_DOMAINS)
 
 
-def differs(attempt: Attempt, path: str) -> bool:
+def is_field_changed(attempt: Attempt, path: str) -> bool:
     return (get(attempt.document, path) or None) != (get(attempt.old or {}, path) or None)
 
 
@@ -60,7 +60,7 @@ def node_refusal(node: str, attempt: Attempt, objects: Objects) -> str:
         return f'node "{node}" is not allowed to modify node "{attempt.name}"'
     if attempt.verb == "update":
         for path in ("spec.taints", "metadata.ownerReferences"):
-            if differs(attempt, path):
+            if is_field_changed(attempt, path):
                 return f'node "{node}" is not allowed to modify {path.partition(".")[2]}'
     new, old = (get(document or {}, "metadata.labels", {}) for document in (attempt.document, attempt.old))
     changed = [] if new is old else [label for label in {**old, **new} if old.get(label) != new.get(label)]
@@ -91,7 +91,7 @@ def pod_refusal(node: str, attempt: Attempt, objects: Objects) -> str:
         actions = {"status": "update pod status for", "eviction": "evict"}
         action = actions.get(attempt.subresource or "", "delete")
         return f'node "{node}" can only {action} pods with spec.nodeName set to itself'
-    if attempt.subresource == "status" and differs(attempt, "metadata.labels"):
+    if attempt.subresource == "status" and is_field_changed(attempt, "metadata.labels"):
         return f'node "{node}" cannot update labels through pod status'
     return ""
 

@@ -9,7 +9,13 @@ from ...kernel.cost import charge
 from ...kernel.files import Files, is_within
 from . import transformers
 from .generators import add_hashes, generate
-from .kustomization import Folder, KustomizeError, deprecation_warnings, lacks, missing
+from .kustomization import (
+    Folder,
+    KustomizeError,
+    deprecation_warnings,
+    missing_file_message,
+    unsupported_feature_error,
+)
 from .objects import Object, parse_objects
 from .patches import apply_patch
 from .references import update_references
@@ -55,7 +61,7 @@ def build(
 
 def check_local(name: str) -> None:
     if "://" in name or name.startswith(("github.com/", "git@")):
-        raise lacks(f"the internet, which Kustomize needs to read {name}")
+        raise unsupported_feature_error(f"the internet, which Kustomize needs to read {name}")
 
 
 def rank(target: Object) -> tuple[int, str, str]:
@@ -114,7 +120,7 @@ def included(folder: Folder, name: str, outer: tuple[str, ...]) -> Folder:
     """Return the folder of a base or a component. Raises KustomizeError."""
     root = folder.path(name)
     if not folder.files.is_directory(root):
-        raise KustomizeError(missing(root))
+        raise KustomizeError(missing_file_message(root))
     for visited in (*outer, folder.root):
         if is_within(visited, root):
             raise KustomizeError(f"cycle detected: candidate root '{root}' contains visited root '{visited}'")

@@ -56,7 +56,7 @@ class KustomizeError(Exception):
     """The objects cannot be built. The text gives the reason."""
 
 
-def lacks(what: str) -> KustomizeError:
+def unsupported_feature_error(what: str) -> KustomizeError:
     return KustomizeError(unsupported_error(what).text.removeprefix("error: "))
 
 
@@ -75,7 +75,7 @@ class Folder(NamedTuple):
         """Return the text of a file. Raises KustomizeError."""
         path = self.path(name)
         if not self.files.is_file(path):
-            raise KustomizeError(missing(path))
+            raise KustomizeError(missing_file_message(path))
         if self.is_restricted and not is_within(path, self.root):
             raise KustomizeError(f"security; file '{path}' is not in or below '{self.root}'")
         text = self.files.read(path)
@@ -96,7 +96,7 @@ class Folder(NamedTuple):
             document = next(iter(parse_yaml_documents(self.read(names[0]))), None)
         except NotYaml as error:
             raise KustomizeError(f"invalid Kustomization: yaml: {error}") from error
-        fields = checked(document or {}, FIELDS, "")
+        fields = validate_value(document or {}, FIELDS, "")
         if not fields.keys() - {"apiVersion", "kind"}:
             raise KustomizeError("kustomization.yaml is empty")
         if fields.setdefault("kind", "Kustomization") not in ("Kustomization", "Component"):
@@ -107,7 +107,7 @@ class Folder(NamedTuple):
         return fields
 
 
-def missing(path: str) -> str:
+def missing_file_message(path: str) -> str:
     return f"evalsymlink failure on '{path}' : lstat {path}: no such file or directory"
 
 
@@ -120,7 +120,7 @@ def deprecation_warnings(fields: Document) -> list[str]:
     ]
 
 
-def checked(value: Any, wanted: Any, path: str) -> Any:
+def validate_value(value: Any, wanted: Any, path: str) -> Any:
     """Return a value without its nulls, if it has the wanted type. Raises KustomizeError."""
     charge(2)
     expected: Any = wanted if isinstance(wanted, type) else type(wanted)
@@ -135,16 +135,16 @@ def checked(value: Any, wanted: Any, path: str) -> Any:
             f"of type {name or GO_NAMES[expected]}"
         )
     if isinstance(wanted, list):
-        return [checked(item, wanted[0], path) for item in value if item is not None]
+        return [validate_value(item, wanted[0], path) for item in value if item is not None]
     if not isinstance(wanted, dict):
         return value
     result = {}
     for key, item in value.items():
         field_path = path if "*" in wanted else f"{path}.{key}".lstrip(".")
         if field_path in UNSUPPORTED_FIELDS:
-            raise lacks(f"the field {field_path} of Kustomize")
+            raise unsupported_feature_error(f"the field {field_path} of Kustomize")
         if key not in wanted and "*" not in wanted:
             raise KustomizeError(f'invalid Kustomization: json: unknown field "{key}"')
         if item is not None:
-            result[key] = checked(item, wanted.get(key) or wanted["*"], field_path)
+            result[key] = validate_value(item, wanted.get(key) or wanted["*"], field_path)
     return result

@@ -23,7 +23,7 @@ from ..output import MANAGED_FIELDS
 from ..parser import UsageError, kind_of, resolve_kind, unsupported_error
 from ..printers import document_text, go_json
 from ..refusals import when
-from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, reference
+from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, make_reference
 
 CONFLICT_ADVICE = """
 Please review the fields above--they currently have other managers. Here
@@ -258,7 +258,7 @@ class Apply(CreatingVerb):
             if self.dry_run == "client":
                 self.show(kind, document, "pruned")
             else:
-                target = reference(kind, document)._replace(manifest=document)
+                target = make_reference(kind, document)._replace(manifest=document)
                 self.request("delete", target, self.on_delete_reply, target, options=self.deletion.options)
         self.request_done()
 

@@ -7,7 +7,7 @@ from ...api.document import Document
 from ...api.resource import Resource
 from ...api.resources.certificatesigningrequest import APPROVED, DENIED, CertificateSigningRequest
 from ..parser import UsageError
-from ..verb import Verb, reference
+from ..verb import Verb, make_reference
 
 DECISIONS = {"approve": APPROVED, "deny": DENIED}
 NO_NAME = "error: one or more CSRs must be specified as <name> or -f <filename>"
@@ -49,5 +49,5 @@ class Certificate(Verb):
         elif not self.arguments.has("force"):
             self.show(kind, document, decision.lower())
             return
-        target = reference(kind, document)
+        target = make_reference(kind, document)
         self.request("update", target, self.written, (target, decision.lower()), document, None, "approval")

@@ -10,7 +10,7 @@ from ...api.times import instant_of
 from ...client.client import Reply
 from ...kernel.clock import seconds
 from ..parser import Arguments
-from ..verb import DRY_RUNS, TIMEOUT_MAX, Reference, reference
+from ..verb import DRY_RUNS, TIMEOUT_MAX, Reference, make_reference
 from .cordon import Cordon
 
 POLL_PERIOD = seconds(1)
@@ -91,7 +91,7 @@ class Drain(Cordon):
                 if warnings:
                     self.warn("; ".join(warnings))
                 self.deadline = self.terminal.now + self.time_limit
-                self.remaining = {reference(Pod, pod.document): pod.uid for pod in to_evict}
+                self.remaining = {make_reference(Pod, pod.document): pod.uid for pod in to_evict}
                 for pod in list(self.remaining):
                     self.pending += 1
                     self.evict(pod)

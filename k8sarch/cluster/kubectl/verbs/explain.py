@@ -81,7 +81,7 @@ class Explain(ClusterInfo):
         description = "\n".join(descriptions(schema, schemas)) or "<empty>"
         head += f"DESCRIPTION:\n{wrap_and_indent(description, WIDTH, 4)}\n    \n"
         if self.arguments.has("recursive"):
-            lines = tree(schema, schemas, ())
+            lines = field_tree_lines(schema, schemas, ())
             return head + ("FIELDS:\n" + "".join(lines) if lines else "")
         rows = [
             field_text(name, field_schema, name in required, schemas)
@@ -97,7 +97,7 @@ def load_schemas(path: str, custom: tuple[type[CustomResource], ...]) -> dict[st
     return orjson.loads(openapi_document(path, custom))["components"]["schemas"]
 
 
-def resolved(schema: Schema, schemas: dict[str, Schema]) -> Schema:
+def resolve_ref(schema: Schema, schemas: dict[str, Schema]) -> Schema:
     """The definition that a reference names; else the schema itself."""
     return schemas[schema["$ref"].rpartition("/")[2]] if "$ref" in schema else schema
 
@@ -110,7 +110,7 @@ def subschemas(schema: Schema) -> list[Schema]:
 
 def structures(schema: Schema, schemas: dict[str, Schema]) -> list[tuple[dict[str, Schema], frozenset[str]]]:
     """The fields of a schema, and which of them are required."""
-    definition = resolved(schema, schemas)
+    definition = resolve_ref(schema, schemas)
     charge(2 + len(definition.get("required") or ()) // 10)
     own = (
         [(definition["properties"], frozenset(definition.get("required") or ()))]
@@ -127,7 +127,7 @@ def find_field(schema: Schema, name: str, schemas: dict[str, Schema]) -> Schema 
 
 def descriptions(schema: Schema, schemas: dict[str, Schema]) -> list[str]:
     """The description of a field, and then that of its type."""
-    definition = resolved(schema, schemas)
+    definition = resolve_ref(schema, schemas)
     own = [definition["description"]] if definition.get("description") else []
     return own + [text for part in subschemas(definition) for text in descriptions(part, schemas)]
 
@@ -140,7 +140,7 @@ def type_of(schema: Schema, schemas: dict[str, Schema]) -> str:
         return f"map[string]{type_of(schema['additionalProperties'], schemas)}"
     if len(schema.get("allOf", ())) == 1:
         return type_of(schema["allOf"][0], schemas)
-    kind = resolved(schema, schemas).get("type", "object")
+    kind = resolve_ref(schema, schemas).get("type", "object")
     if kind != "object":
         return kind
     return schema["$ref"].rpartition(".")[2] if "$ref" in schema else "Object"
@@ -153,7 +153,7 @@ def field_text(name: str, schema: Schema, is_required: bool, schemas: dict[str, 
     return f"  {name}\t<{type_of(schema, schemas)}>{mark}\n{format_enum(schema, '  ')}{description}\n"
 
 
-def tree(schema: Schema, schemas: dict[str, Schema], outer: tuple[int, ...]) -> list[str]:
+def field_tree_lines(schema: Schema, schemas: dict[str, Schema], outer: tuple[int, ...]) -> list[str]:
     """The names and types of all fields, and of theirs. `outer`: the structures around them, by identity."""
     lines, indent = [], "  " * (len(outer) + 1)
     for fields, required in structures(schema, schemas):
@@ -163,7 +163,7 @@ def tree(schema: Schema, schemas: dict[str, Schema], outer: tuple[int, ...]) -> 
             lines.append(
                 f"{indent}{name}\t<{type_of(field_schema, schemas)}>{mark}\n{format_enum(field_schema, indent)}"
             )
-            lines += tree(field_schema, schemas, (*outer, id(fields)))
+            lines += field_tree_lines(field_schema, schemas, (*outer, id(fields)))
     return lines
 
 

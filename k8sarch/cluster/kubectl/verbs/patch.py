@@ -14,7 +14,7 @@ from ...api.yaml_documents import NotYaml, parse_yaml_documents
 from ...client.client import Reply
 from ..creating_verb import PATCH_TYPES
 from ..parser import UsageError, parse_json
-from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, Verb, reference
+from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, Verb, make_reference
 
 
 class Patch(Verb):
@@ -60,7 +60,13 @@ class Patch(Verb):
             self.arguments.flags.get("subresource"),
         )
         self.request(
-            "patch", reference(kind, document), self.patched, (kind, document), patch, options, subresource
+            "patch",
+            make_reference(kind, document),
+            self.patched,
+            (kind, document),
+            patch,
+            options,
+            subresource,
         )
 
     def patched(self, reply: Reply, asked: tuple[type[Resource], Document]) -> None:

@@ -20,7 +20,7 @@ from ..flags import subcommands
 from ..parser import UsageError, int_or_string
 from ..printers import full_name
 from ..rollout_status import VIEWERS, Failed
-from ..verb import CHANGE_CAUSE, FILE_FLAGS, TIMEOUT_MAX, WRITE_FLAGS, Reference, Verb, reference
+from ..verb import CHANGE_CAUSE, FILE_FLAGS, TIMEOUT_MAX, WRITE_FLAGS, Reference, Verb, make_reference
 from ..waiting import Waiter
 
 RESTARTED_AT = ("spec", "template", "metadata", "annotations", "kubectl.kubernetes.io/restartedAt")
@@ -67,11 +67,11 @@ class Rollout(Verb):
     def process(self, document: Document, kind: type[Resource], name: str) -> None:
         is_known = kind.kind in VIEWERS and BY_KIND[kind.kind] is kind
         if not is_known or (self.action in ("pause", "resume") and kind is not Deployment):
-            self.print_error(f"error: {refusal(self.action, kind, name)}")
+            self.print_error(f"error: {unsupported_message(self.action, kind, name)}")
         elif self.action == "restart":
             self.restart(kind, document)
         elif self.action == "status":
-            self.followed.append(reference(kind, document))
+            self.followed.append(make_reference(kind, document))
         elif self.action in ("history", "undo"):
             self.list_revisions(kind, document)
         else:
@@ -245,7 +245,7 @@ def rollback_patch(deployment: Document, replica_set: Document) -> list[Document
     ]
 
 
-def refusal(action: str, kind: type[Resource], name: str) -> str:
+def unsupported_message(action: str, kind: type[Resource], name: str) -> str:
     """Why an action is not possible for an object of this kind."""
     if issubclass(kind, CustomResource):
         scheme = '"pkg/scheme/scheme.go:28"'

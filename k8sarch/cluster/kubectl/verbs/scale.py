@@ -4,7 +4,7 @@ from ...api.document import Document, get
 from ...api.resource import Resource
 from ...client.client import Reply
 from ..parser import UsageError
-from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, Verb, reference
+from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, Verb, make_reference
 
 
 class Scale(Verb):
@@ -64,7 +64,7 @@ class Scale(Verb):
             patch: Document = {"spec": {"replicas": self.replicas}}
             if "resource-version" in self.arguments.flags:
                 patch["metadata"] = {"resourceVersion": self.arguments.flags["resource-version"]}
-            target = reference(kind, document)._replace(manifest=document)
+            target = make_reference(kind, document)._replace(manifest=document)
             options = {**self.write_options, "patchType": "merge"}
             self.request("patch", target, self.scaled, target, patch, options, "scale")
 

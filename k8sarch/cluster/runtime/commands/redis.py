@@ -17,7 +17,7 @@ from ...kernel.clock import Instant, seconds
 from ...kernel.cost import charge, charge_bytes
 from ...kernel.files import FileFault, Files
 from ...shell.call import Call, parse_count
-from ...shell.commands.lines import joined, split_lines
+from ...shell.commands.lines import join_lines, split_lines
 from ...shell.dialects import Dialect
 from ...shell.options import Programs
 from ...shell.patterns import matches
@@ -86,7 +86,7 @@ def redis_client(call: Call) -> int:
             answers = [
                 f"MISCONF Redis is configured to save RDB snapshots, but it's unable to persist: {fault}\n"
             ]
-    call.print(joined(answers))
+    call.print(join_lines(answers))
     return 0
 
 

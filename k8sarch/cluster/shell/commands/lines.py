@@ -18,7 +18,7 @@ def split_lines(text: str) -> list[str]:
     return text.removesuffix("\n").split("\n") if text else []
 
 
-def joined(lines: list[str]) -> str:
+def join_lines(lines: list[str]) -> str:
     """Return lines as a text."""
     charge(len(lines) // 20 + sum(map(len, lines)) // 100)
     return "\n".join(lines) + "\n" if lines else ""
@@ -91,4 +91,4 @@ def map_lines(
 def print_mapped(call: Call, names: list[str], function: Callable[[str, int, int], str | None]) -> None:
     """Print the results of `mapped`, one on each line. Raises Unfinished."""
     for _, _, results in map_lines(call, names, function).files:
-        call.print(joined([result for result in results if result is not None]))
+        call.print(join_lines([result for result in results if result is not None]))

@@ -23,7 +23,7 @@ from ..signals import signal_name
 from ..task import Task
 from .conditions import test
 from .control import EXTERNAL, fail, succeed
-from .lines import joined, split_lines
+from .lines import join_lines, split_lines
 
 if TYPE_CHECKING:
     from ..tasks import Tasks
@@ -103,7 +103,7 @@ def environment(call: Call) -> Outcome:
     words = call.operands
     if call.name == "printenv" and words:
         values = list(map(call.task.environment().get, words))
-        call.print(joined([value for value in values if value is not None]))
+        call.print(join_lines([value for value in values if value is not None]))
         return int(None in values)
     if words[:1] == ["-"]:
         raise NotSimulated("the option -")
@@ -113,7 +113,7 @@ def environment(call: Call) -> Outcome:
         call.task.exported[name] = None
     if words:
         return words
-    call.print(joined([f"{name}={value}" for name, value in call.task.environment().items()]))
+    call.print(join_lines([f"{name}={value}" for name, value in call.task.environment().items()]))
     return 0
 
 

@@ -22,7 +22,7 @@ from ..patterns import Pattern, compile_regex, search
 from ..task import size_of_texts
 from .awk import AWK
 from .control import replace_by
-from .lines import LINES_MAX, joined, map_lines, print_mapped, split_lines
+from .lines import LINES_MAX, join_lines, map_lines, print_mapped, split_lines
 from .sed import SED
 
 FORMAT = re.compile(r"%([-+ 0#]*+)(\*|\d{0,9})(?:\.(\d{0,9}))?([a-zA-Z%])")
@@ -136,7 +136,7 @@ def head(call: Call) -> Outcome:
         remaining = parse_count(options.get("n", ""), 10) if call.memory is None else call.memory
         text, has_more = call.some()
         lines = split_lines(text)[:remaining]
-        call.print(joined(lines))
+        call.print(join_lines(lines))
         return Pause(0, remaining - len(lines)) if has_more and len(lines) < remaining else 0
     inputs = call.inputs(names)
     for name, text in inputs:
@@ -145,7 +145,7 @@ def head(call: Call) -> Outcome:
         if "c" in options:
             call.print(text[: parse_count(options["c"], 0)])
         else:
-            call.print(joined(split_lines(text)[: parse_count(options.get("n", ""), 10)]))
+            call.print(join_lines(split_lines(text)[: parse_count(options.get("n", ""), 10)]))
     return 0
 
 
@@ -175,7 +175,7 @@ def tail(call: Call) -> Outcome:
         lines = split_lines(text)
         number = parse_count(count, 10)
         call.print(
-            joined(
+            join_lines(
                 lines[max(number - 1, 0) :] if count.startswith("+") else lines[-number:] if number else []
             )
         )
@@ -292,7 +292,7 @@ def grep(call: Call) -> Outcome:
                 for index in indexes
                 if results[index] or "o" not in options
             ]
-            call.print(joined(output_lines))
+            call.print(join_lines(output_lines))
     return Pause(0, total) if inputs.has_more else int(total == 0)
 
 
@@ -339,7 +339,7 @@ def sort(call: Call) -> int:
     has_key = bool(column) or is_numeric
     charge(len(lines) * (3 if has_key else 1) + (sum(map(len, lines)) // 20 if column else 0))
     lines.sort(key=key if has_key else None, reverse="r" in options)
-    call.print(joined(list(dict.fromkeys(lines)) if "u" in options else lines))
+    call.print(join_lines(list(dict.fromkeys(lines)) if "u" in options else lines))
     return 0
 
 
@@ -360,7 +360,7 @@ def uniq(call: Call) -> int:
             else:
                 groups.append((line, 1))
     chosen = [(line, count) for line, count in groups if "d" not in options or count > 1]
-    call.print(joined([f"{count:7} {line}" if "c" in options else line for line, count in chosen]))
+    call.print(join_lines([f"{count:7} {line}" if "c" in options else line for line, count in chosen]))
     return 0
 
 
@@ -535,7 +535,7 @@ def base64_command(call: Call) -> int:
         encoded = base64.b64encode(data).decode()
         width = parse_count(options.get("w", ""), 76) or len(encoded) or 1
         charge(len(encoded) // width // 3)
-        call.print(joined([encoded[at : at + width] for at in range(0, len(encoded), width)]))
+        call.print(join_lines([encoded[at : at + width] for at in range(0, len(encoded), width)]))
     return 0
 
 
@@ -619,7 +619,7 @@ def reverse(call: Call) -> int:
     """tac and rev"""
     for _, text in call.inputs(call.operands):
         lines = split_lines(text)
-        call.print(joined(lines[::-1] if call.name == "tac" else [line[::-1] for line in lines]))
+        call.print(join_lines(lines[::-1] if call.name == "tac" else [line[::-1] for line in lines]))
     return 0
 
 

@@ -86,12 +86,20 @@ def apt(call: Call) -> Outcome:
                 if adds_runtime:
                     names = [name for name in names if name != RUNTIME]
                 if names or not adds_runtime:
-                    change(call, choose(call, names, verb == "reinstall" or "reinstall" in options), options)
+                    change(
+                        call,
+                        choose_versions(call, names, verb == "reinstall" or "reinstall" in options),
+                        options,
+                    )
                 return install_runtime(call) if adds_runtime else 0
             case ["upgrade" | "dist-upgrade" | "full-upgrade"]:
                 call.print(TREE)
-                names = [name for name in PACKAGES if installed(files, name) and name not in held(files)]
-                change(call, choose(call, names, False), options)
+                names = [
+                    name
+                    for name in PACKAGES
+                    if installed(files, name) and name not in read_held_packages(files)
+                ]
+                change(call, choose_versions(call, names, False), options)
             case ["remove" | "purge" | "autoremove", *names]:
                 call.print(TREE)
                 if any(name not in PACKAGES for name in names):
@@ -161,18 +169,18 @@ def label(version: Version | None) -> str:
     return f"{str(version)[1:]}-1.1" if version else "(none)"
 
 
-def offered(files: Files) -> list[Version]:
+def read_available_versions(files: Files) -> list[Version]:
     """Return the versions that the last update found, the newest first."""
     series = lines_of(files.content(INDEX) or "")
     return [version for version in reversed(VERSIONS) if version.series in series]
 
 
-def held(files: Files) -> list[str]:
+def read_held_packages(files: Files) -> list[str]:
     return lines_of(files.content(HELD) or "")
 
 
 def describe(files: Files, verb: str, name: str) -> str:
-    current, versions = installed(files, name), offered(files)
+    current, versions = installed(files, name), read_available_versions(files)
     if verb == "madison":
         return "".join(
             f"{name:>10} | {label(v)} | {REPOSITORY.format(v.series)}  Packages\n" for v in versions
@@ -184,7 +192,7 @@ def describe(files: Files, verb: str, name: str) -> str:
     return f"{name}/unknown {label(best)} amd64{state}\n" if best else ""
 
 
-def choose(call: Call, words: list[str], reinstalls: bool) -> dict[str, Version | None]:
+def choose_versions(call: Call, words: list[str], reinstalls: bool) -> dict[str, Version | None]:
     """Return the versions to install for words such as kubeadm=1.37.0-*. Raises AptError."""
     chosen: dict[str, Version | None] = {}
     for name, _, pattern in (word[:80].partition("=") for word in words):
@@ -194,7 +202,7 @@ def choose(call: Call, words: list[str], reinstalls: bool) -> dict[str, Version 
         if name not in PACKAGES:
             raise AptError(f"[simulated] Only these can be installed: {', '.join(PACKAGES)}, {RUNTIME}")
         current = installed(call.files, name)
-        versions = list(filter(None, (current, *offered(call.files))))
+        versions = list(filter(None, (current, *read_available_versions(call.files))))
         if not versions:
             raise AptError(f"Unable to locate package {name}")
         best = max(
@@ -214,7 +222,9 @@ def change(call: Call, wanted: dict[str, Version | None], options: dict[str, str
     files, systemd = call.files, host_of(call).machine.component("systemd", Systemd)
     before = {name: installed(files, name) for name in wanted}
     if "y" in options:
-        if "allow-change-held-packages" not in options and any(name in held(files) for name in wanted):
+        if "allow-change-held-packages" not in options and any(
+            name in read_held_packages(files) for name in wanted
+        ):
             raise AptError("Held packages were changed and -y was used without --allow-change-held-packages.")
         is_downgrade = any(new and new < (before[name] or new) for name, new in wanted.items())
         if is_downgrade and "allow-downgrades" not in options:
@@ -282,7 +292,7 @@ def print_system(call: Call) -> int:
 def apt_mark(call: Call) -> int:
     """apt-mark"""
     verb, *names = call.operands or [""]
-    marked = dict.fromkeys(held(call.files), True)
+    marked = dict.fromkeys(read_held_packages(call.files), True)
     if verb == "showhold":
         call.print("".join(f"{name}\n" for name in marked))
         return 0

@@ -55,12 +55,12 @@ def diff(call: Call) -> int:
         () if "u" in options else SequenceMatcher(None, old, after).get_opcodes()
     ):
         if kind in LETTERS:
-            lines.append(f"{span(start, end)}{LETTERS[kind]}{span(first, last)}")
+            lines.append(f"{format_range(start, end)}{LETTERS[kind]}{format_range(first, last)}")
             lines += [f"< {line}" for line in before[start:end]] + ["---"] * (kind == "replace")
             lines += [f"> {line}" for line in after[first:last]]
     print_lines(call, lines)
     return 1
 
 
-def span(start: int, end: int) -> str:
+def format_range(start: int, end: int) -> str:
     return f"{start + 1},{end}" if end - start > 1 else str(end)

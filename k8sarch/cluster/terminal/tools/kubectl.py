@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from ...kernel.cost import BYTES_PER_UNIT, charge, meter
 from ...kernel.journal import merge
 from ...kubectl.inputs import read_inputs
-from ...kubectl.output import Notice, joined
+from ...kubectl.output import Notice, join_output
 from ...kubectl.parser import UsageError, parse_words
 from ...kubectl.verb import Verb
 from ...kubectl.verbs import VERBS
@@ -44,15 +44,15 @@ class Run:
 
     def write(self, texts: list[str]) -> None:
         """Take some output, and let the task continue."""
-        self.errors += joined([text for text in texts if isinstance(text, Notice)])
-        self.text += joined([text for text in texts if not isinstance(text, Notice)])
+        self.errors += join_output([text for text in texts if isinstance(text, Notice)])
+        self.text += join_output([text for text in texts if not isinstance(text, Notice)])
         self.text, self.errors = self.text[:PIPE_MAX], self.errors[:PIPE_MAX]
         self.host.wake(self.task)
 
     def ended(self, verb: Verb, exit_code: int) -> None:
         """Take the output of the command, and let its task continue."""
         self.write(verb.printed[verb.shown :])
-        self.errors += joined(verb.error_lines())
+        self.errors += join_output(verb.error_lines())
         self.exit_code = exit_code
         if self.script is not None:
             self.script.exit_code = self.script.exit_code or exit_code

@@ -83,7 +83,7 @@ def systemctl(call: Call) -> Outcome:
         if verb in (*JOBS, "status", "cat") and systemd.read(name) != service.file:
             complain(call, UNIT_CHANGED_WARNING.format(name))
         if verb in QUERY_VERBS:
-            status = answer(call, verb, service, options) or status
+            status = run_query(call, verb, service, options) or status
         elif verb in JOB_FOR_NOW_FLAG:
             set_enabled(call, service, verb == "enable")
         job = JOB_FOR_NOW_FLAG.get(verb, verb) if "now" in options else verb
@@ -131,7 +131,7 @@ def set_enabled(call: Call, service: Service, is_enabled: bool) -> None:
         complain(call, f'Removed "{link}".')
 
 
-def answer(call: Call, verb: str, service: Service, options: dict[str, str]) -> int:
+def run_query(call: Call, verb: str, service: Service, options: dict[str, str]) -> int:
     """Carry out one of QUESTIONS."""
     if verb == "cat":
         call.print("\n".join(f"# {path}\n{text}" for path, text in call.inputs(list(service.file.paths))))

@@ -49,7 +49,7 @@ class SliceTimer:
             self.ends = time.perf_counter() + SLICE
 
 
-async def keep(
+async def save_moment(
     host: Host,
     sandbox_id: UUID,
     owner: str,

@@ -57,7 +57,7 @@ async def _open_joined_sandbox(host: Host, sandbox_id: UUID, connection: Connect
     return await host.open(sandbox_id)
 
 
-async def because(host: Host, sandbox_id: UUID, of: str) -> BecauseMessage:
+async def answer_because(host: Host, sandbox_id: UUID, of: str) -> BecauseMessage:
     """Explain the state of something. Raises RequestError."""
     return await explain(host, await host.open(sandbox_id), of)
 
@@ -93,7 +93,7 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> BecauseMessage:
     )
 
 
-async def caused(host: Host, sandbox_id: UUID, of: str) -> CausedMessage:
+async def answer_caused(host: Host, sandbox_id: UUID, of: str) -> CausedMessage:
     """Return what a change has caused so far. Raises RequestError."""
     sandbox = await host.open(sandbox_id)
     with _charge_question(sandbox):

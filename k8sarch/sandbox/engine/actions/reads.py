@@ -30,10 +30,10 @@ async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> F
     await host.wait_for_turn(sandbox)
     if sandbox.stopped:
         raise RequestError(_(sandbox.stopped))
-    return await host.slicer.run(reading(host, sandbox, call, budget), sandbox.network)
+    return await host.slicer.run(read_in_steps(host, sandbox, call, budget), sandbox.network)
 
 
-def reading(
+def read_in_steps(
     host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget
 ) -> Generator[None, None, Fact | None]:
     """Let a copy of the cluster answer, in steps of some milliseconds."""

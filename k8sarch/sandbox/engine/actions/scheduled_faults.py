@@ -132,7 +132,7 @@ async def schedule(host: Host, sandbox_ids: list[UUID], fault: ScheduledFault) -
 async def resume(host: Host, sandbox_ids: list[UUID]) -> None:
     """Open those of the sandboxes that have a scheduled fault in the database but not in memory."""
     unaware = [sandbox_id for sandbox_id in sandbox_ids if not _has_fault_in_memory(host, sandbox_id)]
-    waiting = await sync_to_async(fault_rows.pending)(unaware) if unaware else {}
+    waiting = await sync_to_async(fault_rows.load_pending)(unaware) if unaware else {}
     for name in set(waiting.values()):
         host.spawn_with_clocks(_open_all(host, [id_ for id_ in waiting if waiting[id_] == name], name))
 
@@ -254,7 +254,7 @@ async def _carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
                         worker.change(sandbox, worker.execute, sandbox, parse_command(line))
         finally:
             sandbox.is_saving = sandbox.is_fault_running = False
-        end(sandbox, fault, is_done=bool(lines))
+        clear_fault(sandbox, fault, is_done=bool(lines))
         await writing.written(
             store.save_pace, sandbox_id, sandbox.playback.speed, paused=sandbox.playback.is_paused
         )
@@ -262,7 +262,7 @@ async def _carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
     return Outcome(fault.name, sandbox_id, state, message, sandbox.attempt, sandbox.branch.letter, prepared)
 
 
-def end(sandbox: Sandbox, fault: ScheduledFault, *, is_done: bool) -> None:
+def clear_fault(sandbox: Sandbox, fault: ScheduledFault, *, is_done: bool) -> None:
     """Continue without a scheduled fault."""
     sandbox.fault, now = None, sandbox.now
     sandbox.playback.reserve(None)

@@ -70,7 +70,7 @@ async def undo(host: Host, sandbox_id: UUID, name: str, at: int) -> None:
     async with host.lifecycle.locked(sandbox_id) as sandbox:
         if sandbox.fault is not None and sandbox.fault.name == name:
             await sync_to_async(fault_rows.cancel)(sandbox_id)
-            scheduled_faults.end(sandbox, sandbox.fault, is_done=False)
+            scheduled_faults.clear_fault(sandbox, sandbox.fault, is_done=False)
             sandbox.is_fault_running = False
         elif sandbox.stopped:
             raise RequestError(_(sandbox.stopped))

@@ -14,7 +14,7 @@ import orjson
 from k8sarch.cluster import Cluster, cost
 from k8sarch.explain import SavedObjects
 from k8sarch.explain.scenes import Tables
-from k8sarch.sandbox.engine.core.guard import Broken, guarded
+from k8sarch.sandbox.engine.core.guard import Broken, call_guarded
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.shown_messages import SHOWN_SPEED_MAX
 from k8sarch.sandbox.limits import ANSWER_COST_MAX, SCENES_SAMPLED, SLOW_MOTION_SPAN
@@ -43,7 +43,7 @@ class PageSampler:
         self.timers.detach()
         scenes: dict[ShowScene, Tables] = {}
         with suppress(Broken), cost.budget(ANSWER_COST_MAX):  # a bug in a scene stops no cluster
-            guarded(self._read_scenes, cluster, projection, scenes)
+            call_guarded(self._read_scenes, cluster, projection, scenes)
         self.scenes = list(scenes)
         return Sample(cluster.now, self.hides, Timers.copy_of(self.timers), scenes, SavedObjects(cluster))
 

@@ -30,7 +30,7 @@ class Broken(StepFailed):
     """A bug in the simulation was caught and logged."""
 
 
-def guarded(function: Callable[[*Arguments], Result], *arguments: *Arguments) -> Result:
+def call_guarded(function: Callable[[*Arguments], Result], *arguments: *Arguments) -> Result:
     """Call `function`, within a step of the watchdog. Raises CommandError and RequestError for refusals,
     and StepFailed."""
     try:

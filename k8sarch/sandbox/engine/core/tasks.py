@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from k8sarch.cluster import Change, Cluster
-from k8sarch.sandbox.checks import MEASURES, Begun, Evidence, Explained, Judge, Part, question
-from k8sarch.sandbox.checks.chains import chains
+from k8sarch.sandbox.checks import MEASURES, Begun, Evidence, Explained, Judge, Part, build_cards
+from k8sarch.sandbox.checks.chains import find_chains
 from k8sarch.sandbox.checks.evidence import DONE, MISSED
 from k8sarch.sandbox.checks.links import Find
 from k8sarch.sandbox.limits import INCIDENT_FORECAST_MAX, LOOK_AHEAD_MAX
@@ -118,7 +118,7 @@ class OpenTask:
         newest = self.evidence.changes[-1].number
         if newest == self.tried:
             return False
-        if any(chains(find, self.evidence, self.asked.explained, self.tried)):
+        if any(find_chains(find, self.evidence, self.asked.explained, self.tried)):
             return True
         self.tried = newest
         return False
@@ -134,6 +134,6 @@ class OpenTask:
             return None
         find, explained = cluster.world.journal.find, self.asked.explained
         start = clock_start(projection.turning_points.rows, cluster.spec)
-        return question(
+        return build_cards(
             find, self.evidence, explained, projection.insert_short_pod_names, seed, start, self.tried
         )

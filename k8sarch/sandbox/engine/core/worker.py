@@ -30,7 +30,7 @@ from k8sarch.cluster import (
 from k8sarch.sandbox.checks import Evidence
 from k8sarch.sandbox.engine.core import approaches, collector, dormancy, frames
 from k8sarch.sandbox.engine.core.cpu_shares import Account, CpuShares
-from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED, UNDOING, guarded, stop_reason_for
+from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED, UNDOING, call_guarded, stop_reason_for
 from k8sarch.sandbox.engine.core.playback import Playback
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.tasks import OpenTask, TaskSpec
@@ -316,7 +316,7 @@ class Worker:
         """Explain the state of something at the instant that is shown. Changes that the journal no longer
         has come from `history`, or are replayed, at most once in HISTORY_REPLAY_PERIOD for each sandbox."""
         history = history or partial(self._replay_at_once, sandbox)
-        return why.because(sandbox.cluster, sandbox.projection, of, history, hides=sandbox.hides)
+        return why.explain_state(sandbox.cluster, sandbox.projection, of, history, hides=sandbox.hides)
 
     def _replay_at_once(self, sandbox: Sandbox, first: int, last: int) -> list[Change]:
         """Return the changes `first` to `last`, or none if the last such question was a moment ago."""
@@ -346,7 +346,7 @@ class Worker:
             yield changes
 
     def list_consequences(self, sandbox: Sandbox, of: str) -> CausedMessage:
-        return why.caused(sandbox.cluster, sandbox.projection, of, hides=sandbox.hides)
+        return why.list_consequences(sandbox.cluster, sandbox.projection, of, hides=sandbox.hides)
 
     # Timeline
 
@@ -581,9 +581,9 @@ class Worker:
         """
         begun, cpu_begun = time.perf_counter(), time.thread_time()
         if not watchdog.begin(*place):
-            return guarded(function, *arguments)
+            return call_guarded(function, *arguments)
         try:
-            return guarded(function, *arguments)
+            return call_guarded(function, *arguments)
         finally:
             watchdog.end()
             now = time.perf_counter()

@@ -32,7 +32,7 @@ class ComponentFeed:
         try:
             view = worker.answer_within_budget(sandbox, view_of, sandbox, request)
         except RequestError as error:
-            view = absent(request.of, str(error))
+            view = build_absent_view(request.of, str(error))
         if view == self.view:
             return None
         message: ComponentViewMessage = {
@@ -60,23 +60,23 @@ class ComponentFeed:
 
 def view_of(sandbox: Sandbox, request: ComponentView) -> View:
     if sandbox.hides:
-        return absent(request.of, HIDDEN_MESSAGE)
+        return build_absent_view(request.of, HIDDEN_MESSAGE)
     cluster, ring = sandbox.cluster, sandbox.output.messages
     messages = [] if ring is None else ring.messages()
     view: View
     try:
         if ring is None:
-            view = absent(request.of, TOO_FAST)
+            view = build_absent_view(request.of, TOO_FAST)
         elif request.level == "messages":
             view = components.between(cluster, request.of, request.between, request.kinds, messages)
         else:
             view = components.build_bytes_view(cluster, request.of, messages)
     except components.UnknownPlace as error:  # the machine does not exist in this branch, or not yet
-        view = absent(request.of, str(error))
+        view = build_absent_view(request.of, str(error))
     return _with_pod_names(view, sandbox.projection.insert_pod_names)
 
 
-def absent(of: str, why: str) -> AbsentView:
+def build_absent_view(of: str, why: str) -> AbsentView:
     """An empty view with the reason why there is nothing to show."""
     return {"title": of.partition("/")[2], "absent": why}
 

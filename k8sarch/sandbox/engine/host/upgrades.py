@@ -7,7 +7,7 @@ until the next command. Marks are never judged again.
 from collections.abc import Generator
 
 from k8sarch.cluster import Cluster
-from k8sarch.sandbox.engine.core.guard import guarded
+from k8sarch.sandbox.engine.core.guard import call_guarded
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.protocol.messages import Difference
 from k8sarch.sandbox.timeline import digests
@@ -48,7 +48,7 @@ def _count_same(sandbox: Sandbox, branch: Branch, saved: list[Digest]) -> Genera
     try:
         while same_count < len(saved):
             with watchdog.step(sandbox.id, branch.letter, cluster.command_count, cluster.now):
-                has_arrived = guarded(_play_towards, cluster, branch, saved[same_count])
+                has_arrived = call_guarded(_play_towards, cluster, branch, saved[same_count])
             if has_arrived and Digest.of(cluster).value != saved[same_count].value:
                 break
             same_count += has_arrived

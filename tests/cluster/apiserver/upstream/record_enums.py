@@ -10,7 +10,7 @@ from pathlib import Path
 
 from k8sarch.cluster.api import schema
 from k8sarch.cluster.api.resources import SERVED
-from k8sarch.cluster.apiserver.openapi import folder
+from k8sarch.cluster.apiserver.openapi import group_version_path
 from tests.cluster.apiserver.upstream.record import Server
 
 HEADING = "\n\nPossible enum values:"
@@ -20,7 +20,7 @@ def enums_of(server: Server) -> dict:
     """Definition → field → its `values`, and the `text` that follows its description."""
     found: dict = {}
     for version in dict.fromkeys(kind.api_version for kind in SERVED):
-        path = folder(version)
+        path = group_version_path(version)
         if path not in server.ask("GET", "/openapi/v3")["paths"]:
             continue
         for name, definition in server.ask("GET", f"/openapi/v3/{path}")["components"]["schemas"].items():

@@ -210,7 +210,7 @@ def make_fork(room, signed_in, amara, *, acts=(HEAL,)) -> Help:
 def test_a_link_that_is_made_in_a_fork_names_no_learner(room, signed_in, amara):
     made = make_fork(room, signed_in, amara)
 
-    moment = asyncio.run(engine_moments.keep(host, made.sandbox, "i" * 32, None))
+    moment = asyncio.run(engine_moments.save_moment(host, made.sandbox, "i" * 32, None))
 
     assert "Amara" not in Client().get(f"/moments/{moments.token_of(moment)}/").content.decode()
 

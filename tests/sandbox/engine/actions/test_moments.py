@@ -79,12 +79,12 @@ async def test_hidden_cluster_cannot_be_shared_until_revealed():
         spec=ClusterSpec(control_planes=1, workers=1, app="none", hidden="machines"),
     )
     with pytest.raises(Hidden, match="what the lesson hides"):
-        await engine_moments.keep(host, record.id, "a", None)
+        await engine_moments.save_moment(host, record.id, "a", None)
     tape = await (await client_of("a")).get(f"/sandboxes/{record.id}/tape/")
     assert tape.status_code == 403 and b"what the lesson hides" in tape.content
 
     (await host.open(record.id)).reveal()
-    assert await engine_moments.keep(host, record.id, "a", None)
+    assert await engine_moments.save_moment(host, record.id, "a", None)
 
 
 async def test_moment_stores_causal_chains_for_pods_and_machines(all_answers):
@@ -114,7 +114,7 @@ async def test_moment_is_unchanged_after_its_sandbox_is_deleted():
     await sync_to_async(store.delete)(moment.sandbox)
     await host.lifecycle.close_deleted(moment.sandbox)
 
-    again = await sync_to_async(moments.found)(moments.token_of(moment))
+    again = await sync_to_async(moments.find_by_token)(moments.token_of(moment))
 
     assert moments.unpack_content(again) == before and before["projection"]["at"] == 31_000_000
 
@@ -125,9 +125,9 @@ async def test_moment_records_the_shown_instant_and_branch():
     await host.travel(moment.sandbox, Go(80_000_000))
     while sandbox.timeline.seek is not None:
         host.worker.tick(0.05)
-    past = await engine_moments.keep(host, moment.sandbox, "a", "nodes/worker-2")
+    past = await engine_moments.save_moment(host, moment.sandbox, "a", "nodes/worker-2")
     await host.execute(moment.sandbox, parse_command("heal power_off machine=worker-2"))
-    fork = await engine_moments.keep(host, moment.sandbox, "a", None)
+    fork = await engine_moments.save_moment(host, moment.sandbox, "a", None)
     walk = moments.unpack_content(past)["because"]
     chain = [walk["links"][place] for place in walk["answers"]["nodes/worker-2"]["links"]]
     client = AsyncClient()
@@ -242,7 +242,7 @@ async def test_continuing_a_moment_respects_the_sandbox_limit():
 async def test_stored_answers_are_limited_by_computing_time(monkeypatch):
     moment = await create_moment()
     monkeypatch.setattr(engine_moments, "MOMENT_ANSWERS_SECONDS", 0.0)
-    short = await engine_moments.keep(host, moment.sandbox, "a", None)
+    short = await engine_moments.save_moment(host, moment.sandbox, "a", None)
 
     assert len(moments.unpack_content(moment)["because"]["answers"]) == moments.MOMENT_ANSWERS_MAX
     assert len(moments.unpack_content(short)["because"]["answers"]) == 1
@@ -252,7 +252,7 @@ async def test_moment_without_a_selection_replays_no_history(all_answers):
     moment = await create_moment()
     host.worker.sandboxes[moment.sandbox].cluster.world.journal.forget()
 
-    await engine_moments.keep(host, moment.sandbox, "a", None)
+    await engine_moments.save_moment(host, moment.sandbox, "a", None)
 
     assert moment.sandbox not in host.worker.replayed_at
 
@@ -263,20 +263,20 @@ async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
 
     async with host.moment_queue.acquire("another network"):
         with pytest.raises(moments.MomentRefused, match="other moments"):
-            await engine_moments.keep(host, moment.sandbox, "a", None)
+            await engine_moments.save_moment(host, moment.sandbox, "a", None)
 
 
 async def test_moments_are_limited_per_person_and_per_day(monkeypatch):
     monkeypatch.setattr(moments, "MOMENTS_PER_DAY", 2)
     monkeypatch.setattr(moments, "MOMENTS_PER_PERSON", 3)
     moment = await create_moment()
-    await engine_moments.keep(host, moment.sandbox, "a", None)
+    await engine_moments.save_moment(host, moment.sandbox, "a", None)
     with pytest.raises(moments.MomentRefused, match="within a day"):
-        await engine_moments.keep(host, moment.sandbox, "a", None)
+        await engine_moments.save_moment(host, moment.sandbox, "a", None)
     await Moment.objects.aupdate(created_at=timezone.now() - timedelta(days=2))
-    await engine_moments.keep(host, moment.sandbox, "a", None)
+    await engine_moments.save_moment(host, moment.sandbox, "a", None)
     with pytest.raises(moments.MomentRefused, match="the maximum"):
-        await engine_moments.keep(host, moment.sandbox, "a", None)
+        await engine_moments.save_moment(host, moment.sandbox, "a", None)
     assert await Moment.objects.acount() == 3
 
 
@@ -286,9 +286,9 @@ async def test_total_size_of_moments_is_limited(monkeypatch):
 
     monkeypatch.setattr(moments, "VISITORS_MOMENTS_SHARE", 1)
     monkeypatch.setattr(moments, "MOMENTS_BYTES_MAX", moment.size + 1)
-    await engine_moments.keep(host, moment.sandbox, "b", None)
+    await engine_moments.save_moment(host, moment.sandbox, "b", None)
     with pytest.raises(moments.MomentRefused, match="cannot store more links"):
-        await engine_moments.keep(host, moment.sandbox, "c", None)
+        await engine_moments.save_moment(host, moment.sandbox, "c", None)
 
 
 def is_nora(*, owner):
@@ -301,8 +301,8 @@ async def test_visitor_moments_leave_room_for_members(monkeypatch):
     moment = await create_moment()
 
     with pytest.raises(moments.MomentRefused, match="cannot store more links"):
-        await engine_moments.keep(host, moment.sandbox, "another visitor", None)
-    await engine_moments.keep(host, moment.sandbox, "nora", None)
+        await engine_moments.save_moment(host, moment.sandbox, "another visitor", None)
+    await engine_moments.save_moment(host, moment.sandbox, "nora", None)
 
 
 async def test_moment_with_an_oversized_tape_is_refused(monkeypatch):
@@ -313,7 +313,7 @@ async def test_moment_with_an_oversized_tape_is_refused(monkeypatch):
         await host.execute(moment.sandbox, parse_command(line))
 
     with pytest.raises(moments.MomentRefused, match="download the tape"):
-        await engine_moments.keep(host, moment.sandbox, "a", None)
+        await engine_moments.save_moment(host, moment.sandbox, "a", None)
 
 
 async def test_oversized_moment_is_refused_and_releases_the_sandbox(monkeypatch):
@@ -387,7 +387,7 @@ async def test_moment_limit_is_checked_before_computing(monkeypatch):
     monkeypatch.setattr(moments, "answers", lambda *_: asked.append(1) or ())
 
     with pytest.raises(moments.MomentRefused, match="within a day"):
-        await engine_moments.keep(host, record.id, "a", None)
+        await engine_moments.save_moment(host, record.id, "a", None)
 
     assert asked == [] and record.id not in host.worker.sandboxes
 
@@ -413,7 +413,9 @@ def jpeg(width: int = 960, height: int = 504, filler: bytes = b"") -> bytes:
 async def test_moment_has_its_scene_the_rows_of_all_scenes_and_a_picture():
     scene, encoded_picture = ShowScene("node", "machines/worker-2"), b64encode(jpeg()).decode()
     record = await sandbox_of("a")
-    moment = await engine_moments.keep(host, record.id, "a", None, scene=scene, picture=encoded_picture)
+    moment = await engine_moments.save_moment(
+        host, record.id, "a", None, scene=scene, picture=encoded_picture
+    )
     url, shown = f"/moments/{moments.token_of(moment)}/", moments.unpack_content(moment)
 
     page, picture = await AsyncClient().get(url), await AsyncClient().get(f"{url}picture/")

@@ -74,7 +74,7 @@ def test_why_in_the_past_answers_for_that_instant(lost):
     while sandbox.timeline.seek is not None:
         list(worker.run_in_slices([sandbox], float("inf")))
     try:
-        node = why.because(sandbox.cluster, sandbox.projection, "nodes/worker-2")
+        node = why.explain_state(sandbox.cluster, sandbox.projection, "nodes/worker-2")
         assert node["title"] == "Why does the cluster believe worker-2 is Ready=True?"
         assert node["message"].startswith("This belief is wrong")
         assert all(link["at"] <= sandbox.cluster.now for link in node["links"])

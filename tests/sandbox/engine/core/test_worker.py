@@ -266,7 +266,7 @@ def test_run_from_a_checkpoint_equals_an_uninterrupted_run(settings, tmp_path):
 
     assert again.cluster.digest == sandbox.cluster.digest
     assert again.projection.tables == sandbox.projection.tables
-    node = why.because(again.cluster, again.projection, "nodes/worker-2")
+    node = why.explain_state(again.cluster, again.projection, "nodes/worker-2")
     assert node["links"][-1]["message"] == "You cut the power of worker-2"
 
 

@@ -387,9 +387,9 @@ async def test_replay_for_why_yields_to_other_tasks_and_is_rate_limited(monkeypa
             await asyncio.sleep(0)
 
     task = asyncio.create_task(others())
-    first = await questions.because(host, record.id, "nodes/worker-2")
+    first = await questions.answer_because(host, record.id, "nodes/worker-2")
     task.cancel()
-    second = await questions.because(host, record.id, "nodes/worker-2")
+    second = await questions.answer_because(host, record.id, "nodes/worker-2")
 
     assert first["links"] == answer["links"] and first["links"][-1]["glyph"] == "you" and len(turns) > 1
     assert second["links"][-1]["glyph"] != "you"  # a moment later: not again

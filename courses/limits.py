@@ -353,8 +353,7 @@ CLUSTER_SPREAD_SECONDS = 600
 a full class forward by this much takes a minute and a half of a core."""
 
 CLASS_FAULTS_MAX = 200
-"""Class faults of one class: one every ten minutes of a whole term. A new one deletes the oldest that is
-closed."""
+"""Class faults of one class: one every ten minutes of a whole term. A new one deletes the oldest."""
 
 CURVE_BEFORE_SECONDS = 30
 """Cluster time before the fault that a recovery curve shows."""

@@ -57,14 +57,14 @@ def rows_of(exam: ClassExam, pool: list[PoolEntry]) -> list[Row]:
 
 
 def context_of(exam: ClassExam) -> dict[str, object]:
-    pool = variants.pool_of(exam)
+    pool = variants.load_pool(exam)
     rows = rows_of(exam, pool)
     judged = [attempt for row in rows for attempt, _title in row.tasks]
     verdicts = [[each.is_passed for each in judged if each.exercise == entry.exercise.slug] for entry in pool]
     learners = [
         (row.member.pk, row.state, row.solved, row.dates, row.last and row.last.ends_at) for row in rows
     ]
-    failed = submissions.failed(exam).count()
+    failed = submissions.failed_attempts(exam).count()
     now = timezone.now()
     unused = sum(
         len(row.sittings) < exam.attempts for row in rows if not row.dates.due_at or now < row.dates.due_at

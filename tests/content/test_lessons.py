@@ -14,17 +14,17 @@ import pytest
 
 from courses import catalogue
 from courses.catalogue import shapes
-from courses.catalogue.durations import unproven
+from courses.catalogue.durations import find_unproven
 from courses.catalogue.lesson import Prose
 from courses.catalogue.point import points_in
 from courses.learning.chain_cards import first_mistake, solution, told
 from courses.learning.consumers import questions_of
-from courses.learning.points import question_of
+from courses.learning.points import build_question
 from courses.learning.progress import grade
 from k8sarch.cluster import CommandGiven, ObjectStored, ProcessStopped, seconds
 from k8sarch.diagrams.figures import FIGURES
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, LINKS, MEASURES, Evidence, locate
-from k8sarch.sandbox.checks.chains import chains
+from k8sarch.sandbox.checks.chains import find_chains
 from k8sarch.sandbox.checks.general import recorded
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.checks.history import is_inspection
@@ -266,13 +266,13 @@ def test_expected_prediction_is_graded_as_right(lesson):
 
 
 def test_every_duration_in_the_text_has_a_source_or_is_measured(lesson):
-    assert unproven(lesson, trial_after(lesson, lesson.task.answer).durations()) == []
+    assert find_unproven(lesson, trial_after(lesson, lesson.task.answer).durations()) == []
 
 
 def test_every_duration_in_a_lesson_without_an_answer_has_a_source():
     for lesson in LESSONS:
         if lesson not in WITH_ANSWER:
-            assert unproven(lesson, ()) == [], lesson.number
+            assert find_unproven(lesson, ()) == [], lesson.number
 
 
 @pytest.mark.lesson_has("predict")
@@ -393,7 +393,7 @@ def test_every_solution_produces_the_whole_chain(lesson):
         assert played(lesson, way)["passed"], way
         sandbox = sandbox_after(lesson, way)
         evidence, find = sandbox.task.evidence, sandbox.cluster.world.journal.find
-        chain = next(filter(None, chains(find, evidence, asked)), None)
+        chain = next(filter(None, find_chains(find, evidence, asked)), None)
         assert chain is not None, f"the record of {way} lacks one of {asked.links}"
         assert list(chain) == [*asked.links, asked.effect]
         effect = chain.pop(asked.effect)
@@ -411,7 +411,7 @@ def test_chain_never_uses_a_missing_change(lesson):
     sandbox = sandbox_after(lesson, lesson.task.answer)
     find, evidence = sandbox.cluster.world.journal.find, sandbox.task.evidence
     asked = lesson.explain.asked
-    chain = next(filter(None, chains(find, evidence, asked)))
+    chain = next(filter(None, find_chains(find, evidence, asked)))
 
     for name in asked.links:
         gone = chain[name].change.number
@@ -419,7 +419,8 @@ def test_chain_never_uses_a_missing_change(lesson):
         rest.begin_again(change for change in evidence.changes if change.number != gone)
         found = next(
             filter(
-                None, chains(lambda number, gone=gone: find(number) if number != gone else None, rest, asked)
+                None,
+                find_chains(lambda number, gone=gone: find(number) if number != gone else None, rest, asked),
             ),
             {},
         )
@@ -591,7 +592,7 @@ def test_every_point_has_an_answer_when_the_task_is_passed(lesson):
     for way in ways(lesson):
         trial = trial_after(lesson, way)
         for point in points_in(lesson):
-            asked = question_of(
+            asked = build_question(
                 lesson, point, locate(trial.evidence, point.moment.fact, point.moment.where, point.right)
             )
             first = recorded(trial.evidence, trial.evidence.arrival, point.moment.fact, point.moment.where)

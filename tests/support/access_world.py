@@ -92,7 +92,7 @@ def create_world_without_moment() -> World:
         position=sandboxes.Position(1, "A", 30_000_000),
         sandbox=sandbox.id,
     )
-    offer = copies.offer_fork(help=copy, sent=sandboxes.Sent(sandbox.id, "A", 30_000_000), message="")
+    offer = copies.offer_fork(help=copy, sent=sandboxes.SentFork(sandbox.id, "A", 30_000_000), message="")
     asked = spotlight.ask(membership=membership)
     affected = ClassFault.objects.create(
         classroom=room, lesson=lesson.number, lines=[], label="x", at=40_000_000
@@ -105,7 +105,7 @@ def create_world_without_moment() -> World:
 async def create_world() -> World:
     """The same with a moment that Amara kept."""
     world = await sync_to_async(create_world_without_moment)()
-    world.moment = await engine_moments.keep(host, world.sandbox.id, world.amara, None, picture="AAAA")
+    world.moment = await engine_moments.save_moment(host, world.sandbox.id, world.amara, None, picture="AAAA")
     world.token = moments.token_of(world.moment)
     return world
 

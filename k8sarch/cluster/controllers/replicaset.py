@@ -20,7 +20,7 @@ from ..api.times import instant_of, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Duration, Instant, seconds
 from .annotations import annotated_number
-from .controller import Cache, Controller, Watch, controller_uid, itself
+from .controller import Cache, Controller, Watch, controller_uid, own_key
 from .facts import counted_in_words
 from .ownership import (
     OwnerOf,
@@ -149,7 +149,7 @@ class ReplicaSetController(Controller):
     name = "replicaset"
     source = "replicaset-controller"
     resource = "replicasets"
-    watches = Watch("replicasets", itself), Watch("pods", OwnerOf("replicasets"))
+    watches = Watch("replicasets", own_key), Watch("pods", OwnerOf("replicasets"))
 
     def __init__(self) -> None:
         self.refusals: dict[str, str] = {}  # key → why the API server refused its last pod
@@ -165,11 +165,11 @@ class ReplicaSetController(Controller):
         if self.is_manual:
             yield from self.write_status(replica_set, counts, cache)
             return
-        claimed = list(adoptions("pods", view, cache, is_active))
+        claim_steps = list(adoptions("pods", view, cache, is_active))
         if counts.has_mismatched:
-            claimed += releases("pods", view, filter(is_active, controlled("pods", view.uid, cache)))
-        if claimed:
-            yield from (*claimed, AGAIN)
+            claim_steps += releases("pods", view, filter(is_active, controlled("pods", view.uid, cache)))
+        if claim_steps:
+            yield from (*claim_steps, AGAIN)
             return
         if not view.is_being_deleted:
             yield from self.scale(replica_set, counts, cache)
@@ -257,4 +257,4 @@ class ReplicationControllerController(ReplicaSetController):
     name = "replicationcontroller"
     source = "replication-controller"
     resource = "replicationcontrollers"
-    watches = Watch(resource, itself), Watch("pods", OwnerOf(resource))
+    watches = Watch(resource, own_key), Watch("pods", OwnerOf(resource))

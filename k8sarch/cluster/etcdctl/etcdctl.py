@@ -35,7 +35,7 @@ from .command_line import (
     ToolError,
     UsageError,
     build_syntax,
-    field_lines,
+    format_fields,
     not_simulated,
     to_number,
     version_of,
@@ -86,7 +86,7 @@ def etcdctl(call: Call) -> Outcome:
     """etcdctl"""
     output: list[tuple[int, str]] = []
     try:
-        connection = Connection(call, read_line(call), output)
+        connection = Connection(call, parse_command_line(call), output)
         outcome = run(connection) or 0
     except Waiting as waiting:
         return Pause(waiting.after, connection.session)
@@ -98,7 +98,7 @@ def etcdctl(call: Call) -> Outcome:
     return outcome
 
 
-def read_line(call: Call) -> CommandLine:
+def parse_command_line(call: Call) -> CommandLine:
     for word in ("restore", "status"):
         if ("snapshot", word) in pairwise(call.arguments):
             advice = f"[simulated] Since etcd 3.6, this is: etcdutl snapshot {word}"
@@ -164,8 +164,8 @@ def list_members(etcd: Connection, _: list[str]) -> None:
             "clientURLs": url.split(),
         }
         documents.append(without_empty(document | {"isLearner": member.is_learner}))
-    whole = {"header": {"cluster_id": reply.cluster_id}, "members": documents}
-    etcd.print(etcd.line.formatted("ID,STATUS,NAME,PEER ADDRS,CLIENT ADDRS,IS LEARNER", rows, whole))
+    response = {"header": {"cluster_id": reply.cluster_id}, "members": documents}
+    etcd.print(etcd.line.formatted("ID,STATUS,NAME,PEER ADDRS,CLIENT ADDRS,IS LEARNER", rows, response))
 
 
 def add_member(etcd: Connection, words: list[str]) -> None:
@@ -186,8 +186,8 @@ def change_member(action: str, etcd: Connection, words: list[str]) -> None:
     text = only(words, "member ID is not provided")
     member = parse_id(text, "bad member ID arg ({}), expecting ID in Hex")
     reply = etcd.ask(lambda number: MemberChange(number, action, "", member))
-    done = "removed from" if action == "remove" else "promoted in"
-    etcd.print(f"Member {text:>16} {done} cluster {reply.cluster_id:16x}")
+    result_text = "removed from" if action == "remove" else "promoted in"
+    etcd.print(f"Member {text:>16} {result_text} cluster {reply.cluster_id:16x}")
 
 
 def parse_id(text: str, error: str) -> int:
@@ -219,7 +219,7 @@ def endpoints(etcd: Connection) -> list[str]:
     return sorted(filter(None, map(client_url, members)))
 
 
-def took(exchange: Exchange) -> str:
+def format_duration(exchange: Exchange) -> str:
     return f"{exchange.took / 1e3:g}ms" if exchange.took < 1e6 else f"{exchange.took / 1e6:g}s"
 
 
@@ -231,7 +231,7 @@ def health(etcd: Connection, _: list[str]) -> None:
     rows = []
     for exchange in reads:
         error = "Active Alarm(s): NOSPACE " if exchange.endpoint in alarmed else exchange.error
-        rows.append((exchange.endpoint, not error, took(exchange), error))
+        rows.append((exchange.endpoint, not error, format_duration(exchange), error))
     if etcd.line.get("write-out") not in ("", "simple"):
         documents = [dict(zip(("endpoint", "health", "took", "error"), row, strict=True)) for row in rows]
         etcd.print(etcd.line.formatted("ENDPOINT,HEALTH,TOOK,ERROR", rows, documents))
@@ -261,8 +261,8 @@ def status(etcd: Connection, _: list[str]) -> int:
             etcd.print(f"Failed to get the status of endpoint {exchange.endpoint} ({exchange.error})", 2)
             continue
         reply: StatusReply = exchange.reply
-        own, storage = member_id(reply, exchange.address), f"{reply.version.rpartition('.')[0]}.0"
-        is_learner = any(member.id == own and member.is_learner for member in reply.members)
+        own_id, storage_version = member_id(reply, exchange.address), f"{reply.version.rpartition('.')[0]}.0"
+        is_learner = any(member.id == own_id and member.is_learner for member in reply.members)
         errors = ([] if reply.leader else ["etcdserver: no leader"]) + alarm_texts(reply, reply.alarms)
         size, in_use, quota = map(bytes_for_people, (reply.size, reply.in_use, reply.quota))
         space = size, in_use, f"{100 - reply.in_use * 100 // max(reply.size, 1)}%", quota
@@ -270,9 +270,9 @@ def status(etcd: Connection, _: list[str]) -> int:
         rows.append(
             (
                 exchange.endpoint,
-                f"{own:x}",
+                f"{own_id:x}",
                 reply.version,
-                storage,
+                storage_version,
                 *space,
                 *raft,
                 ", ".join(errors),
@@ -282,13 +282,13 @@ def status(etcd: Connection, _: list[str]) -> int:
         )
         header = {
             "ClusterID": reply.cluster_id,
-            "MemberID": own,
+            "MemberID": own_id,
             "Revision": reply.revision,
             "RaftTerm": reply.term,
         }
         fields = {
             "Version": reply.version,
-            "StorageVersion": storage,
+            "StorageVersion": storage_version,
             "DBSize": reply.size,
             "DBSizeInUse": reply.in_use,
             "DBSizeQuota": reply.quota,
@@ -298,7 +298,7 @@ def status(etcd: Connection, _: list[str]) -> int:
             "RaftAppliedIndex": reply.applied,
             "Errors": errors,
         }
-        lines.append(field_lines({**header, **fields, "Endpoint": exchange.endpoint}))
+        lines.append(format_fields({**header, **fields, "Endpoint": exchange.endpoint}))
         head = dict(zip(("cluster_id", "member_id", "revision", "raft_term"), header.values(), strict=True))
         body = without_empty({name[:2].lower() + name[2:]: value for name, value in fields.items()})
         documents.append(
@@ -312,7 +312,7 @@ def status(etcd: Connection, _: list[str]) -> int:
 # Maintenance
 
 
-def alarm(etcd: Connection, words: list[str]) -> None:
+def run_alarm(etcd: Connection, words: list[str]) -> None:
     if words not in (["list"], ["disarm"]):
         raise ToolError(f'unknown command for "etcdctl alarm"\n{USAGE}')
     if members := etcd.ask(lambda number: Alarm(number, words[0])).members:
@@ -329,10 +329,14 @@ def defragment(etcd: Connection, _: list[str]) -> int:
     exchanges = [etcd.ask_all([endpoint], Defragment)[0] for endpoint in endpoints(etcd)]
     for exchange in exchanges:
         if exchange.error:
-            failure = f"Failed to defragment etcd member[{exchange.endpoint}]. took {took(exchange)}."
+            failure = (
+                f"Failed to defragment etcd member[{exchange.endpoint}]. took {format_duration(exchange)}."
+            )
             etcd.print(f"{failure} ({exchange.error})", 2)
         else:
-            etcd.print(f"Finished defragmenting etcd member[{exchange.endpoint}]. took {took(exchange)}")
+            etcd.print(
+                f"Finished defragmenting etcd member[{exchange.endpoint}]. took {format_duration(exchange)}"
+            )
     return int(any(exchange.error for exchange in exchanges))
 
 
@@ -353,7 +357,7 @@ def save(etcd: Connection, words: list[str]) -> None:
 
 # Each command with its own flags.
 COMMANDS: dict[str, tuple[Callable[[Connection, list[str]], Outcome], str]] = {
-    "alarm": (alarm, ""),
+    "alarm": (run_alarm, ""),
     "compact": (compact, "--physical"),
     "compaction": (compact, "--physical"),
     "defrag": (defragment, "--cluster"),

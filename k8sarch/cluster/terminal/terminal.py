@@ -11,7 +11,7 @@ hour, and one that needs too much work is refused.
 from hashlib import blake2b
 
 from ..apiserver.definitions import kinds_defined_in
-from ..apiserver.discovery import rank
+from ..apiserver.discovery import version_sort_key
 from ..client.client import Client
 from ..client.dialing import DIAL, certificate_error, resolve
 from ..client.kubeconfig import Kubeconfig
@@ -26,7 +26,7 @@ from ..kernel.machine import Machine
 from ..kernel.tls import Endpoint
 from ..kubectl.command_client import CommandClient
 from ..kubectl.kubeconfig import ConfigFiles
-from ..kubectl.output import joined
+from ..kubectl.output import join_output
 from ..kubectl.parser import DISCOVERED, Arguments, UsageError, parse
 from ..kubectl.printers import PRINTED_MAX
 from ..kubectl.raw_request import Raw
@@ -36,9 +36,9 @@ from ..shell.task import Task
 from .remote_lines import leaves_machines_unchanged, split_session_line
 from .script import SCRIPTS_MAX, Script, Shell
 from .tools.kubectl import Run
-from .typed import kubectl_in, needs_shell
+from .typed import extract_kubectl_commands, needs_shell
 
-READING = (
+READ_ONLY_VERBS = (
     *("get", "describe", "explain", "logs", "top", "events", "wait"),
     *("auth can-i", "auth whoami", "rollout status", "rollout history", "apply view-last-applied"),
     *("version", "cluster-info", "api-resources", "api-versions"),
@@ -47,29 +47,35 @@ READING = (
 DIAL_TIMEOUT = seconds(30)  # the time-out of net.Dialer in client-go
 RUNNING_MAX = 64  # commands at the same time
 NO_PROCESS = "bash: fork: retry: Resource temporarily unavailable"
-JUDGED_MAX = 20_000
-judged: dict[bytes, bool] = {}  # digest of a line → `changes_nothing`; the lines themselves can be long
+READ_ONLY_CACHE_MAX = 20_000
+read_only_cache: dict[
+    bytes, bool
+] = {}  # digest of a line → `changes_nothing`; the lines themselves can be long
 
 
 def changes_nothing(line: str) -> bool:
     """Whether a line only reads, or is refused before kubectl sends anything."""
     digest = blake2b(line.encode(errors="replace"), digest_size=16).digest()
-    answer = judged.get(digest)
+    answer = read_only_cache.get(digest)
     if answer is None:
-        if len(judged) >= JUDGED_MAX:
-            judged.clear()
-        answer = judged[digest] = only_reads(line)
+        if len(read_only_cache) >= READ_ONLY_CACHE_MAX:
+            read_only_cache.clear()
+        answer = read_only_cache[digest] = only_reads(line)
     return answer
 
 
 def only_reads(line: str) -> bool:
     if needs_shell(line) or not line.startswith("kubectl"):
-        inside = kubectl_in(split_session_line(line)[1])
-        return inside is not None and all(map(reads, inside)) and leaves_machines_unchanged(line, reads)
-    return reads(line)
+        commands = extract_kubectl_commands(split_session_line(line)[1])
+        return (
+            commands is not None
+            and all(map(is_read_only_kubectl, commands))
+            and leaves_machines_unchanged(line, is_read_only_kubectl)
+        )
+    return is_read_only_kubectl(line)
 
 
-def reads(line: str) -> bool:
+def is_read_only_kubectl(line: str) -> bool:
     """Whether one kubectl command only reads."""
     try:
         arguments = parse(line, VERBS)
@@ -77,7 +83,7 @@ def reads(line: str) -> bool:
         return True
     if arguments.verb == "kustomize" and "output" in arguments.flags:  # it writes a file
         return False
-    return arguments.verb in READING or arguments.path in READING
+    return arguments.verb in READ_ONLY_VERBS or arguments.path in READ_ONLY_VERBS
 
 
 class Terminal(Component):
@@ -141,8 +147,8 @@ class Terminal(Component):
         """Begin a command. `run`: its place in a script. Raises UsageError."""
         if len(self.running) >= RUNNING_MAX:
             raise UsageError(NO_PROCESS)
-        defined = kinds_defined_in(self.world)  # a name without a version means the first of these
-        DISCOVERED.set(tuple(sorted(defined, key=lambda kind: rank(kind.api_version))))
+        custom_kinds = kinds_defined_in(self.world)  # a name without a version means the first of these
+        DISCOVERED.set(tuple(sorted(custom_kinds, key=lambda kind: version_sort_key(kind.api_version))))
         is_raw = arguments.flags.get("raw") and arguments.verb != "config"
         verb = (Raw if is_raw else VERBS[arguments.verb])(self, arguments)
         self.begun += 1
@@ -155,8 +161,8 @@ class Terminal(Component):
                 raise UsageError(TOO_LARGE) from None
             for text in arguments.notices:
                 verb.notice(text)
-            if isinstance(own := getattr(verb, "client", None), CommandClient):
-                own.error = self.connect(run, own.config)
+            if isinstance(verb_client := getattr(verb, "client", None), CommandClient):
+                verb_client.error = self.connect(run, verb_client.config)
             self.running.append(verb)
             self.after(DIAL_TIMEOUT, self.dial_timed_out, verb.number, ())
             try:
@@ -207,8 +213,8 @@ class Terminal(Component):
             verb.run.write(texts)
             verb.printed, verb.shown, verb.size = [], 0, 0  # in a script, a watch can print without end
             return
-        wrote = TerminalWrote(verb.arguments.line, joined(texts)[:PRINTED_MAX])
-        self.record(wrote, merge(verb.because, self.world.because))
+        fact = TerminalWrote(verb.arguments.line, join_output(texts)[:PRINTED_MAX])
+        self.record(fact, merge(verb.because, self.world.because))
         if verb.size > PRINTED_MAX:
             self.interrupt(verb.arguments.line)
 
@@ -218,7 +224,7 @@ class Terminal(Component):
             script.interrupt()
         for verb in [verb for verb in self.running if verb.run is None and verb.arguments.line == line]:
             verb.hang_up()
-            self.ended(verb, f"{joined(verb.printed)}^C", INTERRUPTED)
+            self.ended(verb, f"{join_output(verb.printed)}^C", INTERRUPTED)
 
     def drop(self, script: Script) -> None:
         """End the commands of a script whose process has ended."""

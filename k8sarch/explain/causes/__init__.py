@@ -7,20 +7,20 @@ how to refer to things.
 
 from .because import because
 from .chain import chain
-from .consequences import caused
+from .consequences import explain_consequences
 from .context import UnknownReference, records_of
 from .records import Records
 from .references import OF_MAX, named_by
-from .text import as_lines, in_brief
+from .text import as_lines, format_brief
 
 __all__ = [
     "OF_MAX",
     "Records",
     "UnknownReference",
     "because",
-    "caused",
+    "explain_consequences",
     "chain",
-    "in_brief",
+    "format_brief",
     "named_by",
     "as_lines",
     "records_of",

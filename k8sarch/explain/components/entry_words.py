@@ -22,7 +22,7 @@ from k8sarch.cluster.etcd.messages import (
 EMPTY = "empty"
 
 
-def about(command: Command | None) -> dict[str, str]:
+def describe_entry(command: Command | None) -> dict[str, str]:
     """Return {what, full, verb, key} for the command of a log entry; None is the empty entry of a new leader.
     `what` is short enough for a cell, `full` is a sentence, `verb` is create, update, delete, compact,
     alarm, member or empty."""
@@ -49,14 +49,15 @@ def about(command: Command | None) -> dict[str, str]:
         return {"what": f"member {request.action}", "full": full, "verb": "member", "key": ""}
     operation = main_operation(request)
     if isinstance(operation, Delete):
-        name = called(operation.key)
-        full = f"Delete {operation.key}{' and what follows' if operation.end else ''}{condition(request)}."
+        name = short_name(operation.key)
+        extent = " and what follows" if operation.end else ""
+        full = f"Delete {operation.key}{extent}{describe_condition(request)}."
         return {"what": f"delete {name}", "full": full, "verb": "delete", "key": operation.key}
-    verb = "create" if any(each.value == 0 for each in request.compares) else "update"
+    verb = "create" if any(compare.value == 0 for compare in request.compares) else "update"
     writer = writer_of(operation.value) or "etcdctl"
     return {
-        "what": put_words(operation.key, operation.value, verb),
-        "full": f"Put {operation.key}{condition(request)}; written by {writer}.",
+        "what": describe_put(operation.key, operation.value, verb),
+        "full": f"Put {operation.key}{describe_condition(request)}; written by {writer}.",
         "verb": verb,
         "key": operation.key,
     }
@@ -65,12 +66,12 @@ def about(command: Command | None) -> dict[str, str]:
 def main_operation(request: Txn) -> Any:
     """Return the operation on the object itself, without the other operations of a transaction."""
     operations: list[Put | Delete | Get] = list(request.success)
-    writing = [each for each in operations if not isinstance(each, Get)] or operations
-    objects = [each for each in writing if parse_key(each.key) is not None]
-    return (objects or writing)[0]
+    writes = [operation for operation in operations if not isinstance(operation, Get)] or operations
+    objects = [operation for operation in writes if parse_key(operation.key) is not None]
+    return (objects or writes)[0]
 
 
-def condition(request: Txn) -> str:
+def describe_condition(request: Txn) -> str:
     """Describe the condition of a transaction."""
     for compare in request.compares:
         if compare.target == "mod":
@@ -78,12 +79,12 @@ def condition(request: Txn) -> str:
     return ""
 
 
-def called(key: str) -> str:
+def short_name(key: str) -> str:
     """Return a short name for a key: "/registry/leases/kube-node-lease/worker-1" → "lease worker-1"."""
-    place = parse_key(key)
-    if place is None:
+    parsed_key = parse_key(key)
+    if parsed_key is None:
         return key.removeprefix(ROOT)
-    plural, name = place
+    plural, name = parsed_key
     short = BY_PLURAL[plural].kind.lower() if plural in BY_PLURAL else plural
     if plural == "leases":
         return lease_name(name)
@@ -101,33 +102,33 @@ def lease_name(name: str) -> str:
     return f"lease {lease}" if namespace == "kube-node-lease" else "leader lease"
 
 
-def put_words(key: str, value: Any, verb: str) -> str:
+def describe_put(key: str, value: Any, verb: str) -> str:
     """Describe the purpose of a write, which depends on its author."""
-    place = parse_key(key)
-    if place is None or not isinstance(value, dict):
-        return f"{verb} {called(key)}"
-    plural, writer = place[0], writer_of(value)
+    parsed_key = parse_key(key)
+    if parsed_key is None or not isinstance(value, dict):
+        return f"{verb} {short_name(key)}"
+    plural, writer = parsed_key[0], writer_of(value)
     if plural == "leases":
-        return called(key)
+        return short_name(key)
     if plural == "events":
         return "event"
     if value.get("metadata", {}).get("deletionTimestamp"):
-        return f"end {called(key)}"
+        return f"end {short_name(key)}"
     if verb == "create":
-        return f"create {place[1] if plural == 'pods' else place[1].rpartition('/')[2]}"
+        return f"create {parsed_key[1] if plural == 'pods' else parsed_key[1].rpartition('/')[2]}"
     if plural == "pods":
         if writer == "system:kube-scheduler":
-            return f"bind {called(key)}"
-        return f"status {called(key)}" if writer.startswith("system:node:") else called(key)
-    return called(key)
+            return f"bind {short_name(key)}"
+        return f"status {short_name(key)}" if writer.startswith("system:node:") else short_name(key)
+    return short_name(key)
 
 
-def request_words(request: Range | Txn | Compact) -> str:
+def describe_request(request: Range | Txn | Compact) -> str:
     """Describe a client's request to etcd: "put lease worker-1", "read pod shop/web-x"."""
     if isinstance(request, Range):
-        return f"{called(request.key)}{' and what follows' if request.end else ''}"
+        return f"{short_name(request.key)}{' and what follows' if request.end else ''}"
     if isinstance(request, Txn):
         operation = main_operation(request)
         verb = "delete" if isinstance(operation, Delete) else "put" if isinstance(operation, Put) else "read"
-        return f"{verb} {called(operation.key)}"
+        return f"{verb} {short_name(operation.key)}"
     return f"compact before rev {request.revision}"

@@ -20,10 +20,10 @@ from ..deletion import DELETE_FLAGS, Deletion
 from ..descriptions.text import LAST_APPLIED
 from ..last_applied import ANNOTATION, annotation_for, last_applied, three_way_patch, with_last_applied
 from ..output import MANAGED_FIELDS
-from ..parser import UsageError, kind_named, kind_of, unsupported_error
+from ..parser import UsageError, kind_of, resolve_kind, unsupported_error
 from ..printers import document_text, go_json
 from ..refusals import when
-from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, reference
+from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, make_reference
 
 CONFLICT_ADVICE = """
 Please review the fields above--they currently have other managers. Here
@@ -93,7 +93,7 @@ class Apply(CreatingVerb):
         self.wanted = self.manifests()
         self.pruned_kinds = [parse_allowlist_kind(text) for text in arguments.values("prune-allowlist")]
         if arguments.has("prune") and not self.pruned_kinds:
-            self.pruned_kinds = [kind_named(word) for word in DEFAULT_PRUNED_KINDS.split()]
+            self.pruned_kinds = [resolve_kind(word) for word in DEFAULT_PRUNED_KINDS.split()]
 
     def check_flags(self) -> None:
         """Raise UsageError for flags that contradict each other."""
@@ -258,7 +258,7 @@ class Apply(CreatingVerb):
             if self.dry_run == "client":
                 self.show(kind, document, "pruned")
             else:
-                target = reference(kind, document)._replace(manifest=document)
+                target = make_reference(kind, document)._replace(manifest=document)
                 self.request("delete", target, self.on_delete_reply, target, options=self.deletion.options)
         self.request_done()
 

@@ -36,7 +36,7 @@ from ..host import host_of
 from .calls import act
 
 FAILED = 100
-PRESENT = (
+PREINSTALLED = (
     "apt-transport-https",
     "ca-certificates",
     "containerd",
@@ -86,12 +86,20 @@ def apt(call: Call) -> Outcome:
                 if adds_runtime:
                     names = [name for name in names if name != RUNTIME]
                 if names or not adds_runtime:
-                    change(call, choose(call, names, verb == "reinstall" or "reinstall" in options), options)
+                    change(
+                        call,
+                        choose_versions(call, names, verb == "reinstall" or "reinstall" in options),
+                        options,
+                    )
                 return install_runtime(call) if adds_runtime else 0
             case ["upgrade" | "dist-upgrade" | "full-upgrade"]:
                 call.print(TREE)
-                names = [name for name in PACKAGES if installed(files, name) and name not in held(files)]
-                change(call, choose(call, names, False), options)
+                names = [
+                    name
+                    for name in PACKAGES
+                    if installed(files, name) and name not in read_held_packages(files)
+                ]
+                change(call, choose_versions(call, names, False), options)
             case ["remove" | "purge" | "autoremove", *names]:
                 call.print(TREE)
                 if any(name not in PACKAGES for name in names):
@@ -133,13 +141,13 @@ def read_sources(files: Files) -> Iterator[tuple[str, str]]:
 def update(call: Call) -> None:
     """Read the lists of the repositories. Raises AptError, after it has read those that work."""
     files, available, errors = call.files, [], []
-    known = {REPOSITORY.format(series): series for series in SERIES}
-    known |= dict.fromkeys(DOCKER_REPOSITORIES, "docker")
+    series_by_url = {REPOSITORY.format(series): series for series in SERIES}
+    series_by_url |= dict.fromkeys(DOCKER_REPOSITORIES, "docker")
     call.print(f"Hit:1 http://archive.ubuntu.com/ubuntu {CODENAME} InRelease\n")
     for url, keyring in read_sources(files):
         key, suite = (DOCKER_KEY, CODENAME) if url in DOCKER_REPOSITORIES else (KEY, "")
-        if url not in known:
-            advice = f"[simulated] These exist: {', '.join(known)}"
+        if url not in series_by_url:
+            advice = f"[simulated] These exist: {', '.join(series_by_url)}"
             errors.append(f"The repository '{url}  Release' does not have a Release file.\n{advice}")
         elif key not in (files.content(call.path(keyring)) or "")[:200]:
             call.print(
@@ -148,7 +156,7 @@ def update(call: Call) -> None:
             )
             errors.append(f"The repository '{url} {suite} InRelease' is not signed.")
         else:
-            available.append(known[url])
+            available.append(series_by_url[url])
             call.print(f"Get:{len(available) + 1} {url} {suite} InRelease [1,227 B]\n")
     write_tree(files, {INDEX: "".join(f"{name}\n" for name in (*SERIES, "docker") if name in available)})
     call.print(READING)
@@ -161,40 +169,40 @@ def label(version: Version | None) -> str:
     return f"{str(version)[1:]}-1.1" if version else "(none)"
 
 
-def offered(files: Files) -> list[Version]:
+def read_available_versions(files: Files) -> list[Version]:
     """Return the versions that the last update found, the newest first."""
     series = lines_of(files.content(INDEX) or "")
     return [version for version in reversed(VERSIONS) if version.series in series]
 
 
-def held(files: Files) -> list[str]:
+def read_held_packages(files: Files) -> list[str]:
     return lines_of(files.content(HELD) or "")
 
 
 def describe(files: Files, verb: str, name: str) -> str:
-    present, versions = installed(files, name), offered(files)
+    current, versions = installed(files, name), read_available_versions(files)
     if verb == "madison":
         return "".join(
             f"{name:>10} | {label(v)} | {REPOSITORY.format(v.series)}  Packages\n" for v in versions
         )
-    best = max(filter(None, (present, *versions)), default=None)
+    best = max(filter(None, (current, *versions)), default=None)
     if verb == "policy":
-        return f"{name}:\n  Installed: {label(present)}\n  Candidate: {label(best)}\n"
-    state = " [installed]" if present == best else f" [upgradable from: {label(present)}]" if present else ""
+        return f"{name}:\n  Installed: {label(current)}\n  Candidate: {label(best)}\n"
+    state = " [installed]" if current == best else f" [upgradable from: {label(current)}]" if current else ""
     return f"{name}/unknown {label(best)} amd64{state}\n" if best else ""
 
 
-def choose(call: Call, words: list[str], reinstalls: bool) -> dict[str, Version | None]:
+def choose_versions(call: Call, words: list[str], reinstalls: bool) -> dict[str, Version | None]:
     """Return the versions to install for words such as kubeadm=1.37.0-*. Raises AptError."""
     chosen: dict[str, Version | None] = {}
     for name, _, pattern in (word[:80].partition("=") for word in words):
-        if name in (*PRESENT, RUNTIME):
+        if name in (*PREINSTALLED, RUNTIME):
             call.print(f"{name} is already the newest version.\n")
             continue
         if name not in PACKAGES:
             raise AptError(f"[simulated] Only these can be installed: {', '.join(PACKAGES)}, {RUNTIME}")
-        present = installed(call.files, name)
-        versions = list(filter(None, (present, *offered(call.files))))
+        current = installed(call.files, name)
+        versions = list(filter(None, (current, *read_available_versions(call.files))))
         if not versions:
             raise AptError(f"Unable to locate package {name}")
         best = max(
@@ -202,7 +210,7 @@ def choose(call: Call, words: list[str], reinstalls: bool) -> dict[str, Version 
         )
         if best is None:
             raise AptError(f"Version '{pattern}' for '{name}' was not found")
-        if best == present and not reinstalls:
+        if best == current and not reinstalls:
             call.print(f"{name} is already the newest version ({label(best)}).\n")
         else:
             chosen[name] = best
@@ -214,14 +222,17 @@ def change(call: Call, wanted: dict[str, Version | None], options: dict[str, str
     files, systemd = call.files, host_of(call).machine.component("systemd", Systemd)
     before = {name: installed(files, name) for name in wanted}
     if "y" in options:
-        if "allow-change-held-packages" not in options and any(name in held(files) for name in wanted):
+        if "allow-change-held-packages" not in options and any(
+            name in read_held_packages(files) for name in wanted
+        ):
             raise AptError("Held packages were changed and -y was used without --allow-change-held-packages.")
-        is_down = any(new and new < (before[name] or new) for name, new in wanted.items())
-        if is_down and "allow-downgrades" not in options:
+        is_downgrade = any(new and new < (before[name] or new) for name, new in wanted.items())
+        if is_downgrade and "allow-downgrades" not in options:
             raise AptError("Packages were downgraded and -y was used without --allow-downgrades.")
-    new, gone = list(before.values()).count(None), list(wanted.values()).count(None)
+    new, removed = list(before.values()).count(None), list(wanted.values()).count(None)
     call.print(
-        f"{len(wanted) - new - gone} upgraded, {new} newly installed, {gone} to remove and 0 not upgraded.\n"
+        f"{len(wanted) - new - removed} upgraded, {new} newly installed, "
+        f"{removed} to remove and 0 not upgraded.\n"
     )
     for name, version in sorted(wanted.items()):
         tree = package_files(name, str(version))
@@ -282,14 +293,14 @@ def print_system(call: Call) -> int:
 def apt_mark(call: Call) -> int:
     """apt-mark"""
     verb, *names = call.operands or [""]
-    marked = dict.fromkeys(held(call.files), True)
+    marked = dict.fromkeys(read_held_packages(call.files), True)
     if verb == "showhold":
         call.print("".join(f"{name}\n" for name in marked))
         return 0
     if verb not in ("hold", "unhold"):
         return call.print_error(f"Invalid operation {verb}", FAILED)
     for name in names:
-        if name not in (*PACKAGES, *PRESENT, RUNTIME):
+        if name not in (*PACKAGES, *PREINSTALLED, RUNTIME):
             return call.print_error(f"Unable to locate package {name}", FAILED)
         marked[name] = verb == "hold"
         call.print(f"{name} set on hold.\n" if marked[name] else f"Canceled hold on {name}.\n")

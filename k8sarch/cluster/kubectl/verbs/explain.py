@@ -150,8 +150,7 @@ def field_text(name: str, schema: Schema, is_required: bool, schemas: dict[str, 
     """One field in the list of fields."""
     description = wrap_and_indent(schema.get("description") or "<no description>", WIDTH, 4)
     mark = " -required-" if is_required else ""
-    return f"  {name}\t<{type_of(schema, schemas)}>{mark}\n"
-                f"{format_enum(schema, '  ')}{description}\n"
+    return f"  {name}\t<{type_of(schema, schemas)}>{mark}\n{format_enum(schema, '  ')}{description}\n"
 
 
 def field_tree_lines(schema: Schema, schemas: dict[str, Schema], outer: tuple[int, ...]) -> list[str]:

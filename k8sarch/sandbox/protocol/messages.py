@@ -159,10 +159,13 @@ class ProjectionMessage(ClockState):
     print: NotRequired[int]  # the number of the last `printed`
 
 
-class FrameMessage(Patch, ClockState):
+class FrameMessage(ClockState):
     """What has changed since the last frame or projection. `speed` to `stopped` are missing if unchanged."""
 
     kind: Literal["frame"]
+    rows: list[RowPatch]  # table, key, and the changed fields or null for a removed row
+    at: int  # the instant that is shown
+    number: int  # of the last change
     after: int  # the number that the page must have reached before it applies the frame
     messages: NotRequired[list[ShownMessage]]  # shape, from, to, sent, arrives, outcome, label
     verdict: NotRequired[Verdict]

@@ -510,9 +510,6 @@ export interface ProjectionMessage {
 }
 
 export interface FrameMessage {
-  rows: Array<[string, string, Record<string, unknown> | null]>;
-  at: number;
-  number: number;
   speed?: number;
   paused?: boolean;
   searching?: boolean;
@@ -524,6 +521,9 @@ export interface FrameMessage {
   undone?: string;
   stopped?: string;
   kind: "frame";
+  rows: Array<[string, string, Record<string, unknown> | null]>;
+  at: number;
+  number: number;
   after: number;
   messages?: Array<[string, string, string, number, number, string, string]>;
   verdict?: Verdict;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { draw } from '../../static/js/sandbox/scenes/etcd/index.js';
-import { ringBoxes } from '../../static/js/sandbox/scenes/etcd/ring.js';
+import { layOutRing } from '../../static/js/sandbox/scenes/etcd/ring.js';
 import { overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { HEALTHY } from './support.js';
 
@@ -12,7 +12,7 @@ const wordsOf = (drawing) => drawing.texts.map(({ text }) => text);
 test('members never overlap or leave their area', () => {
   for (const width of [320, 480, 600, 1200])
     for (const count of [1, 2, 3, 4, 5]) {
-      const boxes = ringBoxes({ x: 0, y: 0, width, height: 400 }, count);
+      const boxes = layOutRing({ x: 0, y: 0, width, height: 400 }, count);
       boxes.forEach((box, index) => {
         assert.ok(box.x >= 0 && rightOf(box) <= width);
         assert.ok(!boxes.slice(0, index).some((other) => overlaps(box, other)), `${count} in ${width}`);

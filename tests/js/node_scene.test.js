@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { draw } from '../../static/js/sandbox/scenes/node/index.js';
-import { resultsOf } from '../../static/js/sandbox/scenes/node/probes.js';
+import { listProbeResults } from '../../static/js/sandbox/scenes/node/probes.js';
 import { overlaps } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { HEALTHY, NODE_LOST } from './support.js';
 
@@ -139,7 +139,7 @@ test('a result of a probe repeats until the next one, or until its container end
       [0, 30, false],
     ],
   };
-  const passed = (each) => resultsOf(each, runs, 0, 100).map((result) => result.passed);
+  const passed = (each) => listProbeResults(each, runs, 0, 100).map((result) => result.passed);
   assert.deepEqual(passed(probe), [true, true, false, false]);
   assert.deepEqual(passed({ ...probe, kind: 'startup', changes: [[0, 10, true]] }), [true]);
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
-import { blocksOf } from '../../static/js/sandbox/scenes/scheduler/bins.js';
+import { layOutBlocks } from '../../static/js/sandbox/scenes/scheduler/bins.js';
 import { draw } from '../../static/js/sandbox/scenes/scheduler/index.js';
 import { buildModel } from '../../static/js/sandbox/scenes/scheduler/model.js';
 import { HEALTHY, withTables } from './support.js';
@@ -34,7 +34,7 @@ function inputWith({ workers = 4, pods = 4, cpu = 4000, width = 960 }) {
 test('a waiting pod sticks out of a bin exactly if it does not fit', () => {
   const waiting = (cpu) => {
     const model = buildModel(inputWith({ cpu }));
-    const { start, size, tone } = blocksOf(model, model.nodes[0], 'cpu', 400).at(-1);
+    const { start, size, tone } = layOutBlocks(model, model.nodes[0], 'cpu', 400).at(-1);
     return [start + size, tone];
   };
   assert.deepEqual(waiting(3750), [400, 'scheduler']);

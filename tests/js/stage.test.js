@@ -5,7 +5,7 @@ import { routeBetween } from '../../static/js/sandbox/scenes/kit/routes.js';
 import { overlaps } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { matchesReference } from '../../static/js/sandbox/scenes/kit/references.js';
 import { findFreeRoom } from '../../static/js/sandbox/stage/free_room.js';
-import { beliefAndTaints, podState } from '../../static/js/sandbox/stage/states.js';
+import { describeBeliefAndTaints, podState } from '../../static/js/sandbox/stage/states.js';
 import { tag } from '../../static/js/sandbox/stage/tag.js';
 import { HEALTHY, NODE_LOST, readJson, withTables } from './support.js';
 
@@ -77,7 +77,7 @@ test('a taint may have the name of a JavaScript property', () => {
   const node = { ...HEALTHY.tables.nodes['worker-1'], taints: ['constructor:NoSchedule'] };
   const projection = withTables(HEALTHY, { nodes: { 'worker-1': node } });
 
-  const { chips } = beliefAndTaints(projection, 'worker-1', HEALTHY.tables.machines['worker-1']);
+  const { chips } = describeBeliefAndTaints(projection, 'worker-1', HEALTHY.tables.machines['worker-1']);
 
   assert.equal(chips[0].words[0], 'constructor: NoSchedule');
 });

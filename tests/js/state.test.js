@@ -11,7 +11,7 @@ import {
 } from '../../static/js/sandbox/state/playhead.js';
 import { applyFrame, readProjection, rowsOf } from '../../static/js/sandbox/state/projection.js';
 import { Terminal } from '../../static/js/sandbox/state/terminal.js';
-import { pointNow } from '../../static/js/sandbox/state/turning_points.js';
+import { findCurrentTurningPoint } from '../../static/js/sandbox/state/turning_points.js';
 
 describe('projection', () => {
   test('a frame merges fields and removes rows without changing the old projection', () => {
@@ -120,7 +120,10 @@ test('no sentence is shown once the clock has found no further turning point', (
     turning_points: { 1: { at: 5, after: 0, event: 'pod_ready', of: '', message: 'Ready.' } },
   };
   const pointIf = (isOver) =>
-    pointNow({ projection: { tables, at: 5 }, playback: { isOver, playhead: { paused: true } } });
+    findCurrentTurningPoint({
+      projection: { tables, at: 5 },
+      playback: { isOver, playhead: { paused: true } },
+    });
 
   assert.equal(pointIf(false).message, 'Ready.');
   assert.equal(pointIf(true), null);

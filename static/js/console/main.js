@@ -47,13 +47,13 @@ document.addEventListener(
   'pointerdown',
   () => {
     clearTimeout(pressTimer);
-    pressTimer = setTimeout(release, PRESS_TIMEOUT);
+    pressTimer = setTimeout(deliverDelayedMessages, PRESS_TIMEOUT);
   },
   true,
 );
-document.addEventListener('pointerup', () => void setTimeout(release), true); // after the click event
+document.addEventListener('pointerup', () => void setTimeout(deliverDelayedMessages), true); // after the click event
 
-function release() {
+function deliverDelayedMessages() {
   clearTimeout(pressTimer);
   pressTimer = 0;
   for (const data of delayed.messages.splice(0))

@@ -35,10 +35,10 @@ const cardAt = (target) => closestToTarget({ target }, '[data-places] > li');
  */
 function arrangeCards(order) {
   const [answer, rest] = getLists();
-  const needed = answer.children.length;
+  const neededCount = answer.children.length;
   const focused = /** @type {HTMLElement | null} */ (document.activeElement);
-  answer.replaceChildren(...order.slice(0, needed));
-  rest.replaceChildren(...order.slice(needed));
+  answer.replaceChildren(...order.slice(0, neededCount));
+  rest.replaceChildren(...order.slice(neededCount));
   focused?.focus({ preventScroll: true });
   const { cards: question, tries } = getSection()?.dataset ?? {};
   store(`k8sarch-cards-${question}`, `${tries}:${order.map(getValue)}`);
@@ -48,10 +48,12 @@ function arrangeCards(order) {
 export function restoreCards() {
   const { cards: question, tries } = getSection()?.dataset ?? {};
   const [storedTries, order = ''] = readStored(`k8sarch-cards-${question}`)?.split(':') ?? [];
-  const places = order.split(',');
-  if (question && storedTries === tries && places.length === getCards().length)
+  const storedOrder = order.split(',');
+  if (question && storedTries === tries && storedOrder.length === getCards().length)
     arrangeCards(
-      getCards().sort((one, other) => places.indexOf(getValue(one)) - places.indexOf(getValue(other))),
+      getCards().sort(
+        (one, other) => storedOrder.indexOf(getValue(one)) - storedOrder.indexOf(getValue(other)),
+      ),
     );
   markChosen(
     (choice.text && choice.tries === tries && getCards().find((card) => getText(card) === choice.text)) ||
@@ -63,16 +65,20 @@ export function restoreCards() {
  * Move a card to a place; those between make room.
  *
  * @param {Element} card
- * @param {number} place
+ * @param {number} position
  */
-function moveCard(card, place) {
+function moveCard(card, position) {
   const others = getCards().filter((other) => other !== card);
-  if (place < 0 || place > others.length) return;
-  arrangeCards([...others.slice(0, place), card, ...others.slice(place)]);
+  if (position < 0 || position > others.length) return;
+  arrangeCards([...others.slice(0, position), card, ...others.slice(position)]);
   markChosen(findChosenCard());
   card.scrollIntoView({ block: 'nearest' });
-  const needed = getLists()[0].children.length;
-  announce(place < needed ? t('Place {place} of {needed}.', { place: place + 1, needed }) : t('Not used.'));
+  const neededCount = getLists()[0].children.length;
+  announce(
+    position < neededCount
+      ? t('Place {place} of {needed}.', { place: position + 1, needed: neededCount })
+      : t('Not used.'),
+  );
 }
 
 /**
@@ -147,13 +153,13 @@ document.addEventListener('pointermove', ({ buttons, clientX: x, clientY: y }) =
   if (!cardUnderPointer || from === to) return;
   const { top, height } = cardUnderPointer.getBoundingClientRect();
   // Above the card under the pointer, or below it.
-  const place = to + Number(y > top + height / 2) - Number(from < to);
-  if (place !== from) moveCard(drag.card, place);
+  const position = to + Number(y > top + height / 2) - Number(from < to);
+  if (position !== from) moveCard(drag.card, position);
 });
-for (const end of ['pointerup', 'pointercancel'])
-  document.addEventListener(end, () => {
-    const ended = drag;
-    ended?.card.classList.remove('is-dragged');
+for (const eventName of ['pointerup', 'pointercancel'])
+  document.addEventListener(eventName, () => {
+    const endedDrag = drag;
+    endedDrag?.card.classList.remove('is-dragged');
     // After the click that ends a drag; the next one may have begun.
-    setTimeout(() => drag === ended && (drag = null));
+    setTimeout(() => drag === endedDrag && (drag = null));
   });

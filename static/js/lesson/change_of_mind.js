@@ -24,12 +24,13 @@ export function offerChange(forms, verdict, points, now) {
   if (forms.some((form) => form.querySelector('details')?.open)) return;
   const point = points.findLast((candidate) => isAt(candidate, now)),
     isUnanswered = point && point.event !== 'command' && !answeredPoints.has(point.number),
-    offered = isUnanswered && verdict ? forms.find((form) => speaksAgainst(form, point, verdict)) : undefined;
-  for (const form of forms) form.hidden = form !== offered;
-  if (!offered || !point) return;
-  offered.dataset.point = point.number;
-  const { seconds, yet } = offered.dataset,
-    progressNote = offered.querySelector('[data-so-far]'),
+    offeredForm =
+      isUnanswered && verdict ? forms.find((form) => contradictsPrediction(form, point, verdict)) : undefined;
+  for (const form of forms) form.hidden = form !== offeredForm;
+  if (!offeredForm || !point) return;
+  offeredForm.dataset.point = point.number;
+  const { seconds, yet } = offeredForm.dataset,
+    progressNote = offeredForm.querySelector('[data-so-far]'),
     time = inMinutes((point.at - (verdict?.begun ?? 0)) / 1e6);
   if (progressNote && seconds) progressNote.textContent = t('It is {time} now, and {yet}.', { time, yet });
 }
@@ -53,7 +54,7 @@ export function keepAnswer(form) {
  * @param {TurningPoint} point
  * @param {Verdict} verdict
  */
-function speaksAgainst(form, point, { begun, measured, undecided }) {
+function contradictsPrediction(form, point, { begun, measured, undecided }) {
   const { seconds, against } = form.dataset;
   /** @param {string} sentence */
   const isInMessage = (sentence) => sentence.split('{pod}').every((piece) => point.message.includes(piece));

@@ -2,7 +2,7 @@
  * The list "What has happened": the learner's commands and the turning points after them. A click goes to
  * that moment.
  */
-import { clock, withWholeQuantities } from '../sandbox/stage/tag.js';
+import { formatClock, keepUnitsWithNumbers } from '../sandbox/stage/tag.js';
 import { isAt } from '../sandbox/state/turning_points.js';
 
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
@@ -53,14 +53,14 @@ function entry({ at, event, message }, start) {
   button.type = 'button';
   button.dataset.go = String(at);
   if (event === 'command') button.className = 'you';
-  time.textContent = clock(at - start);
+  time.textContent = formatClock(at - start);
   if (event === 'command')
     sentence.append(
       ...message
         .split(/(?<!\S)((?=\S*-)\S{2,24}(?!\S)|-[^\s=]{1,22})/)
         .map((text, index) => (index % 2 ? whole(text) : text)),
     );
-  else sentence.textContent = withWholeQuantities(message);
+  else sentence.textContent = keepUnitsWithNumbers(message);
   button.append(time, sentence);
   item.append(button);
   return item;

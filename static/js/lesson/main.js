@@ -25,10 +25,10 @@ import { t } from '../sandbox/i18n.js';
 /** @import { SavedPrediction } from './prediction.js' */
 
 const REFRESH_AFTER = 400; // milliseconds; the server saves the cluster's report first
-const SPACE = 32; // px above what is scrolled to
-const BARS = 140; // px at the lower edge that buttons cover
+const SCROLL_MARGIN = 32; // px above what is scrolled to
+const BOTTOM_BARS_HEIGHT = 140; // px at the lower edge that buttons cover
 const RETRY_AFTER = 3000; // milliseconds until the next attempt when the server cannot be reached
-const LATE_MAX = 10; // refreshes while a busy server has not saved yet that the task is done
+const LATE_REFRESHES_MAX = 10; // refreshes while a busy server has not saved yet that the task is done
 
 /** How far the task is. It is painted again after each refresh of the strip. */
 let verdict = /** @type {Verdict | null} */ (null);
@@ -38,7 +38,12 @@ let lateRefreshes = 0; // such refreshes since the last report
  * State of the steps before they were replaced: the first visible one, what was open, the focus, and the form
  * that was sent.
  */
-let before = { visible: { id: '', from: 0 }, open: /** @type {string[]} */ ([]), held: false, sent: '' };
+let stateBeforeSwap = {
+  visible: { id: '', from: 0 },
+  open: /** @type {string[]} */ ([]),
+  held: false,
+  sent: '',
+};
 let now = 0; // cluster time in microseconds
 let wasOver = false; // no turning point followed, as of the last frame
 let shownPrediction = '';
@@ -47,20 +52,20 @@ let points = /** @type {TurningPoint[]} */ ([]);
 let unsentChoices = /** @type {[string, string][]} */ ([]);
 let isTerminalOpened = false;
 let hintTimer = 0;
-let openPart = -1; // the index of the part that was open at the last painting
+let openPartIndex = -1; // the index of the part that was open at the last painting
 let isResultShown = false;
 let isPressing = false; // a mouse button or a finger is down on the strip
 let isReading = false; // the learner's last input was in the story
 let hasContinued = false; // it was on Continue or Next event
 /** Read aloud by screen readers. It is not in the strip, which may be replaced at any time. */
 const liveRegion = document.createElement('p');
-const isSmall = matchMedia('(max-width: 1023px)');
+const smallScreen = matchMedia('(max-width: 1023px)');
 let phoneView = /** @type {ReturnType<typeof setUpPhoneView>} */ (undefined);
 
-const strip = () => document.getElementById('strip');
-const predictionStep = () => document.getElementById('step-1');
-const story = () => document.getElementById('story');
-const step = () => Number(strip()?.dataset.step);
+const getStrip = () => document.getElementById('strip');
+const getPredictionStep = () => document.getElementById('step-1');
+const getLessonText = () => document.getElementById('story');
+const getStepNumber = () => Number(getStrip()?.dataset.step);
 
 stage?.on('verdict', (newVerdict) => {
   const earlier = verdict;
@@ -68,11 +73,11 @@ stage?.on('verdict', (newVerdict) => {
   verdict = newVerdict;
   announceProgress(earlier, verdict);
   paintTask();
-  paintChange();
+  paintChangeOffer();
   paintPrediction();
-  const { passed = '', scored = '0', predicted = '' } = strip()?.dataset ?? {};
+  const { passed = '', scored = '0', predicted = '' } = getStrip()?.dataset ?? {};
   const isScored = predicted && Object.keys(verdict.measured ?? {}).length > Number(scored);
-  const isAsked = verdict.explained && !strip()?.querySelector('.chain-form');
+  const isAsked = verdict.explained && !getStrip()?.querySelector('.chain-form');
   if ((verdict.passed && !passed) || isScored || isAsked) refresh();
 });
 stage?.on('projection', ({ at, over = false }) => {
@@ -82,16 +87,16 @@ stage?.on('projection', ({ at, over = false }) => {
 });
 stage?.on('turningPoints', (newPoints) => {
   points = newPoints;
-  paintRun();
+  paintResultLine();
 });
 stage?.on('frame', (frame) => {
   now = frame.at;
   paintHappened();
-  paintChange();
+  paintChangeOffer();
   if (frame.over && !wasOver) showNextStep();
   wasOver = frame.over ?? wasOver;
   const act = frame.rows.find(([table, , fields]) => table === 'events' && fields?.kind === 'act');
-  if (act && step() <= 2) refresh();
+  if (act && getStepNumber() <= 2) refresh();
 });
 // A click or a tap on the thumb chooses its number, too. A tap there fires no click.
 for (const name of ['input', 'click', 'pointerup'])
@@ -101,13 +106,13 @@ for (const name of ['input', 'click', 'pointerup'])
     paintScale(target);
   });
 document.addEventListener('change', (event) => {
-  if (closestToTarget(event, '#step-1 [data-picks]')) stage?.showPicks(picksOf(predictionStep()));
+  if (closestToTarget(event, '#step-1 [data-picks]')) stage?.showPicks(picksOf(getPredictionStep()));
 });
-stage?.on('move', () => isSmall.matches && phoneView?.showCluster());
+stage?.on('move', () => smallScreen.matches && phoneView?.showCluster());
 stage?.on('select', ({ reference, cancel }) => {
-  if (!pick(predictionStep(), reference)) return;
+  if (!pick(getPredictionStep(), reference)) return;
   cancel(); // it was a pick, not a question
-  stage?.showPicks(picksOf(predictionStep()));
+  stage?.showPicks(picksOf(getPredictionStep()));
 });
 for (const name of ['pointerdown', 'keydown', 'wheel'])
   document.addEventListener(
@@ -125,7 +130,7 @@ for (const name of ['pointerdown', 'pointerup', 'pointercancel', 'contextmenu'])
   });
 listenForCommands(
   (command) => {
-    if (isSmall.matches) phoneView?.showCluster();
+    if (smallScreen.matches) phoneView?.showCluster();
     stage?.typeCommand(command);
   },
   (text) => (liveRegion.textContent = text),
@@ -143,17 +148,17 @@ document.addEventListener('click', (event) => {
   if (scene) stage?.act(`cause:${scene}`);
   const file = closestToTarget(event, '[data-edit]')?.closest('.file')?.querySelector('pre');
   if (file) stage?.openEditor(file.textContent);
-  const keptForm = closestToTarget(event, '[data-keep]')?.closest('[data-change]');
-  if (keptForm instanceof HTMLElement) keepAnswer(keptForm);
+  const unchangedForm = closestToTarget(event, '[data-keep]')?.closest('[data-change]');
+  if (unchangedForm instanceof HTMLElement) keepAnswer(unchangedForm);
   const cause = closestToTarget(event, '[data-cause]')?.getAttribute('data-cause');
   if (cause) stage?.send({ do: 'say', line: cause });
-  const undone = closestToTarget(event, '[data-undo]')?.getAttribute('data-undo');
-  if (undone) stage?.send({ do: 'undo', at: Number(undone) });
+  const undoAt = closestToTarget(event, '[data-undo]')?.getAttribute('data-undo');
+  if (undoAt) stage?.send({ do: 'undo', at: Number(undoAt) });
 });
 document.body.addEventListener('htmx:beforeSwap', ({ detail }) => {
   const { elt, verb } = detail.requestConfig;
-  if (detail.target !== strip()) return;
-  const others = pendingRequests().filter((element) => element !== elt);
+  if (detail.target !== getStrip()) return;
+  const others = listPendingRequests().filter((element) => element !== elt);
   if (others.length) refresh(); // it is unknown which of the two responses is newer
   if (others.some((element) => element !== document.body)) {
     detail.shouldSwap = false; // a form with a pending response must stay: htmx finds the target from it
@@ -164,51 +169,51 @@ document.body.addEventListener('htmx:beforeSwap', ({ detail }) => {
     return refresh();
   }
   if (verb !== 'get' && elt.matches('[data-change]')) keepAnswer(elt);
-  unsentChoices = verb === 'get' || elt.matches('[data-finish]') ? unsentAnswers(strip()) : [];
-  before = {
-    visible: firstVisible(),
-    open: [...(strip()?.querySelectorAll('details[id][open]') ?? [])].map((element) => element.id),
-    held: strip()?.contains(document.activeElement) ?? false,
+  unsentChoices = verb === 'get' || elt.matches('[data-finish]') ? unsentAnswers(getStrip()) : [];
+  stateBeforeSwap = {
+    visible: findFirstVisibleStep(),
+    open: [...(getStrip()?.querySelectorAll('details[id][open]') ?? [])].map((element) => element.id),
+    held: getStrip()?.contains(document.activeElement) ?? false,
     sent:
       verb === 'get' || elt.matches('[data-change], [data-finish]') ? '' : (elt.getAttribute('action') ?? ''),
   };
 });
 document.body.addEventListener('htmx:afterSettle', ({ target }) => {
-  if (target !== strip()) return;
+  if (target !== getStrip()) return;
   restoreCards();
-  restoreAnswers(strip(), unsentChoices);
+  restoreAnswers(getStrip(), unsentChoices);
   unsentChoices = [];
-  for (const id of before.open) document.getElementById(id)?.setAttribute('open', '');
+  for (const id of stateBeforeSwap.open) document.getElementById(id)?.setAttribute('open', '');
   paint();
-  keepInPlace();
-  if (before.sent) showAnswer();
-  else if (step() === 4 && isClockWaiting()) showNextStep();
-  if (verdict?.passed && !strip()?.dataset.passed && (lateRefreshes += 1) <= LATE_MAX) refresh();
+  restoreScrollPosition();
+  if (stateBeforeSwap.sent) showAnswer();
+  else if (getStepNumber() === 4 && isClockWaiting()) showNextStep();
+  if (verdict?.passed && !getStrip()?.dataset.passed && (lateRefreshes += 1) <= LATE_REFRESHES_MAX) refresh();
   // If the old steps had the focus and the learner has not moved on, the current one gets it.
-  if (before.held && document.activeElement === document.body)
-    focusOn(answerShown() ?? strip()?.querySelector('.step.is-current') ?? strip());
+  if (stateBeforeSwap.held && document.activeElement === document.body)
+    focusOn(findShownAnswer() ?? getStrip()?.querySelector('.step.is-current') ?? getStrip());
 });
 document.body.addEventListener('htmx:oobAfterSwap', ({ target }) => {
   // A fault for the whole class, or undoing it, changes the step. A hold changes what the steps offer.
   if (['class-bar-fault', 'class-bar-pace'].includes(/** @type {Element} */ (target).id)) refresh();
 });
 document.body.addEventListener('htmx:responseError', (event) => {
-  if (isForm(event))
+  if (isFormSubmission(event))
     showError(t('The server could not save this. Your answer is still here; send it again.'));
 });
 document.body.addEventListener('htmx:sendError', (event) => {
-  if (isForm(event))
+  if (isFormSubmission(event))
     showError(t('The server could not be reached. Your answer is still here; send it again.'));
 });
-addEventListener('resize', paintRun);
+addEventListener('resize', paintResultLine);
 if (stage) {
   const { root } = stage;
   watchHintTarget(
     stage,
-    () => strip()?.dataset.look ?? '',
-    (of) => {
-      stage?.send({ do: 'looked', of });
-      delete strip()?.dataset.look; // report it once
+    () => getStrip()?.dataset.look ?? '',
+    (reference) => {
+      stage?.send({ do: 'looked', of: reference });
+      delete getStrip()?.dataset.look; // report it once
       refresh();
     },
   );
@@ -217,22 +222,22 @@ if (stage) {
   root.dataset.invitationMessage = main?.dataset.invitationMessage ?? '';
   phoneView = setUpPhoneView(stage, goToTask, goToResult);
   setUpPoints(stage, {
-    showCluster: () => isSmall.matches && phoneView?.showCluster(),
+    showCluster: () => smallScreen.matches && phoneView?.showCluster(),
     showStory: () => phoneView?.showStory(),
   });
 }
 liveRegion.className = 'visually-hidden';
 liveRegion.setAttribute('role', 'status');
-story()?.append(liveRegion);
+getLessonText()?.append(liveRegion);
 
 /** Fetch the strip from the server after a short delay, once no other request for it is pending. */
 function refresh() {
-  const address = strip()?.dataset.refresh;
+  const address = getStrip()?.dataset.refresh;
   if (!address || isRefreshScheduled) return;
   isRefreshScheduled = true;
   setTimeout(() => {
     isRefreshScheduled = false;
-    if (pendingRequests().length) return refresh();
+    if (listPendingRequests().length) return refresh();
     htmx
       .ajax('GET', address, { target: '#strip', swap: 'outerHTML' })
       .catch(() => setTimeout(refresh, RETRY_AFTER));
@@ -244,28 +249,28 @@ function refresh() {
  *
  * @param {HtmxRequestEvent} event
  */
-const isForm = (event) => event.detail.requestConfig.verb !== 'get';
+const isFormSubmission = (event) => event.detail.requestConfig.verb !== 'get';
 
 /** Elements with a pending request for the strip: its forms, and <body> for a refresh. */
-const pendingRequests = () => [...document.querySelectorAll('body.htmx-request, #strip .htmx-request')];
+const listPendingRequests = () => [...document.querySelectorAll('body.htmx-request, #strip .htmx-request')];
 
 /** The first step on the screen, and its distance from the top of the story. */
-function firstVisible() {
-  const top = story()?.getBoundingClientRect().top ?? 0;
-  const first = [...(strip()?.querySelectorAll('.step') ?? [])].find(
+function findFirstVisibleStep() {
+  const top = getLessonText()?.getBoundingClientRect().top ?? 0;
+  const first = [...(getStrip()?.querySelectorAll('.step') ?? [])].find(
     (step) => step.getBoundingClientRect().bottom > top + 1,
   );
   return { id: first?.id ?? '', from: first ? first.getBoundingClientRect().top - top : 0 };
 }
 
 /** What the learner reads stays where it is, although the steps above it may have another height now. */
-function keepInPlace() {
-  const scroller = story(),
-    first = document.getElementById(before.visible.id);
+function restoreScrollPosition() {
+  const scroller = getLessonText(),
+    first = document.getElementById(stateBeforeSwap.visible.id);
   if (scroller && first)
     scroller.scrollBy(
       0,
-      first.getBoundingClientRect().top - scroller.getBoundingClientRect().top - before.visible.from,
+      first.getBoundingClientRect().top - scroller.getBoundingClientRect().top - stateBeforeSwap.visible.from,
     );
 }
 
@@ -281,13 +286,14 @@ function focusOn(step) {
 }
 
 /** Height at the upper edge of the story that must stay free: the prediction covers it where it is pinned. */
-function spaceAbove() {
-  const pinned = /** @type {HTMLElement | null} */ (strip()?.querySelector('.pinned') ?? null);
-  return SPACE + (pinned && getComputedStyle(pinned).position === 'sticky' ? pinned.offsetHeight : 0);
+function measureTopMargin() {
+  const pinned = /** @type {HTMLElement | null} */ (getStrip()?.querySelector('.pinned') ?? null);
+  return SCROLL_MARGIN + (pinned && getComputedStyle(pinned).position === 'sticky' ? pinned.offsetHeight : 0);
 }
 
 /** The part of the task that is still to be done. */
-const currentPart = () => strip()?.querySelector('.step.is-current [data-parts] > [aria-current]') ?? null;
+const findCurrentPart = () =>
+  getStrip()?.querySelector('.step.is-current [data-parts] > [aria-current]') ?? null;
 
 /**
  * Show a step from its beginning.
@@ -295,13 +301,13 @@ const currentPart = () => strip()?.querySelector('.step.is-current [data-parts] 
  * @param {Element | null} step
  */
 function goTo(step, { takesFocus = true } = {}) {
-  const scroller = story();
+  const scroller = getLessonText();
   if (!scroller || !step) return;
   scroller.scrollBy(
     0,
-    step.getBoundingClientRect().top - scroller.getBoundingClientRect().top - spaceAbove(),
+    step.getBoundingClientRect().top - scroller.getBoundingClientRect().top - measureTopMargin(),
   );
-  before.visible = firstVisible(); // or a pending swap of the strip would scroll back
+  stateBeforeSwap.visible = findFirstVisibleStep(); // or a pending swap of the strip would scroll back
   if (takesFocus) focusOn(step);
 }
 
@@ -311,12 +317,12 @@ function goTo(step, { takesFocus = true } = {}) {
  * @param {Element | null | undefined} element
  */
 function reveal(element) {
-  const scroller = story();
+  const scroller = getLessonText();
   if (!scroller || !element) return;
-  const [room, box] = [scroller.getBoundingClientRect(), element.getBoundingClientRect()];
-  const above = box.top - room.top - spaceAbove(),
-    under = Math.min(box.bottom - room.bottom + BARS, above);
-  if (under > 0 || above < 0) scroller.scrollBy(0, under > 0 ? under : above);
+  const [viewport, box] = [scroller.getBoundingClientRect(), element.getBoundingClientRect()];
+  const gapAbove = box.top - viewport.top - measureTopMargin(),
+    overflowBelow = Math.min(box.bottom - viewport.bottom + BOTTOM_BARS_HEIGHT, gapAbove);
+  if (overflowBelow > 0 || gapAbove < 0) scroller.scrollBy(0, overflowBelow > 0 ? overflowBelow : gapAbove);
 }
 
 /** Whether the clock is paused without a sentence to read. */
@@ -330,36 +336,36 @@ function isClockWaiting() {
  */
 function showNextStep() {
   if (isReading || isPointing()) return;
-  const part = currentPart(),
+  const part = findCurrentPart(),
     takesFocus = hasContinued || document.activeElement === document.body;
   if (part) {
     reveal(part);
     if (takesFocus && isClockWaiting()) focusOn(part);
-  } else if (step() === 4 && !isResultShown) {
+  } else if (getStepNumber() === 4 && !isResultShown) {
     isResultShown = true;
     if (hasContinued) phoneView?.showStory();
-    goTo(resultStep(), { takesFocus });
+    goTo(findResultStep(), { takesFocus });
   }
 }
 
-const resultStep = () =>
-  document.getElementById('step-3') ?? strip()?.querySelector('.step.is-current') ?? null;
+const findResultStep = () =>
+  document.getElementById('step-3') ?? getStrip()?.querySelector('.step.is-current') ?? null;
 
 /** Show what is to be done now. */
 function goToTask() {
-  goTo(currentPart() ?? strip()?.querySelector('.step.is-current') ?? null);
+  goTo(findCurrentPart() ?? getStrip()?.querySelector('.step.is-current') ?? null);
 }
 
 /** Show the result of the experiment, or the part that is missing for it. */
 function goToResult() {
-  goTo(currentPart() ?? resultStep());
+  goTo(findCurrentPart() ?? findResultStep());
 }
 
 /** What the page says to the answer that was just sent; null if the next step says it. */
-function answerShown() {
+function findShownAnswer() {
   const answers = [
-    ...(strip()?.querySelectorAll(
-      `form[action="${before.sent}"] :is(.holds, .misread, .error, [data-answer])`,
+    ...(getStrip()?.querySelectorAll(
+      `form[action="${stateBeforeSwap.sent}"] :is(.holds, .misread, .error, [data-answer])`,
     ) ?? []),
   ];
   return answers.findLast((answer) => answer.checkVisibility()) ?? null;
@@ -367,97 +373,105 @@ function answerShown() {
 
 /** After the learner answers, show the result. A task gets the full height, as the terminal may open. */
 function showAnswer() {
-  const [answer, current] = [answerShown(), strip()?.querySelector('.step.is-current') ?? null];
-  if (!answer && currentPart()) goTo(current, { takesFocus: false });
+  const [answer, current] = [findShownAnswer(), getStrip()?.querySelector('.step.is-current') ?? null];
+  if (!answer && findCurrentPart()) goTo(current, { takesFocus: false });
   else reveal(answer ?? current);
 }
 
 function paint() {
-  markCommands(story() ?? document.body);
+  markCommands(getLessonText() ?? document.body);
   for (const scale of document.querySelectorAll('[data-scale] input'))
     paintScale(/** @type {HTMLInputElement} */ (scale));
-  if (stage) stage.root.dataset.step = strip()?.dataset.step ?? '';
+  if (stage) stage.root.dataset.step = getStrip()?.dataset.step ?? '';
   paintTask();
   paintHappened();
-  paintRun();
-  paintChange();
+  paintResultLine();
+  paintChangeOffer();
   setUpSliders();
   openTerminal();
   shownPrediction = '';
   paintPrediction();
-  const saved = savedPrediction();
-  const right = verdict?.measured?.shape ? [String(verdict.measured.shape.value)] : [];
+  const saved = readSavedPrediction();
+  const correctPicks = verdict?.measured?.shape ? [String(verdict.measured.shape.value)] : [];
   if (!isPointing())
-    stage?.showPicks(saved?.shape ? { among: [], picked: saved.shape, right } : picksOf(predictionStep()));
+    stage?.showPicks(
+      saved?.shape ? { among: [], picked: saved.shape, right: correctPicks } : picksOf(getPredictionStep()),
+    );
   clearTimeout(hintTimer);
-  const wait = Number(strip()?.dataset.hintWait ?? 0);
+  const wait = Number(getStrip()?.dataset.hintWait ?? 0);
   if (wait) hintTimer = window.setTimeout(refresh, wait * 1000);
   paintChallenge();
   if (stage) paintOpenQuestion(stage);
 }
 
-const savedPrediction = () =>
-  /** @type {SavedPrediction | null} */ (JSON.parse(strip()?.dataset.prediction ?? 'null'));
+const readSavedPrediction = () =>
+  /** @type {SavedPrediction | null} */ (JSON.parse(getStrip()?.dataset.prediction ?? 'null'));
 
 /** The dashed line on the timeline. */
 function paintPrediction() {
-  const prediction = timelinePrediction(savedPrediction(), verdict?.begun ?? null);
+  const prediction = timelinePrediction(readSavedPrediction(), verdict?.begun ?? null);
   const serialized = JSON.stringify(prediction);
   if (serialized === shownPrediction) return;
   shownPrediction = serialized;
   stage?.showPrediction(prediction);
 }
 
-function paintRun() {
+function paintResultLine() {
   if (stage)
-    paintResult(stage, strip()?.querySelector('[data-result]') ?? null, { isInStory: isSmall.matches });
+    paintResult(stage, getStrip()?.querySelector('[data-result]') ?? null, {
+      isInStory: smallScreen.matches,
+    });
 }
 
 /** Open the terminal once, when the learner gets to the step that needs it, or comes back to it. */
 function openTerminal() {
-  const from = Number(strip()?.dataset.terminal);
-  if (isTerminalOpened || !from || step() < from || strip()?.dataset.passed) return;
+  const from = Number(getStrip()?.dataset.terminal);
+  if (isTerminalOpened || !from || getStepNumber() < from || getStrip()?.dataset.passed) return;
   isTerminalOpened = true;
-  if (isSmall.matches) return;
+  if (smallScreen.matches) return;
   stage?.act('terminal:unfocused'); // the learner may be using the stage
 }
 
 /** The list of turning points in the step "Act". */
 function paintHappened() {
-  const list = strip()?.querySelector('[data-happened]'),
-    box = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-happened-box]') ?? null);
+  const list = getStrip()?.querySelector('[data-happened]'),
+    box = /** @type {HTMLElement | null} */ (getStrip()?.querySelector('[data-happened-box]') ?? null);
   if (!list || !box) return;
   box.hidden = !listHappened(list, points, now, stage?.clockStart ?? 0);
 }
 
 function paintTask() {
-  const list = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-parts]') ?? null);
+  const list = /** @type {HTMLElement | null} */ (getStrip()?.querySelector('[data-parts]') ?? null);
   if (list && verdict)
-    paintParts(list, verdict, { isPassed: Boolean(strip()?.dataset.passed), hasActed: step() > 2 });
+    paintParts(list, verdict, {
+      isPassed: Boolean(getStrip()?.dataset.passed),
+      hasActed: getStepNumber() > 2,
+    });
   phoneView?.followTask();
-  const [part, earlier] = [currentPart(), openPart];
+  const [part, previousIndex] = [findCurrentPart(), openPartIndex];
   if (!list || !part) return;
-  openPart = [...list.children].indexOf(part);
-  if (openPart !== earlier) showNextStep();
+  openPartIndex = [...list.children].indexOf(part);
+  if (openPartIndex !== previousIndex) showNextStep();
 }
 
 /**
  * Announce a part that is done. If one has become impossible, the clock stops too, because what follows does
  * not help.
  *
- * @param {Verdict | null} earlier
+ * @param {Verdict | null} previousVerdict
  * @param {Verdict} verdict
  */
-function announceProgress(earlier, verdict) {
-  const list = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-parts]') ?? null),
-    news = list ? describeProgress(list, earlier, verdict) : '';
-  if (news) liveRegion.textContent = news;
-  if (news && !stage?.isHeld && verdict.parts.at(-1)?.state === 'missed') stage?.send({ do: 'pause' });
+function announceProgress(previousVerdict, verdict) {
+  const list = /** @type {HTMLElement | null} */ (getStrip()?.querySelector('[data-parts]') ?? null),
+    announcement = list ? describeProgress(list, previousVerdict, verdict) : '';
+  if (announcement) liveRegion.textContent = announcement;
+  if (announcement && !stage?.isHeld && verdict.parts.at(-1)?.state === 'missed')
+    stage?.send({ do: 'pause' });
 }
 
-function paintChange() {
+function paintChangeOffer() {
   offerChange(
-    /** @type {HTMLFormElement[]} */ ([...(strip()?.querySelectorAll('[data-change]') ?? [])]),
+    /** @type {HTMLFormElement[]} */ ([...(getStrip()?.querySelectorAll('[data-change]') ?? [])]),
     verdict,
     points,
     now,
@@ -465,7 +479,7 @@ function paintChange() {
 }
 
 /** @param {{kind: string, text: string}} line */
-function paragraph({ kind, text }) {
+function createParagraph({ kind, text }) {
   const element = document.createElement('p');
   element.className = kind;
   element.textContent = text;
@@ -476,7 +490,7 @@ function paragraph({ kind, text }) {
 function showError(text) {
   const form = document.querySelector('#strip form:has(:focus)') ?? document.querySelector('#strip form');
   form?.querySelector('.error.of-line')?.remove();
-  const line = paragraph({ kind: 'error of-line', text });
+  const line = createParagraph({ kind: 'error of-line', text });
   line.setAttribute('role', 'alert');
   form?.append(line);
 }
@@ -484,7 +498,7 @@ function showError(text) {
 restoreCards();
 paint();
 // After a reload, the learner goes on where they were.
-if (step() > Number(strip()?.dataset.firstStep ?? 1) && !location.hash) {
-  isResultShown = step() >= 4;
-  goTo(strip()?.querySelector('.step.is-current') ?? null, { takesFocus: false });
+if (getStepNumber() > Number(getStrip()?.dataset.firstStep ?? 1) && !location.hash) {
+  isResultShown = getStepNumber() >= 4;
+  goTo(getStrip()?.querySelector('.step.is-current') ?? null, { takesFocus: false });
 }

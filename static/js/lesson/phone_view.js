@@ -128,12 +128,12 @@ function findShapeToShow(root) {
   const words = [...document.querySelectorAll('.story [data-shape]')].map(
     (word) => word.getAttribute('data-shape') ?? '',
   );
-  const things = [...root.querySelectorAll(':is([data-see^="machines/"], [data-see^="components/"])')];
+  const shapes = [...root.querySelectorAll(':is([data-see^="machines/"], [data-see^="components/"])')];
   for (const pattern of [...picks, ...words]) {
-    const thing = things.find((candidate) =>
+    const shape = shapes.find((candidate) =>
       matchesReference(pattern, candidate.getAttribute('data-see') ?? ''),
     );
-    if (thing) return thing;
+    if (shape) return shape;
   }
   return root.querySelector('[data-see^="machines/worker-"]');
 }

@@ -1,6 +1,6 @@
 /** The prediction: the number on its scale, the pick on the stage, and its mark on the timeline. */
 import { t } from '../sandbox/i18n.js';
-import { predictionMarks } from '../sandbox/panels/labels.js';
+import { listPredictionMarks } from '../sandbox/panels/labels.js';
 
 /**
  * A prediction, as the server sends it: seconds after the event, the number to which it was changed, when the
@@ -25,7 +25,9 @@ import { predictionMarks } from '../sandbox/panels/labels.js';
  */
 export function timelinePrediction(saved, begun) {
   const from = saved?.begun ?? begun;
-  return !saved || saved.unit !== 's' || from === null ? [] : predictionMarks(from, saved.after, saved.later);
+  return !saved || saved.unit !== 's' || from === null
+    ? []
+    : listPredictionMarks(from, saved.after, saved.later);
 }
 
 /**

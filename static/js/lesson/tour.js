@@ -19,10 +19,10 @@ const stage = new TourStage(requireElement('#stage'));
 const backButton = requireElement('[data-tour-back]');
 const nextButton = requireElement('[data-tour-next]');
 const progressForm = /** @type {HTMLFormElement} */ (requireElement('[data-tour-progress]'));
-const story = requireElement('#story');
+const lessonText = requireElement('#story');
 const UNREAD_MIN = 60; // px
 let current = 0;
-let saving = /** @type {Promise<unknown>} */ (Promise.resolve());
+let pendingSave = /** @type {Promise<unknown>} */ (Promise.resolve());
 
 /** @param {number} index */
 function showStep(index, { plays = false } = {}) {
@@ -34,7 +34,7 @@ function showStep(index, { plays = false } = {}) {
   );
   backButton.ariaDisabled = String(index === 0);
   nextButton.hidden = index === lastIndex;
-  story.scrollTop = 0;
+  lessonText.scrollTop = 0;
   stage.part('again').hidden = !(stage.steps[index]?.frames.length > 1);
   const lines = (stage.steps[index]?.terminal ?? []).flatMap(([command, output]) => [
     tag('b', null, `$ ${command}\n`),
@@ -52,7 +52,7 @@ function showStep(index, { plays = false } = {}) {
 }
 
 /** On a small screen, the button first leads to the rest of the step. */
-const hasUnread = () => story.scrollHeight - story.scrollTop - story.clientHeight > UNREAD_MIN;
+const hasUnread = () => lessonText.scrollHeight - lessonText.scrollTop - lessonText.clientHeight > UNREAD_MIN;
 
 /** While a question is open, going on is possible, but is not the suggested action. */
 function showOpenQuestions() {
@@ -81,7 +81,7 @@ function move(offset) {
 function saveStep() {
   const body = new FormData(progressForm);
   body.set('step', String(current));
-  saving = saving
+  pendingSave = pendingSave
     .then(() => fetch(progressForm.action, { method: 'POST', body, keepalive: true }))
     .catch(() => {});
 }
@@ -127,10 +127,10 @@ async function load() {
 
 backButton.addEventListener('click', () => move(-1));
 nextButton.addEventListener('click', () =>
-  hasUnread() ? story.scrollBy(0, story.clientHeight - 40) : move(1),
+  hasUnread() ? lessonText.scrollBy(0, lessonText.clientHeight - 40) : move(1),
 );
-story.addEventListener('scroll', showOpenQuestions);
-new ResizeObserver(showOpenQuestions).observe(story);
+lessonText.addEventListener('scroll', showOpenQuestions);
+new ResizeObserver(showOpenQuestions).observe(lessonText);
 // The name of a component in a step marks it in the picture, and does not lead away.
 for (const name of findAll('.tour-step a[data-shape]')) name.removeAttribute('href');
 stage.part('again').addEventListener('click', () => stage.show(current, { plays: true }));

@@ -4,7 +4,7 @@ import { t } from '../sandbox/i18n.js';
 import { drawOverview } from '../sandbox/scenes/cluster/overview.js';
 import { SCENES } from '../sandbox/scenes/index.js';
 import { measureLetters } from '../sandbox/stage/letter_widths.js';
-import { isQuiet } from '../sandbox/stage/motion.js';
+import { prefersReducedMotion } from '../sandbox/stage/motion.js';
 import { boxAround, bringIntoView } from '../sandbox/stage/stage.js';
 import { render } from '../sandbox/stage/svg.js';
 import { inMinutes, setLetterWidths, tag } from '../sandbox/stage/tag.js';
@@ -16,8 +16,8 @@ import { withSystemRows } from '../sandbox/state/projection.js';
 
 const SHRINK_MAX = 0.75;
 // In milliseconds.
-const FRAME_SHOWN = 1100;
-const FLOW_SHOWN = 5000;
+const FRAME_DURATION = 1100;
+const FLOW_DURATION = 5000;
 
 export class TourStage {
   /** @type {RecordedStep[]} */
@@ -60,7 +60,7 @@ export class TourStage {
   show(index, { plays }) {
     clearTimeout(this.#timer);
     if (!this.steps[index]) return;
-    const frames = this.steps[index].frames.slice(plays && !isQuiet() ? 0 : -1);
+    const frames = this.steps[index].frames.slice(plays && !prefersReducedMotion() ? 0 : -1);
     const previousInstant = this.steps[index - 1]?.frames.at(-1)?.now ?? Infinity;
     const advance = () => {
       const frame = frames.shift();
@@ -69,13 +69,13 @@ export class TourStage {
       const elapsed = frame.now - previousInstant;
       const isOnlyTyping = this.steps[index].terminal.length && elapsed < 1e6;
       this.part('time').textContent = isOnlyTyping ? '' : formatElapsed(elapsed);
-      const drawing = this.draw({ isMoving: !isQuiet() });
+      const drawing = this.draw({ isMoving: !prefersReducedMotion() });
       const subject =
         drawing && (boxAround(drawing, this.viewer.named ?? []) ?? boxAround(drawing, [frame.focus]));
       bringIntoView(this.part('scroller'), subject);
       this.#timer = frames.length
-        ? setTimeout(advance, FRAME_SHOWN)
-        : setTimeout(() => this.draw({ isMoving: false }), FLOW_SHOWN);
+        ? setTimeout(advance, FRAME_DURATION)
+        : setTimeout(() => this.draw({ isMoving: false }), FLOW_DURATION);
     };
     advance();
   }

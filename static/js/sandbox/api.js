@@ -2,7 +2,7 @@
 import { act } from './actions/index.js';
 import { openEditor, typeCommand } from './actions/terminal.js';
 import { followLesson } from './state/lesson_scene.js';
-import { pointNow } from './state/turning_points.js';
+import { findCurrentTurningPoint } from './state/turning_points.js';
 
 /** @import { Request } from './connection/protocol.js' */
 /** @import { Events } from './state/events.js' */
@@ -51,7 +51,7 @@ export class Stage {
 
   /** The turning point at which the clock is paused, or null. */
   get turningPoint() {
-    return pointNow(this.#page);
+    return findCurrentTurningPoint(this.#page);
   }
 
   /** The instant, in microseconds, from which a lesson counts its times. Null on other pages. */

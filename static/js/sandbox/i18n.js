@@ -39,7 +39,7 @@ const language = globalThis.document?.documentElement.lang || 'en';
  * @param {number} value
  * @param {number} digits
  */
-export const decimal = (value, digits) =>
+export const formatDecimal = (value, digits) =>
   language === 'en' ? value.toFixed(digits) : (formatsByDigits[digits] ??= createFormat(digits))(value);
 
 // toLocaleString would make a new format for each number, which takes longer than drawing it.
@@ -48,14 +48,14 @@ export const decimal = (value, digits) =>
  *
  * @type {(value: number) => string}
  */
-export const plain = new Intl.NumberFormat(language, { useGrouping: false }).format;
+export const formatNumber = new Intl.NumberFormat(language, { useGrouping: false }).format;
 
 /**
  * An integer with grouped digits.
  *
  * @type {(value: number) => string}
  */
-export const whole = new Intl.NumberFormat(language).format;
+export const formatGroupedNumber = new Intl.NumberFormat(language).format;
 
 /** @type {Record<number, (value: number) => string>} */
 const formatsByDigits = {};

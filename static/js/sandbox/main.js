@@ -19,7 +19,7 @@ import { drawPanels } from './panels/index.js';
 import { showToast } from './panels/notices.js';
 import { measureLetters } from './stage/letter_widths.js';
 import { animateMessages } from './stage/messages.js';
-import { isQuiet } from './stage/motion.js';
+import { prefersReducedMotion } from './stage/motion.js';
 import { clearStage, drawStage } from './stage/stage.js';
 import { setClockStart, setLetterWidths } from './stage/tag.js';
 import { Page } from './state/page.js';
@@ -181,7 +181,7 @@ function startDrawing(page) {
 
 /** @param {number} speed Of the running clock. */
 function intervalAtSpeed(speed) {
-  if (isQuiet()) return REDRAW_INTERVAL.reducedMotion;
+  if (prefersReducedMotion()) return REDRAW_INTERVAL.reducedMotion;
   return speed > 1 ? REDRAW_INTERVAL.busy : REDRAW_INTERVAL.realTime;
 }
 

@@ -10,16 +10,16 @@ import { t } from '../sandbox/i18n.js';
 
 htmx.createWebSocket = openSocket;
 
-const FOLLOWED = 'k8sarch-followed'; // the last call that this browser followed
+const LAST_FOLLOWED_STORAGE_KEY = 'k8sarch-followed'; // the last call that this browser followed
 const READING_TIME = 1200; // milliseconds to read the message before the page changes
 
 /** The call that the page shows: its name and target. */
-function readShownCall() {
+function readNavigationRequest() {
   const element = /** @type {HTMLElement | null} */ (document.querySelector('#class-bar-pace [data-call]'));
   return element ? { name: element.dataset.call ?? '', to: element.dataset.to ?? '' } : null;
 }
 
-let knownCall = readShownCall()?.name ?? '';
+let knownRequestName = readNavigationRequest()?.name ?? '';
 
 /**
  * Follow a call. A new call moves every open page; one that existed when the page was loaded moves a browser
@@ -27,77 +27,79 @@ let knownCall = readShownCall()?.name ?? '';
  *
  * @param {boolean} isNew
  */
-function followCall(isNew) {
-  const call = readShownCall();
-  if (!call || (!isNew && call.name === readStored(FOLLOWED))) return;
-  store(FOLLOWED, call.name);
-  if (location.pathname === call.to || document.querySelector('[data-exam]')) return;
+function followNavigationRequest(isNew) {
+  const navigationRequest = readNavigationRequest();
+  if (!navigationRequest || (!isNew && navigationRequest.name === readStored(LAST_FOLLOWED_STORAGE_KEY)))
+    return;
+  store(LAST_FOLLOWED_STORAGE_KEY, navigationRequest.name);
+  if (location.pathname === navigationRequest.to || document.querySelector('[data-exam]')) return;
   document.getElementById('class-bar')?.classList.add('is-going');
-  setTimeout(() => location.assign(call.to), READING_TIME);
+  setTimeout(() => location.assign(navigationRequest.to), READING_TIME);
 }
 
 // The connection. htmx reconnects by itself, except after the close code with which our server drops a page.
 
-const TRY_AGAIN = 4013;
-const REFUSED_FROM = 4400; // this browser left the class or has too many open pages
+const TRY_AGAIN_CLOSE_CODE = 4013;
+const FIRST_REFUSAL_CLOSE_CODE = 4400; // this browser left the class or has too many open pages
 const LOST_NOTICE_DELAY = 2000; // milliseconds without a connection before a message appears
 const lostNotice = document.getElementById('class-bar-lost');
 let lostTimer = 0; // id of the timeout that shows the message
 
 document.body.addEventListener('htmx:wsClose', (event) => {
-  const { event: closed, socketWrapper } = event.detail;
-  if (closed.code >= REFUSED_FROM) return;
-  if (closed.code === TRY_AGAIN) setTimeout(socketWrapper.reconnect, LOST_NOTICE_DELAY * Math.random());
-  lostTimer ||= setTimeout(() => showLost(true), LOST_NOTICE_DELAY);
+  const { event: closeEvent, socketWrapper } = event.detail;
+  if (closeEvent.code >= FIRST_REFUSAL_CLOSE_CODE) return;
+  if (closeEvent.code === TRY_AGAIN_CLOSE_CODE)
+    setTimeout(socketWrapper.reconnect, LOST_NOTICE_DELAY * Math.random());
+  lostTimer ||= setTimeout(() => toggleLostNotice(true), LOST_NOTICE_DELAY);
 });
 document.body.addEventListener('htmx:wsOpen', () => {
   clearTimeout(lostTimer);
   lostTimer = 0;
-  showLost(false);
+  toggleLostNotice(false);
 });
 
 /** @param {boolean} isLost */
-function showLost(isLost) {
+function toggleLostNotice(isLost) {
   if (lostNotice) lostNotice.hidden = !isLost;
-  fold();
+  collapseToFit();
 }
 
 // The bar has one line: its parts in order of importance, as many as fit, and a button for the rest.
 
 const bar = document.getElementById('class-bar');
-const opener = document.getElementById('class-bar-opener');
+const expandButton = document.getElementById('class-bar-opener');
 const isPhone = matchMedia('(max-width: 719px)');
 // What the line has no room for, even of a part that it shows
 const FOLDED_CONTENT = 'details, .answer-bars';
 const UNSHORTENED_PARTS = '.asks, .class-bar-refusal, #class-bar-message, .notice'; // parts that are never shortened
 
-function fold() {
-  if (!bar || !opener) return;
+function collapseToFit() {
+  if (!bar || !expandButton) return;
   const parts = [...bar.querySelectorAll('.class-bar-part:not([hidden])')];
-  if (!parts.length) opener.setAttribute('aria-expanded', 'false');
-  const isOpen = opener.getAttribute('aria-expanded') === 'true';
+  if (!parts.length) expandButton.setAttribute('aria-expanded', 'false');
+  const isOpen = expandButton.getAttribute('aria-expanded') === 'true';
   parts.sort((one, other) => rankPart(one) - rankPart(other));
   for (const part of parts) part.classList.remove('is-cut');
   bar.classList.toggle('is-folded', !isOpen);
   bar.classList.toggle('is-measured', !isOpen);
-  opener.hidden = !isOpen;
-  opener.textContent = t('Show fewer');
+  expandButton.hidden = !isOpen;
+  expandButton.textContent = t('Show fewer');
   if (isOpen) return;
-  let cutCount = 0;
-  const hasFolded = () =>
+  let hiddenCount = 0;
+  const hasCollapsedContent = () =>
     parts.some((part) => !part.matches('.is-cut') && part.querySelector(FOLDED_CONTENT));
-  const updateOpener = () => {
-    opener.hidden = !cutCount && !hasFolded();
-    opener.textContent = cutCount ? t('{rest} more', { rest: cutCount }) : t('Show all');
+  const updateExpandButton = () => {
+    expandButton.hidden = !hiddenCount && !hasCollapsedContent();
+    expandButton.textContent = hiddenCount ? t('{rest} more', { rest: hiddenCount }) : t('Show all');
   };
   for (
-    updateOpener();
-    cutCount < parts.length - 1 && (isPhone.matches || bar.scrollWidth > bar.clientWidth);
-    updateOpener()
+    updateExpandButton();
+    hiddenCount < parts.length - 1 && (isPhone.matches || bar.scrollWidth > bar.clientWidth);
+    updateExpandButton()
   )
-    parts[parts.length - (cutCount += 1)].classList.add('is-cut');
+    parts[parts.length - (hiddenCount += 1)].classList.add('is-cut');
   // A single part that is too long wraps if it has to be read or answered, and is shortened otherwise.
-  if (bar.scrollWidth > bar.clientWidth && !parts[0]?.matches(UNSHORTENED_PARTS)) opener.hidden = false;
+  if (bar.scrollWidth > bar.clientWidth && !parts[0]?.matches(UNSHORTENED_PARTS)) expandButton.hidden = false;
   bar.classList.remove('is-measured');
 }
 
@@ -122,33 +124,34 @@ if (document.body.matches('.lesson'))
     document.getElementById('class-bar-message')?.after(notice);
   }
 
-opener?.addEventListener('click', () => {
-  opener.setAttribute('aria-expanded', String(opener.getAttribute('aria-expanded') !== 'true'));
-  fold();
+expandButton?.addEventListener('click', () => {
+  expandButton.setAttribute('aria-expanded', String(expandButton.getAttribute('aria-expanded') !== 'true'));
+  collapseToFit();
 });
-addEventListener('resize', fold);
+addEventListener('resize', collapseToFit);
 
 // Buttons of a lesson that go to an instant would be refused while the instructor controls the clock.
 
-const story = document.getElementById('story');
-if (story && stage) {
+const lessonText = document.getElementById('story');
+if (lessonText && stage) {
   const { root } = stage;
   const observer = new MutationObserver(() => {
-    for (const button of story.querySelectorAll('button[data-go]'))
+    for (const button of lessonText.querySelectorAll('button[data-go]'))
       button.toggleAttribute('disabled', root.matches('.is-held'));
   });
-  observer.observe(story, { childList: true, subtree: true });
+  observer.observe(lessonText, { childList: true, subtree: true });
   observer.observe(root, { attributeFilter: ['class'] });
 }
 
-followCall(false);
+followNavigationRequest(false);
 // htmx sets the classes of a new part only when it settles.
-for (const name of ['htmx:afterSettle', 'htmx:wsAfterMessage']) document.body.addEventListener(name, fold);
+for (const name of ['htmx:afterSettle', 'htmx:wsAfterMessage'])
+  document.body.addEventListener(name, collapseToFit);
 document.body.addEventListener('htmx:oobAfterSwap', () => {
-  const name = readShownCall()?.name ?? '';
-  if (name === knownCall) return;
-  knownCall = name;
-  followCall(true);
+  const name = readNavigationRequest()?.name ?? '';
+  if (name === knownRequestName) return;
+  knownRequestName = name;
+  followNavigationRequest(true);
 });
 
 // The socket may replace a part while a response to its form is pending. The socket's version wins: it gets
@@ -169,14 +172,14 @@ for (const button of document.querySelectorAll('[data-close-notice]')) {
   button.removeAttribute('hidden');
   button.addEventListener('click', () => {
     button.closest('.notice')?.remove();
-    fold();
+    collapseToFit();
   });
 }
-fold();
+collapseToFit();
 
 // Raising a hand
 
-const hand = /** @type {HTMLDetailsElement | null} */ (document.getElementById('raise-hand'));
+const handDetails = /** @type {HTMLDetailsElement | null} */ (document.getElementById('raise-hand'));
 
 /**
  * Fill in what the hand is about and focus the text field at once, because the next key press may already be
@@ -191,30 +194,30 @@ function prepareHandForm(form) {
   /** @type {HTMLElement | null} */ (form.querySelector('[name="message"]'))?.focus();
 }
 
-hand?.querySelector('summary')?.addEventListener('click', (event) => {
+handDetails?.querySelector('summary')?.addEventListener('click', (event) => {
   event.preventDefault(); // the toggle event would come too late
-  hand.open = !hand.open;
-  if (hand.open) prepareHandForm(hand);
+  handDetails.open = !handDetails.open;
+  if (handDetails.open) prepareHandForm(handDetails);
 });
-hand?.addEventListener('htmx:afterRequest', ({ detail }) => {
+handDetails?.addEventListener('htmx:afterRequest', ({ detail }) => {
   if (!detail.successful) return;
-  hand.querySelector('form')?.reset();
+  handDetails.querySelector('form')?.reset();
   closeHandForm();
 });
 document.addEventListener('keydown', (event) => {
-  if (!hand || event.defaultPrevented) return;
+  if (!handDetails || event.defaultPrevented) return;
   const isTyping = /** @type {Element} */ (event.target).closest?.(
     'input, textarea, select, [contenteditable]',
   );
   if (event.key !== 'h' || event.ctrlKey || event.metaKey || event.altKey || isTyping || !areLettersOn())
     return;
   event.preventDefault();
-  hand.open = true;
-  prepareHandForm(hand);
+  handDetails.open = true;
+  prepareHandForm(handDetails);
 });
 
 function closeHandForm() {
-  if (!hand) return;
-  hand.open = false;
-  hand.querySelector('summary')?.focus();
+  if (!handDetails) return;
+  handDetails.open = false;
+  handDetails.querySelector('summary')?.focus();
 }

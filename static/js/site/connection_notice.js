@@ -5,18 +5,18 @@ import { t } from '../sandbox/i18n.js';
 
 htmx.createWebSocket = openSocket;
 
-const noticeElement = () => document.querySelector('[data-connection-state]');
+const findNotice = () => document.querySelector('[data-connection-state]');
 
 // Close codes after which htmx does not reconnect. A new page shows what the user may see now.
-const TRY_AGAIN = 4013; // the page was silent for too long, or the user's rights changed
-const GONE = 4404; // the class ended, or the user no longer teaches it
+const TRY_AGAIN_CLOSE_CODE = 4013; // the page was silent for too long, or the user's rights changed
+const GONE_CLOSE_CODE = 4404; // the class ended, or the user no longer teaches it
 
 document.body.addEventListener('htmx:wsClose', (event) => {
   const { code, target } = event.detail.event;
-  if (code === TRY_AGAIN || code === GONE) return location.reload();
+  if (code === TRY_AGAIN_CLOSE_CODE || code === GONE_CLOSE_CODE) return location.reload();
   if (document.body.classList.contains('is-stale')) return; // another attempt failed
-  const heard = new Date(Date.now() - performance.now() + target.heardAt);
-  const time = heard.toLocaleTimeString(document.documentElement.lang, { hourCycle: 'h23' });
+  const lastMessageDate = new Date(Date.now() - performance.now() + target.heardAt);
+  const time = lastMessageDate.toLocaleTimeString(document.documentElement.lang, { hourCycle: 'h23' });
   showNotice(t('Connection lost. This page shows how things were at {time}. Trying again.', { time }));
 });
 document.body.addEventListener('htmx:wsOpen', () => showNotice(''));
@@ -24,6 +24,6 @@ document.body.addEventListener('htmx:wsOpen', () => showNotice(''));
 /** @param {string} text */
 function showNotice(text) {
   document.body.classList.toggle('is-stale', text !== '');
-  const notice = noticeElement();
+  const notice = findNotice();
   if (notice) notice.textContent = text;
 }

@@ -3,7 +3,7 @@ import { stage } from '../sandbox/main.js';
 import { readStored, store } from '../sandbox/state/storage.js';
 import { drawResultLine } from '../sandbox/panels/result.js';
 import { render } from '../sandbox/stage/svg.js';
-import { clock, inMinutes, withWholeQuantities } from '../sandbox/stage/tag.js';
+import { formatClock, inMinutes, keepUnitsWithNumbers } from '../sandbox/stage/tag.js';
 import { t } from '../sandbox/i18n.js';
 
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
@@ -31,14 +31,15 @@ section?.querySelector('[data-once-more]')?.addEventListener('click', () => {
  */
 function paint(points) {
   if (!section) return;
-  const end = points.find(({ event }) => event === 'shop_complete');
-  const hasJustEnded = end && section.dataset.beat === '3';
-  section.dataset.beat = end ? '4' : points.length ? '3' : '2';
+  const finalPoint = points.find(({ event }) => event === 'shop_complete');
+  const hasJustEnded = finalPoint && section.dataset.beat === '3';
+  section.dataset.beat = finalPoint ? '4' : points.length ? '3' : '2';
   section.querySelector('[data-noticed]')?.replaceChildren(...points.map(createListItem));
   const answer = section.querySelector('[data-answer]');
-  if (answer) answer.textContent = end ? withWholeQuantities(formatAnswer(end.after / 1e6)) : '';
+  if (answer)
+    answer.textContent = finalPoint ? keepUnitsWithNumbers(formatAnswer(finalPoint.after / 1e6)) : '';
   const resultBox = section.querySelector('[data-run]');
-  if (resultBox) render(resultBox, end ? [drawRun(end, resultBox.clientWidth)] : []);
+  if (resultBox) render(resultBox, finalPoint ? [drawRun(finalPoint, resultBox.clientWidth)] : []);
   if (hasJustEnded) answer?.parentElement?.scrollIntoView({ block: 'nearest' }); // on a phone it is below the picture
 }
 
@@ -62,8 +63,8 @@ function drawRun({ at, after }, width) {
 function createListItem({ after, message }) {
   const item = document.createElement('li'),
     time = document.createElement('time');
-  time.textContent = clock(after);
-  item.append(time, ` ${withWholeQuantities(message)}`);
+  time.textContent = formatClock(after);
+  item.append(time, ` ${keepUnitsWithNumbers(message)}`);
   return item;
 }
 
@@ -76,8 +77,8 @@ function formatAnswer(seconds) {
   const guess = /** @type {HTMLInputElement | null} */ (
     section?.querySelector(`[name="guess"][value="${readStored(GUESS_KEY)}"]`)
   );
-  const truth = `${inMinutes(seconds)}.`;
+  const actualTime = `${inMinutes(seconds)}.`;
   return guess
-    ? `${truth} ${t('You said {guess}.', { guess: guess.nextElementSibling?.textContent })}`
-    : truth;
+    ? `${actualTime} ${t('You said {guess}.', { guess: guess.nextElementSibling?.textContent })}`
+    : actualTime;
 }

@@ -17,7 +17,7 @@ const getSelectedCell = () =>
 const findTargetCell = (event) => /** @type {Element} */ (event.target).closest('a.grade');
 
 /** Scrolls to the selected cell, and to its details if they are below the table. */
-function reveal() {
+function revealSelectedGrade() {
   getSelectedCell()?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   const details = document.getElementById('made-of');
   if (!details || !matchMedia('(max-width: 1023px)').matches) return;
@@ -40,7 +40,7 @@ document.body.addEventListener('htmx:afterSwap', (event) => {
   getSelectedCell()?.removeAttribute('aria-current');
   cell.setAttribute('aria-current', 'true');
   history.replaceState(null, '', cell.getAttribute('href') ?? '');
-  reveal();
+  revealSelectedGrade();
 });
 
 table?.addEventListener('keydown', (event) => {
@@ -71,4 +71,4 @@ filters.addEventListener('change', (event) => {
   if (event.target instanceof HTMLSelectElement) filters.requestSubmit();
 });
 
-if (getSelectedCell() && !document.querySelector('.notice.error')) reveal();
+if (getSelectedCell() && !document.querySelector('.notice.error')) revealSelectedGrade();

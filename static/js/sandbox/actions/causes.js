@@ -49,10 +49,10 @@ export function requestCauses(page, reference, { unasked = false } = {}) {
  * @param {number} number
  */
 function showConsequences(page, number) {
-  const of = `change/${number}`;
+  const reference = `change/${number}`;
   const shown = page.causes.consequences;
-  page.causes.consequences = { of, answer: shown?.of === of ? shown.answer : null };
-  page.send({ do: 'caused', of });
+  page.causes.consequences = { of: reference, answer: shown?.of === reference ? shown.answer : null };
+  page.send({ do: 'caused', of: reference });
 }
 
 /**

@@ -20,8 +20,8 @@ let lastFocus = /** @type {{element: Element, part: Element | null} | null} */ (
 export function trackFocus(root, event) {
   if (!(event.target instanceof Element)) return;
   lastFocus = { element: event.target, part: closestToTarget(event, '[data-part]') };
-  const thing = closestToTarget(event, '[data-see]');
-  if (thing) moveTabStop(root, thing);
+  const shape = closestToTarget(event, '[data-see]');
+  if (shape) moveTabStop(root, shape);
 }
 
 /**
@@ -40,13 +40,13 @@ export function restoreFocus(root) {
 
 /**
  * @param {HTMLElement} root
- * @param {Element} thing The new tab stop.
+ * @param {Element} shape The new tab stop.
  */
-export function moveTabStop(root, thing) {
-  const container = thing.closest('.stage') ?? root;
+export function moveTabStop(root, shape) {
+  const container = shape.closest('.stage') ?? root;
   for (const tabStop of container.querySelectorAll(TAB_STOP))
-    if (tabStop !== thing) tabStop.setAttribute('tabindex', '-1');
-  thing.setAttribute('tabindex', '0');
+    if (tabStop !== shape) tabStop.setAttribute('tabindex', '-1');
+  shape.setAttribute('tabindex', '0');
 }
 
 /**

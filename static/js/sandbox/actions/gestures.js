@@ -48,12 +48,12 @@ export function listenForGestures(page) {
  */
 function onStageClick(page, event) {
   const control = closestToTarget(event, '[data-act]');
-  const thing = closestToTarget(event, '[data-see]');
+  const shape = closestToTarget(event, '[data-see]');
   if (control && page.root.contains(control)) {
     if (!control.matches(':disabled')) act(page, control.dataset.act ?? '', control);
-  } else if (thing) {
-    moveTabStop(page.root, thing);
-    select(page, thing.dataset.see ?? '', { origin: thing });
+  } else if (shape) {
+    moveTabStop(page.root, shape);
+    select(page, shape.dataset.see ?? '', { origin: shape });
   } else if (!closestToTarget(event, '.faultmenu')) {
     closeMenu(page);
   }
@@ -79,10 +79,10 @@ function onHeaderClick(page, event) {
  * @param {MouseEvent} event
  */
 function onDoubleClick(page, event) {
-  const thing = closestToTarget(event, '[data-see]');
-  if (!thing) return;
-  const action = sceneActionOf(thing.dataset.see ?? '');
-  if (action) act(page, action, thing);
+  const shape = closestToTarget(event, '[data-see]');
+  if (!shape) return;
+  const action = sceneActionOf(shape.dataset.see ?? '');
+  if (action) act(page, action, shape);
 }
 
 /**
@@ -137,13 +137,13 @@ function onWordClick(page, event) {
   const link = closestToTarget(event, 'a[data-shape]');
   const pattern = link?.dataset.shape;
   if (!pattern || event.ctrlKey || event.metaKey) return;
-  const things = [...page.root.querySelectorAll('[data-see]')];
-  const namedThings = things.filter((thing) => matchesReference(pattern, getReference(thing)));
-  if (namedThings.length || link.matches('.shape')) event.preventDefault();
-  if (namedThings.length !== 1) return;
-  const [thing] = namedThings;
-  select(page, getReference(thing), { origin: thing });
+  const shapes = [...page.root.querySelectorAll('[data-see]')];
+  const namedShapes = shapes.filter((shape) => matchesReference(pattern, getReference(shape)));
+  if (namedShapes.length || link.matches('.shape')) event.preventDefault();
+  if (namedShapes.length !== 1) return;
+  const [shape] = namedShapes;
+  select(page, getReference(shape), { origin: shape });
 }
 
-/** @param {Element} thing */
-const getReference = (thing) => thing.getAttribute('data-see') ?? '';
+/** @param {Element} shape */
+const getReference = (shape) => shape.getAttribute('data-see') ?? '';

@@ -70,13 +70,13 @@ function moveFocusWithKey(page, key, target) {
  * @returns {boolean} Whether the key was handled. The browser handles real buttons.
  */
 function activate(page, target) {
-  const thing = target.closest('[data-see]');
-  if (!thing && !target.matches('[role="button"][data-act]')) return false;
-  const reference = thing?.getAttribute('data-see') ?? '';
+  const shape = target.closest('[data-see]');
+  if (!shape && !target.matches('[role="button"][data-act]')) return false;
+  const reference = shape?.getAttribute('data-see') ?? '';
   const isCandidate = page.selection.picks?.among.includes(reference);
   const action = target.getAttribute('data-act') ?? (isCandidate ? '' : sceneActionOf(reference));
   if (action) act(page, action, target);
-  else if (thing) select(page, reference, { origin: thing });
+  else if (shape) select(page, reference, { origin: shape });
   return true;
 }
 

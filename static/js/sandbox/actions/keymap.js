@@ -1,7 +1,7 @@
 /** Keyboard shortcuts, and the setting that switches single-character shortcuts off. */
 import { readStored, store } from '../state/storage.js';
 
-const SETTING = 'k8sarch-letters';
+const LETTERS_STORAGE_KEY = 'k8sarch-letters';
 
 /**
  * Single characters, active on the stage and the dock, and their names in shortcuts.js.
@@ -39,7 +39,7 @@ export const ACTIONS_BY_KEY = {
 };
 
 /** Whether single-character shortcuts are active. They are by default. */
-export const areLettersOn = () => readStored(SETTING) !== 'off';
+export const areLettersOn = () => readStored(LETTERS_STORAGE_KEY) !== 'off';
 
 /** @param {boolean} isOn */
-export const setLetters = (isOn) => store(SETTING, isOn ? 'on' : 'off');
+export const setLetters = (isOn) => store(LETTERS_STORAGE_KEY, isOn ? 'on' : 'off');

@@ -1,8 +1,8 @@
 /** Actions that control the clock and move in time. */
-import { plain, t } from '../i18n.js';
+import { formatNumber, t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
-import { isQuiet } from '../stage/motion.js';
-import { pointNow, turningPointsOf } from '../state/turning_points.js';
+import { prefersReducedMotion } from '../stage/motion.js';
+import { findCurrentTurningPoint, listTurningPoints } from '../state/turning_points.js';
 import { send, trySend } from './send.js';
 
 /** @import { Page } from '../state/page.js' */
@@ -18,11 +18,14 @@ export const playbackActions = {
   live: (page) => send(page, { do: 'live' }),
   speed(page, speed) {
     if (send(page, { do: 'pace', speed: Number(speed) }) && page.playback.playhead.paused)
-      showToast(page, t('The clock runs at {speed}× when you resume.', { speed: plain(Number(speed)) }));
+      showToast(
+        page,
+        t('The clock runs at {speed}× when you resume.', { speed: formatNumber(Number(speed)) }),
+      );
   },
   go(page, at) {
-    const isThere = page.playback.playhead.paused && page.projection.at === Number(at);
-    if (isThere) showToast(page, t('The picture already shows this instant.'));
+    const isAlreadyShown = page.playback.playhead.paused && page.projection.at === Number(at);
+    if (isAlreadyShown) showToast(page, t('The picture already shows this instant.'));
     else goTo(page, Number(at));
   },
   until: (page, what) => send(page, { do: 'run_until', what }),
@@ -38,8 +41,8 @@ export const playbackActions = {
     approach(page, { slower: true });
   },
   previous(page) {
-    const now = pointNow(page)?.at ?? page.projection.at;
-    const point = turningPointsOf(page.projection).findLast(({ at }) => at < now);
+    const now = findCurrentTurningPoint(page)?.at ?? page.projection.at;
+    const point = listTurningPoints(page.projection).findLast(({ at }) => at < now);
     if (point) goTo(page, point.at);
     else send(page, { do: 'step', what: 'event', back: true });
   },
@@ -53,8 +56,8 @@ export const playbackActions = {
   'hide-difference'(page) {
     page.playback.isDifferenceSeen = true;
   },
-  axis({ timeline }, which) {
-    timeline.showsAll = which === 'whole';
+  axis({ timeline }, range) {
+    timeline.showsAll = range === 'whole';
     timeline.span = null;
   },
   history(page) {
@@ -88,7 +91,11 @@ export const goTo = (page, at) => send(page, { do: 'go', at });
 export function approach(page, { slower = false } = {}) {
   page.drawer.shrinkAgain();
   page.redraw();
-  send(page, { do: 'approach', seconds: isQuiet() && !slower ? 0 : page.playback.approachSeconds, slower });
+  send(page, {
+    do: 'approach',
+    seconds: prefersReducedMotion() && !slower ? 0 : page.playback.approachSeconds,
+    slower,
+  });
 }
 
 /**
@@ -98,7 +105,7 @@ export function approach(page, { slower = false } = {}) {
  */
 export const mayContinue = (page) =>
   page.mayTravel &&
-  (pointNow(page) !== null ||
+  (findCurrentTurningPoint(page) !== null ||
     (page.variant === 'lesson' && page.playback.playhead.paused && page.firstCommandAt !== null));
 
 /**

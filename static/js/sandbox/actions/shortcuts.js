@@ -4,7 +4,7 @@ import { leaveDepth } from '../components/depth.js';
 import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
 import { SPEEDS } from '../panels/transport.js';
-import { pointNow } from '../state/turning_points.js';
+import { findCurrentTurningPoint } from '../state/turning_points.js';
 import { rowOf } from '../state/projection.js';
 import { closePanel, openTab } from './drawer.js';
 import { closeMenu, openMenu } from './fault_menu.js';
@@ -73,7 +73,7 @@ function controlClock(page, name) {
     return next && `speed:${next}`;
   };
   const action = {
-    space: page.variant !== 'full' && pointNow(page) ? 'next' : paused ? 'play' : 'pause',
+    space: page.variant !== 'full' && findCurrentTurningPoint(page) ? 'next' : paused ? 'play' : 'pause',
     live: 'live',
     next: 'next',
     'event-back': 'previous',

@@ -67,13 +67,13 @@ function refocus(page) {
   const container = areBothShown(page)
     ? page.part('compare').querySelector(`[data-branch="${page.branches.current}"]`)
     : page.part('things');
-  const thing =
+  const shape =
     container?.querySelector(`[data-see="${CSS.escape(referenceToRefocus ?? '')}"]`) ??
     container?.querySelector('[data-see]');
-  if (!(thing instanceof SVGElement)) {
+  if (!(shape instanceof SVGElement)) {
     page.redraw();
     return;
   }
   referenceToRefocus = null;
-  thing.focus({ preventScroll: true });
+  shape.focus({ preventScroll: true });
 }

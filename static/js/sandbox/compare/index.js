@@ -283,6 +283,6 @@ function listenToAxis(page, axisElement) {
     goToPointer(event);
   });
   axisElement.addEventListener('pointermove', (event) => isDragging && goToPointer(event));
-  for (const end of ['pointerup', 'pointercancel'])
-    axisElement.addEventListener(end, () => (isDragging = false));
+  for (const eventName of ['pointerup', 'pointercancel'])
+    axisElement.addEventListener(eventName, () => (isDragging = false));
 }

@@ -78,7 +78,7 @@ function countStrandedPods({ projection }) {
 export function computeDifferences(left, right, now) {
   const halves = [left, right];
   const desired = halves.map(({ projection }) => rowOf(projection, 'tally', 'run')?.desired ?? 0);
-  const pods =
+  const shortageTitle =
     desired[0] === desired[1]
       ? t('Fewer than {desired} pods running', { desired: desired[0] })
       : t('Fewer pods running than desired');
@@ -93,7 +93,7 @@ export function computeDifferences(left, right, now) {
 
   const totalRow = {
     key: 'in-all',
-    title: t('{pods}, in total', { pods }),
+    title: t('{pods}, in total', { pods: shortageTitle }),
     ...compareDurations(
       shortages.map(({ lasts }) => lasts),
       right,
@@ -105,7 +105,11 @@ export function computeDifferences(left, right, now) {
   if (shortages.some(({ isOver }) => !isOver)) totalRow.difference = t('not known yet');
   /** @type {Row[]} */
   const tableRows = [
-    { key: 'so-far', title: t('{pods}, so far', { pods }), ...compareDurations(shortagesSoFar, right) },
+    {
+      key: 'so-far',
+      title: t('{pods}, so far', { pods: shortageTitle }),
+      ...compareDurations(shortagesSoFar, right),
+    },
     totalRow,
     { key: 'failed', title: t('Requests failed'), ...compareCounts(failed, right) },
     { key: 'anew', title: t('Pods recreated'), ...compareCounts(readTallies('anew'), right) },
@@ -140,11 +144,11 @@ const groupDigits = (number) => String(number).replace(/\B(?=(\d{3})+$)/g, '\u20
  */
 function compareCounts(counts, { letter: branch }) {
   const excess = counts[1] - counts[0];
-  const much = groupDigits(Math.abs(excess));
+  const amount = groupDigits(Math.abs(excess));
   const difference =
     excess > 0
-      ? t('{much} more in {branch}', { much, branch })
-      : t('{much} fewer in {branch}', { much, branch });
+      ? t('{much} more in {branch}', { much: amount, branch })
+      : t('{much} fewer in {branch}', { much: amount, branch });
   return { values: counts.map(groupDigits), difference: excess ? difference : t('none') };
 }
 
@@ -157,11 +161,11 @@ function compareCounts(counts, { letter: branch }) {
 function compareDurations(durations, { letter: branch }) {
   const [leftTenths, rightTenths] = durations.map((duration) => Math.round(duration / 1e5));
   const excess = rightTenths - leftTenths;
-  const much = inSeconds(Math.abs(excess) * 1e5);
+  const amount = inSeconds(Math.abs(excess) * 1e5);
   const difference =
     excess > 0
-      ? t('{much} more in {branch}', { much, branch })
-      : t('{much} less in {branch}', { much, branch });
+      ? t('{much} more in {branch}', { much: amount, branch })
+      : t('{much} less in {branch}', { much: amount, branch });
   return {
     values: durations.map((duration) => inSeconds(duration)),
     difference: excess ? difference : t('none'),

@@ -91,10 +91,10 @@ function describeShortages(left, right, now) {
   if (!one.lasts && !other.lasts)
     return t('In both branches, all desired pods have been running the whole time.');
   /** @param {typeof one} outcome */
-  const describe = ({ letter: branch, isOver, up }) => {
+  const describe = ({ letter: branch, isOver, up: recoveredAt }) => {
     if (!isOver) return t('in {branch} some are still missing', { branch });
-    if (up === null) return t('in {branch} all pods were running the whole time', { branch });
-    return t('in {branch} all pods are running again at {at}', { branch, at: inSeconds(up) });
+    if (recoveredAt === null) return t('in {branch} all pods were running the whole time', { branch });
+    return t('in {branch} all pods are running again at {at}', { branch, at: inSeconds(recoveredAt) });
   };
   const message = `${describe(one)}; ${describe(other)}`;
   // Compare the rounded values, as in the table.

@@ -153,11 +153,11 @@ function showCrumbs({ variant }, crumbs) {
  * @param {Page} page
  */
 function focusOpener(page) {
-  const thing =
+  const shape =
     page.depths.openedFrom &&
     page.root.querySelector(`.stage [data-see="${CSS.escape(page.depths.openedFrom)}"]`);
   /** @type {HTMLElement | null} */ (
-    thing || page.root.querySelector('.stage [data-see][tabindex="0"]')
+    shape || page.root.querySelector('.stage [data-see][tabindex="0"]')
   )?.focus({ preventScroll: true });
 }
 

@@ -1,7 +1,7 @@
 /** A sequence diagram of the messages between selected components. Pure. */
 import { messageGlyph } from '../stage/glyphs.js';
 import { tag } from '../stage/tag.js';
-import { decimal, t } from '../i18n.js';
+import { formatDecimal, t } from '../i18n.js';
 import { drawSequence, formatAddress } from './sequence.js';
 
 /** @import { SequenceView } from '../connection/protocol.js' */
@@ -27,7 +27,7 @@ export const draw = (view, { now, width, chosenKinds }) => [
         'p',
         { key: 'none', class: 'absent' },
         t('No message was sent between these components. The record begins at {at} s.', {
-          at: decimal(view.since / 1e6, 1),
+          at: formatDecimal(view.since / 1e6, 1),
         }),
       ),
     drawSequence(view, { now, width }),

@@ -29,26 +29,26 @@ const explainNotSaved = () =>
   t('This was not saved with the moment. Continue from it to ask a live cluster.');
 
 /**
- * @param {SavedMoment['because']} because
- * @param {string} of
+ * @param {SavedMoment['because']} savedCauses
+ * @param {string} reference
  * @returns {BecauseMessage}
  */
-function readSavedCauses(because, of) {
-  const saved = because.answers[of];
-  if (saved) return { ...saved, links: saved.links.map((index) => because.links[index]) };
+function readSavedCauses(savedCauses, reference) {
+  const saved = savedCauses.answers[reference];
+  if (saved) return { ...saved, links: saved.links.map((index) => savedCauses.links[index]) };
   const empty = { title: '', message: '', tables: [], waits: [], absent: [], links: [], command: 0 };
-  return { kind: 'because', of, ...empty, kept_from: null, missing: explainNotSaved() };
+  return { kind: 'because', of: reference, ...empty, kept_from: null, missing: explainNotSaved() };
 }
 
 /**
  * @param {SavedMoment} moment
- * @param {string} of
+ * @param {string} reference
  * @returns {CausedMessage}
  */
-const readSavedConsequences = (moment, of) =>
-  moment.caused?.[of] ?? {
+const readSavedConsequences = (moment, reference) =>
+  moment.caused?.[reference] ?? {
     kind: 'caused',
-    of,
+    of: reference,
     title: t('What did this cause?'),
     message: '',
     total: 0,

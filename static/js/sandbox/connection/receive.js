@@ -3,7 +3,7 @@ import { followLesson } from '../state/lesson_scene.js';
 import { t } from '../i18n.js';
 import { applyFrame, latestEvents, readProjection } from '../state/projection.js';
 import { addSample } from '../state/samples.js';
-import { turningPointsOf } from '../state/turning_points.js';
+import { listTurningPoints } from '../state/turning_points.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Output } from '../state/terminal.js' */
@@ -125,7 +125,7 @@ function receiveProjection(page, message) {
   page.root.classList.remove('loading');
 
   // In the past, a `branches` message follows, which also has the later turning points.
-  if (!page.playback.isPast) publishTurningPoints(page, turningPointsOf(page.projection));
+  if (!page.playback.isPast) publishTurningPoints(page, listTurningPoints(page.projection));
   page.events.emit('projection', message);
   if (message.verdict) page.events.emit('verdict', message.verdict);
   followLesson(page, message.verdict);
@@ -203,7 +203,7 @@ function receiveFrame(page, frame, effects) {
 
   if (frame.verdict) page.events.emit('verdict', frame.verdict);
   if (frame.rows.some(([table]) => table === 'turning_points'))
-    publishTurningPoints(page, turningPointsOf(page.projection));
+    publishTurningPoints(page, listTurningPoints(page.projection));
   followLesson(page, frame.verdict);
   page.events.emit('frame', frame);
 }
@@ -217,7 +217,7 @@ function receiveBranches(page, { current, branches }) {
   page.branches.all = branches;
   if (!page.playback.isPast) return;
   const recordedPoints = page.branches.find(current)?.turning_points;
-  publishTurningPoints(page, turningPointsOf(page.projection, recordedPoints));
+  publishTurningPoints(page, listTurningPoints(page.projection, recordedPoints));
 }
 
 /**

@@ -5,7 +5,7 @@ import { t } from '../i18n.js';
 /** @import { SavedMoment } from './moment_source.js' */
 /** @typedef {Pick<SavedMoment, 'projection' | 'scenes'>} Frame */
 
-const FRAME_SHOWN = 3000; // milliseconds; enough to read a caption
+const FRAME_DURATION = 3000; // milliseconds; enough to read a caption
 const CLOCK_REQUESTS = ['play', 'pause', 'approach', 'step', 'go', 'run_until'];
 
 export class Recording {
@@ -29,7 +29,7 @@ export class Recording {
     if (!CLOCK_REQUESTS.includes(request.do)) return;
     try {
       const frames = await (this.#frames ??= this.#load());
-      this.#show(frames, indexAfter(request, frames, frames.indexOf(this.frame)), request.do === 'play');
+      this.#show(frames, chooseNextIndex(request, frames, frames.indexOf(this.frame)), request.do === 'play');
     } catch (error) {
       this.#frames = null;
       this.#sendFrame({});
@@ -59,14 +59,14 @@ export class Recording {
   /**
    * @param {Frame[]} frames
    * @param {number} index
-   * @param {boolean} goesOn
+   * @param {boolean} keepsPlaying
    */
-  #show(frames, index, goesOn) {
+  #show(frames, index, keepsPlaying) {
     clearTimeout(this.#timer);
     this.frame = frames[index];
-    const isPlaying = goesOn && index < frames.length - 1;
+    const isPlaying = keepsPlaying && index < frames.length - 1;
     this.#sendFrame({ paused: !isPlaying });
-    if (isPlaying) this.#timer = window.setTimeout(() => this.#show(frames, index + 1, true), FRAME_SHOWN);
+    if (isPlaying) this.#timer = window.setTimeout(() => this.#show(frames, index + 1, true), FRAME_DURATION);
   }
 
   /** @param {{paused?: boolean, searching?: boolean}} clock */
@@ -84,7 +84,7 @@ export class Recording {
  * @param {Frame[]} frames
  * @param {number} index Of the frame that is shown.
  */
-function indexAfter(request, frames, index) {
+function chooseNextIndex(request, frames, index) {
   if (request.do === 'pause') return index;
   if (request.do === 'step' && request.back) return Math.max(index - 1, 0);
   if (request.do !== 'go') return (index + 1) % frames.length;

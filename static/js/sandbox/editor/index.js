@@ -11,7 +11,7 @@ import { render } from '../stage/svg.js';
 import { classes, tag } from '../stage/tag.js';
 import { readStored, store } from '../state/storage.js';
 import { lineOfError } from './error_lines.js';
-import { completion, problemsIn } from './schema.js';
+import { createCompletion, requestProblems } from './schema.js';
 import { theme } from './theme.js';
 
 /** @import { Transaction } from '@codemirror/state' */
@@ -31,14 +31,14 @@ import { theme } from './theme.js';
  * @property {(text: string) => void} [onChange]
  */
 
-const VIM_SETTING = 'k8sarch-vim';
+const VIM_STORAGE_KEY = 'k8sarch-vim';
 const TAB_FOCUS_DURATION = 2000; // milliseconds after Escape
 
 export class Editor {
   #page;
   #document;
   #view;
-  #saved;
+  #savedText;
   #hasVim = false;
   #isSaving = false;
   #vimKeys = new Compartment();
@@ -50,29 +50,36 @@ export class Editor {
   });
   #host = Object.assign(document.createElement('div'), { className: 'editor-text' });
   /** The answer to the last attempt to save, until the text changes. */
-  #answer = /** @type {{isSaved: boolean, message: string} | null} */ (null);
+  #saveResult = /** @type {{isSaved: boolean, message: string} | null} */ (null);
   #problems = /** @type {{line: number, message: string}[]} */ ([]);
 
   /**
    * @param {Page} page
    * @param {HTMLElement} container
-   * @param {Document} edited
+   * @param {Document} editedDocument
    */
-  constructor(page, container, edited) {
+  constructor(page, container, editedDocument) {
     this.#page = page;
-    this.#document = edited;
-    this.#saved = edited.text;
+    this.#document = editedDocument;
+    this.#savedText = editedDocument.text;
     container.replaceChildren(this.#bar, this.#host, this.#status);
     // In a shadow root CodeMirror uses constructed style sheets, which the content security policy allows.
     const root = this.#host.attachShadow({ mode: 'open' });
-    this.#view = new EditorView({ doc: edited.text, root, parent: root, extensions: this.#extensions() });
+    this.#view = new EditorView({
+      doc: editedDocument.text,
+      root,
+      parent: root,
+      extensions: this.#createExtensions(),
+    });
     /** @param {KeyboardEvent} event */
     const onKey = ({ key }) => key === 'Escape' && this.#view.setTabFocusMode(TAB_FOCUS_DURATION);
     this.#host.addEventListener('keydown', onKey, { capture: true });
     // Outside the shadow root these keys seem to come from a <div>, and would count as shortcuts.
     this.#host.addEventListener('keydown', (event) => event.stopPropagation());
     this.#bar.addEventListener('click', ({ target }) => this.#onClick(/** @type {HTMLElement} */ (target)));
-    const wantsVim = edited.keys ? edited.keys === 'vim' : readStored(VIM_SETTING) === 'on';
+    const wantsVim = editedDocument.keys
+      ? editedDocument.keys === 'vim'
+      : readStored(VIM_STORAGE_KEY) === 'on';
     /** Resolves when the editor accepts input. */
     this.ready = this.#useVim(wantsVim && !page.isPhone());
   }
@@ -104,7 +111,7 @@ export class Editor {
     this.#draw();
     const answer = await this.#document.save(text);
     this.#isSaving = false;
-    if (answer.isSaved) this.#saved = text;
+    if (answer.isSaved) this.#savedText = text;
     this.#report(answer);
     const line = answer.isSaved || text !== this.text ? 0 : lineOfError(text, answer.message);
     if (line)
@@ -118,28 +125,30 @@ export class Editor {
 
   /** Close the editor. With unsaved changes it stays open, unless `force` is set. */
   close({ force = false } = {}) {
-    if (force || this.text === this.#saved) this.#document.close?.();
+    if (force || this.text === this.#savedText) this.#document.close?.();
     else this.#report({ isSaved: false, message: t('You have unsaved changes. Save or discard them.') });
   }
 
-  #extensions() {
+  #createExtensions() {
     const { isManifest, keys, close, onChange } = this.#document;
 
-    const nano = [bindKey('Ctrl-o', () => this.save()), bindKey('Ctrl-x', () => this.close())];
+    const nanoBindings = [bindKey('Ctrl-o', () => this.save()), bindKey('Ctrl-x', () => this.close())];
     return [
       this.#vimKeys.of([]),
       keymap.of([
         bindKey('Mod-Enter', () => this.saveAndClose()),
         bindKey('Mod-s', () => this.save()),
-        ...(keys === 'nano' ? nano : []),
+        ...(keys === 'nano' ? nanoBindings : []),
         { key: 'Tab', run: acceptCompletion },
         indentWithTab,
         ...defaultKeymap,
         ...historyKeymap,
         ...searchKeymap,
       ]),
-      isManifest ? [yaml(), completion(this.#page), lintGutter()] : [],
-      linter(() => this.#diagnostics(), { needsRefresh: ({ transactions }) => transactions.some(isReport) }),
+      isManifest ? [yaml(), createCompletion(this.#page), lintGutter()] : [],
+      linter(() => this.#computeDiagnostics(), {
+        needsRefresh: ({ transactions }) => transactions.some(isReport),
+      }),
       lineNumbers(),
       history(),
       drawSelection(),
@@ -154,19 +163,19 @@ export class Editor {
       }),
       EditorView.updateListener.of(({ docChanged }) => {
         if (!docChanged) return;
-        this.#answer = null;
+        this.#saveResult = null;
         onChange?.(this.text);
         this.#draw();
       }),
     ];
   }
 
-  async #diagnostics() {
+  async #computeDiagnostics() {
     const { text } = this;
-    const refusal = this.#answer?.isSaved === false ? this.#answer.message : '';
-    const refused = lineOfError(text, refusal);
-    let problems = refused ? [{ line: refused, message: refusal }] : [];
-    if (!refused && this.#document.isManifest) problems = await problemsIn(this.#page, text);
+    const refusal = this.#saveResult?.isSaved === false ? this.#saveResult.message : '';
+    const refusedLine = lineOfError(text, refusal);
+    let problems = refusedLine ? [{ line: refusedLine, message: refusal }] : [];
+    if (!refusedLine && this.#document.isManifest) problems = await requestProblems(this.#page, text);
     if (text !== this.text) return [];
     this.#problems = problems;
     this.#draw();
@@ -185,8 +194,8 @@ export class Editor {
 
   /** @param {{isSaved: boolean, message: string}} answer */
   #report(answer) {
-    this.#answer = answer;
-    this.#view.dispatch({ userEvent: REPORT });
+    this.#saveResult = answer;
+    this.#view.dispatch({ userEvent: REPORT_EVENT });
     forceLinting(this.#view);
     this.#draw();
   }
@@ -204,7 +213,7 @@ export class Editor {
     if (control.dataset.editor === 'save') this.saveAndClose();
     else if (control.dataset.editor === 'close') this.close({ force: true });
     else if (control.dataset.editor === 'vim') {
-      store(VIM_SETTING, this.#hasVim ? 'off' : 'on');
+      store(VIM_STORAGE_KEY, this.#hasVim ? 'off' : 'on');
       this.#useVim(!this.#hasVim);
     }
   }
@@ -222,18 +231,19 @@ export class Editor {
         tag('input', { type: 'checkbox', 'data-editor': 'vim', checked: this.#hasVim }),
         t('Vim keys'),
       ),
-      close ? button('close', this.text === this.#saved ? t('Close') : t('Discard')) : null,
+      close ? button('close', this.text === this.#savedText ? t('Close') : t('Discard')) : null,
       button('save', close ? t('Save and close') : t('Apply')),
     ]);
-    const [text, tone] = this.#statusLine();
+    const [text, tone] = this.#describeStatus();
     render(this.#status, [tag('span', { class: classes(tone) }, text)], { isVerbatim: true });
   }
 
   /** @returns {[text: string, tone?: string]} */
-  #statusLine() {
+  #describeStatus() {
     const [problem] = this.#problems;
     if (this.#isSaving) return [t('Waiting for the answer.')];
-    if (this.#answer?.message) return [this.#answer.message, this.#answer.isSaved ? 'is-saved' : 'is-wrong'];
+    if (this.#saveResult?.message)
+      return [this.#saveResult.message, this.#saveResult.isSaved ? 'is-saved' : 'is-wrong'];
     if (problem) return [t('Line {line}: {message}', problem), 'is-wrong'];
     if (this.#hasVim)
       return [t('i starts insert mode, Escape leaves it. :wq saves and quits, :q! discards.')];
@@ -270,6 +280,6 @@ const bindKey = (key, action) => ({
 });
 
 /** Marks the transaction after which the answer to saving is shown among the errors. */
-const REPORT = 'report';
+const REPORT_EVENT = 'report';
 /** @param {Transaction} transaction */
-const isReport = (transaction) => transaction.isUserEvent(REPORT);
+const isReport = (transaction) => transaction.isUserEvent(REPORT_EVENT);

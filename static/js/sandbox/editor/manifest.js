@@ -7,8 +7,8 @@ import { Editor } from './index.js';
 /** @import { Page } from '../state/page.js' */
 /** @import { Document } from './index.js' */
 
-const KEPT = 'k8sarch-manifest';
-const REFUSED = /^(?!Warning: |\S+ (created|configured|unchanged)$)./m;
+const MANIFEST_STORAGE_KEY = 'k8sarch-manifest';
+const ERROR_LINE = /^(?!Warning: |\S+ (created|configured|unchanged)$)./m;
 const EXAMPLE = `apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -38,9 +38,9 @@ export class ManifestTab {
     this.#page = page;
     this.#editor = new Editor(page, page.part('editor'), {
       name: t('Manifest'),
-      text: readStored(KEPT) ?? EXAMPLE,
+      text: readStored(MANIFEST_STORAGE_KEY) ?? EXAMPLE,
       isManifest: true,
-      onChange: (text) => store(KEPT, text),
+      onChange: (text) => store(MANIFEST_STORAGE_KEY, text),
       save: (text) => this.#apply(text),
     });
   }
@@ -61,7 +61,7 @@ export class ManifestTab {
     const entry = applyManifest(this.#page, text);
     return new Promise((resolve) => {
       this.#poll = () => {
-        if (entry.isDone) resolve({ isSaved: !REFUSED.test(entry.text ?? ''), message: entry.text ?? '' });
+        if (entry.isDone) resolve({ isSaved: !ERROR_LINE.test(entry.text ?? ''), message: entry.text ?? '' });
       };
     });
   }

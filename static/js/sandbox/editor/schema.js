@@ -9,10 +9,10 @@ import { lineOfError } from './error_lines.js';
 /** @import { Page } from '../state/page.js' */
 
 const WORD = /[\w./-]*$/;
-const LETTERS_MAX = 32_000; // MANIFEST_LENGTH_MAX of the server
+const MANIFEST_LENGTH_MAX = 32_000; // MANIFEST_LENGTH_MAX of the server
 
 /** @param {Page} page */
-export const completion = (page) =>
+export const createCompletion = (page) =>
   autocompletion({ icons: false, override: [(context) => complete(page, context)] });
 
 /**
@@ -27,7 +27,8 @@ async function complete(page, context) {
       .sliceDoc(0, context.pos)
       .split(/^---.*$/m)
       .at(-1) ?? '';
-  const answer = before.length <= LETTERS_MAX && (await ask(page, { do: 'fields', text: before }, 'fields'));
+  const answer =
+    before.length <= MANIFEST_LENGTH_MAX && (await ask(page, { do: 'fields', text: before }, 'fields'));
   if (!answer) return null;
   const column = word.from - context.state.doc.lineAt(word.from).from;
   const hasColon = /^[\w./-]*:/.test(context.state.sliceDoc(context.pos, context.pos + 100));
@@ -41,7 +42,7 @@ async function complete(page, context) {
       detail: field.needed ? t('{type}, required', { type: field.type }) : field.type,
       info: field.help || undefined,
       boost: Number(field.needed),
-      apply: answer.is_value || hasColon ? field.name : field.name + openingOf(field, column),
+      apply: answer.is_value || hasColon ? field.name : field.name + formatFieldSuffix(field, column),
     })),
   };
 }
@@ -52,10 +53,10 @@ async function complete(page, context) {
  * @param {ManifestField} field
  * @param {number} column Of its name.
  */
-function openingOf({ type }, column) {
-  const below = `:\n${' '.repeat(column + 2)}`;
-  if (type.startsWith('[]')) return `${below}- `;
-  return /^(map|[A-Z])/.test(type) ? below : ': ';
+function formatFieldSuffix({ type }, column) {
+  const colonAndIndent = `:\n${' '.repeat(column + 2)}`;
+  if (type.startsWith('[]')) return `${colonAndIndent}- `;
+  return /^(map|[A-Z])/.test(type) ? colonAndIndent : ': ';
 }
 
 /**
@@ -65,8 +66,8 @@ function openingOf({ type }, column) {
  * @param {string} text
  * @returns {Promise<{line: number, message: string}[]>}
  */
-export async function problemsIn(page, text) {
-  const answer = text.length <= LETTERS_MAX && (await ask(page, { do: 'check', text }, 'problems'));
+export async function requestProblems(page, text) {
+  const answer = text.length <= MANIFEST_LENGTH_MAX && (await ask(page, { do: 'check', text }, 'problems'));
   const lines = text.split('\n');
   return (answer ? answer.problems : []).map(({ start, message }) => {
     const [document] = lines.slice(start).join('\n').split(/^---/m);

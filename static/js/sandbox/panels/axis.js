@@ -2,10 +2,10 @@
 
 const MINUTE = 60e6,
   DAY = 1440 * MINUTE,
-  RECENT = 40e6; // shown before the first command
+  RECENT_SPAN = 40e6; // shown before the first command
 // After a power cut, the shop heals within 7 minutes.
 const SCALES = [1, 2, 7, 15, 30, 60, 120, 360, 720].map((minutes) => minutes * MINUTE);
-const STEPS = [5, 10, 15, 30, 60, 120, 180, 300, 600, 900, 1800, 3600].map((seconds) => seconds * 1e6);
+const TICK_STEPS = [5, 10, 15, 30, 60, 120, 180, 300, 600, 900, 1800, 3600].map((seconds) => seconds * 1e6);
 
 /** @typedef {{from: number, to: number, left: number, right: number}} Axis */
 
@@ -36,10 +36,10 @@ export const instantAt = ({ from, to, left, right }, x) =>
  * @returns {[number, number]}
  */
 export function computeSpan({ acts, now, end, whole }) {
-  const begun = whole ? 0 : (acts.filter((at) => at <= now).pop() ?? (end > now ? 0 : null));
-  if (begun === null) return [now - RECENT, now];
-  const duration = Math.max(now, end) - begun;
-  return [begun, begun + (SCALES.find((scale) => scale >= duration) ?? Math.ceil(duration / DAY) * DAY)];
+  const start = whole ? 0 : (acts.filter((at) => at <= now).pop() ?? (end > now ? 0 : null));
+  if (start === null) return [now - RECENT_SPAN, now];
+  const duration = Math.max(now, end) - start;
+  return [start, start + (SCALES.find((scale) => scale >= duration) ?? Math.ceil(duration / DAY) * DAY)];
 }
 
 /**
@@ -51,10 +51,13 @@ export function computeSpan({ acts, now, end, whole }) {
 export function computeTicks({ from, to, left, right }, tickSpacing, start = from) {
   const maxCount = Math.max(Math.floor((right - left) / tickSpacing), 1);
   const step =
-    STEPS.find((candidate) => (to - from) / candidate <= maxCount) ??
-    Math.ceil((to - from) / maxCount / STEPS[11]) * STEPS[11];
-  const before = start + Math.floor((from - start) / step) * step;
-  return Array.from({ length: Math.floor((to - before) / step) }, (_, index) => before + (index + 1) * step);
+    TICK_STEPS.find((candidate) => (to - from) / candidate <= maxCount) ??
+    Math.ceil((to - from) / maxCount / TICK_STEPS[11]) * TICK_STEPS[11];
+  const tickBeforeSpan = start + Math.floor((from - start) / step) * step;
+  return Array.from(
+    { length: Math.floor((to - tickBeforeSpan) / step) },
+    (_, index) => tickBeforeSpan + (index + 1) * step,
+  );
 }
 
 /**

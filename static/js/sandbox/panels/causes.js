@@ -18,9 +18,9 @@ import { t } from '../i18n.js';
  */
 
 /** Things that may be waiting for something. */
-const MAY_WAIT = /^(pods|nodes|machines|components)\//;
+const WAITABLE_REFERENCE = /^(pods|nodes|machines|components)\//;
 /** References that belong to an API object. */
-const HAS_OWNERS = /^(pods|nodes|services|object|machines\/worker-)/;
+const OWNED_REFERENCE = /^(pods|nodes|services|object|machines\/worker-)/;
 
 /**
  * @param {Causes} causes
@@ -28,8 +28,8 @@ const HAS_OWNERS = /^(pods|nodes|services|object|machines\/worker-)/;
  */
 export function draw(causes, options) {
   const { mayGo, isStill, evidence } = options;
-  const { answer: because, consequences } = causes;
-  if (!because) {
+  const { answer: explanation, consequences } = causes;
+  if (!explanation) {
     return [
       drawHeading({ hasTrail: false }),
       tag(
@@ -43,43 +43,43 @@ export function draw(causes, options) {
       ),
     ];
   }
-  const change = isStill ? 0 : because.links[0]?.number;
+  const change = isStill ? 0 : explanation.links[0]?.number;
   return [
     drawHeading({ hasTrail: causes.trail.length > 0, change, isTree: consequences !== null }),
     tag(
       'p',
       { key: 'announcement', class: 'visually-hidden', role: 'status', lang: 'en' },
-      consequences ? (consequences.answer?.title ?? '') : summarise(because),
+      consequences ? (consequences.answer?.title ?? '') : summarise(explanation),
     ),
     ...(consequences
       ? (evidence?.drawConsequences(consequences.answer, mayGo) ?? [
           tag('p', { key: 'wait', class: 'empty' }, t('Looking for the causes…')),
         ])
-      : drawExplanation(because, causes.openEvidence, options)),
+      : drawExplanation(explanation, causes.openEvidence, options)),
   ];
 }
 
 /**
  * The question, the summary and the chain.
  *
- * @param {BecauseMessage} because
+ * @param {BecauseMessage} explanation
  * @param {number} openEvidence The number of the link whose evidence is shown, or 0.
  * @param {Options} options
  */
-function drawExplanation(because, openEvidence, options) {
+function drawExplanation(explanation, openEvidence, options) {
   const { mayGo, isStill, evidence } = options;
   return [
-    drawQuestion(because),
-    ...(evidence?.drawAnswer(because, mayGo) ?? []),
+    drawQuestion(explanation),
+    ...(evidence?.drawAnswer(explanation, mayGo) ?? []),
     tag(
       'ol',
-      { key: 'chain', class: 'chain', lang: 'en', 'data-because': because.of },
-      because.links.map((link) =>
-        drawChainLink(link, { ...options, asked: because.of, isOpen: openEvidence === link.number }),
+      { key: 'chain', class: 'chain', lang: 'en', 'data-because': explanation.of },
+      explanation.links.map((link) =>
+        drawChainLink(link, { ...options, asked: explanation.of, isOpen: openEvidence === link.number }),
       ),
     ),
-    because.missing && tag('p', { key: 'missing', class: 'empty', lang: 'en' }, because.missing),
-    MAY_WAIT.test(because.of) &&
+    explanation.missing && tag('p', { key: 'missing', class: 'empty', lang: 'en' }, explanation.missing),
+    WAITABLE_REFERENCE.test(explanation.of) &&
       !isStill &&
       tag(
         'button',
@@ -87,19 +87,19 @@ function drawExplanation(because, openEvidence, options) {
           key: 'waiting',
           type: 'button',
           class: 'link-button',
-          'data-act': `why:waiting/${because.of}`,
+          'data-act': `why:waiting/${explanation.of}`,
           'data-waiting': '',
         },
         t('Why has nothing happened yet?'),
       ),
-    HAS_OWNERS.test(because.of) &&
+    OWNED_REFERENCE.test(explanation.of) &&
       tag(
         'button',
         {
           key: 'owners',
           type: 'button',
           class: 'link-button',
-          'data-act': `graph:${because.of}`,
+          'data-act': `graph:${explanation.of}`,
           'aria-haspopup': 'dialog',
         },
         t('Owners and owned objects'),
@@ -107,21 +107,21 @@ function drawExplanation(because, openEvidence, options) {
   ];
 }
 
-/** @param {BecauseMessage} because */
-function drawQuestion(because) {
+/** @param {BecauseMessage} explanation */
+function drawQuestion(explanation) {
   return tag(
     'div',
     { key: 'question', class: 'question' },
     tag(
       'div',
       null,
-      tag('h3', { 'data-because-title': '', lang: 'en' }, because.title),
+      tag('h3', { 'data-because-title': '', lang: 'en' }, explanation.title),
       tag(
         'p',
         { class: 'full' },
-        because.of.startsWith('change/')
-          ? t('change {number}', { number: because.of.slice(7) })
-          : because.of.replace(/^(pods|nodes|machines|components)\//, ''),
+        explanation.of.startsWith('change/')
+          ? t('change {number}', { number: explanation.of.slice(7) })
+          : explanation.of.replace(/^(pods|nodes|machines|components)\//, ''),
       ),
     ),
   );
@@ -133,7 +133,7 @@ function drawQuestion(because) {
  * @param {ChainLink} link
  * @param {Options & {asked: string, isOpen: boolean}} options
  */
-function drawChainLink(link, { asked, isOpen, mayGo, isStill, evidence }) {
+function drawChainLink(link, { asked: askedReference, isOpen, mayGo, isStill, evidence }) {
   const tables = link.evidence ?? [];
   const otherCauses = link.beside ?? [];
   const hasEvidence = evidence !== null && tables.length + otherCauses.length > 0;
@@ -147,7 +147,7 @@ function drawChainLink(link, { asked, isOpen, mayGo, isStill, evidence }) {
         class: 'sentence',
         'data-act': `why:change/${link.number}`,
         'data-link': link.number,
-        'aria-current': asked === `change/${link.number}` && 'true',
+        'aria-current': askedReference === `change/${link.number}` && 'true',
       },
       tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, linkGlyph(link)),
       tag('span', { class: 'message-text' }, link.message),

@@ -3,7 +3,7 @@
  * last command. Pure.
  */
 import { rowOf } from '../state/projection.js';
-import { clock, inMinutes, tag } from '../stage/tag.js';
+import { formatClock, inMinutes, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** @import { Projection } from '../state/projection.js' */
@@ -31,7 +31,7 @@ export function draw(projection, now, { isLesson = false } = {}) {
     tag(
       'strong',
       { key: 'figure', 'data-since': Math.round(now - shop.act) },
-      isLesson ? formatDuration(elapsed) : clock(elapsed),
+      isLesson ? formatDuration(elapsed) : formatClock(elapsed),
     ),
     tag('span', { key: 'of', lang: 'en' }, describeLastAction(shop.did ?? '')),
     total > 0 &&
@@ -63,9 +63,9 @@ const formatDuration = (elapsed) =>
 /**
  * "You cut the power of worker-2" as "after you cut the power of worker-2".
  *
- * @param {string} did
+ * @param {string} lastAction
  */
-function describeLastAction(did) {
-  if (/^You (typed|applied)/.test(did)) return 'after your last command'; // it would not fit
-  return did ? `after ${did.charAt(0).toLowerCase()}${did.slice(1)}` : '';
+function describeLastAction(lastAction) {
+  if (/^You (typed|applied)/.test(lastAction)) return 'after your last command'; // it would not fit
+  return lastAction ? `after ${lastAction.charAt(0).toLowerCase()}${lastAction.slice(1)}` : '';
 }

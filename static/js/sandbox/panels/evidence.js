@@ -132,17 +132,17 @@ function drawTable(table, index) {
 /**
  * Shown before the chain: the answer as text, its tables, missing processes and running timers.
  *
- * @param {BecauseMessage} because
+ * @param {BecauseMessage} explanation
  * @param {boolean} mayGo
  */
-export function drawAnswer(because, mayGo) {
-  const timers = because.waits ?? [],
-    absent = because.absent ?? [];
+export function drawAnswer(explanation, mayGo) {
+  const timers = explanation.waits ?? [],
+    absent = explanation.absent ?? [];
   return [
-    because.message &&
-      tag('p', { key: 'message', class: 'answer', lang: 'en', 'data-message': '' }, because.message),
-    because.tables?.length > 0 &&
-      tag('div', { key: 'tables', class: 'behind', lang: 'en' }, because.tables.map(drawTable)),
+    explanation.message &&
+      tag('p', { key: 'message', class: 'answer', lang: 'en', 'data-message': '' }, explanation.message),
+    explanation.tables?.length > 0 &&
+      tag('div', { key: 'tables', class: 'behind', lang: 'en' }, explanation.tables.map(drawTable)),
     absent.length + timers.length > 0 &&
       tag(
         'details',
@@ -151,7 +151,7 @@ export function drawAnswer(because, mayGo) {
           class: 'waits',
           lang: 'en',
           'data-waits': '',
-          ...(because.of.startsWith('waiting') ? { open: true } : null),
+          ...(explanation.of.startsWith('waiting') ? { open: true } : null),
         },
         tag(
           'summary',

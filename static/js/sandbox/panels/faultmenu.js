@@ -24,7 +24,7 @@ import { t } from '../i18n.js';
 
 const PROGRAMS = Object.keys(COMPONENTS);
 /** Reasons for which a component does not run that no action of the menu can remove. */
-const UNSTARTABLE = ['gone', 'invalid', 'image'];
+const UNSTARTABLE_REASONS = ['gone', 'invalid', 'image'];
 
 /**
  * Tells from a machine's state whether a fault is active. Fault names come from the server.
@@ -64,7 +64,7 @@ function listFaultItems(projection, faults, name) {
   if (!machine) return [];
   const processes = listComponents(projection, name)
     .filter(({ program }) => !projection.tables.switches?.[program])
-    .filter(({ running, word, why = '' }) => running || (word && !UNSTARTABLE.includes(why)));
+    .filter(({ running, word, why = '' }) => running || (word && !UNSTARTABLE_REASONS.includes(why)));
   return faults.filter(targetsMachine).flatMap((fault) => {
     if (!/process|component|program/.test(fault.needs.join())) return listMachineItems(fault, name, machine);
     return machine.power ? processes.flatMap((process) => listProcessItems(fault, process)) : [];
@@ -83,7 +83,7 @@ function listMachineItems(fault, name, machine) {
   if (/worker|node/.test(fault.needs.join()) && machine.role !== 'worker') return [];
   const [, hasSymptom] = MACHINE_SYMPTOMS.find(([pattern]) => pattern.test(fault.name)) ?? [];
   const isActive = hasSymptom?.(machine) ?? machine.impairments?.includes(fault.name) ?? false;
-  return possibleStates(fault, isActive).map((heals) => createItem(fault, { machine: name, heals }));
+  return listPossibleStates(fault, isActive).map((heals) => createItem(fault, { machine: name, heals }));
 }
 
 /**
@@ -93,7 +93,7 @@ function listMachineItems(fault, name, machine) {
 function listProcessItems(fault, process) {
   const { machine, program, running } = process;
   const hasSymptom = PROCESS_SYMPTOMS[fault.name];
-  const states = hasSymptom ? possibleStates(fault, hasSymptom(process)) : [false];
+  const states = hasSymptom ? listPossibleStates(fault, hasSymptom(process)) : [false];
   return states
     .filter((heals) => heals || running)
     .map((heals) => createItem(fault, { machine, program, heals }));
@@ -105,7 +105,7 @@ function listProcessItems(fault, process) {
  *
  * @type {(fault: Fault, isActive: boolean) => boolean[]}
  */
-const possibleStates = (fault, isActive) => (fault.hidden ? [false, true] : [isActive]);
+const listPossibleStates = (fault, isActive) => (fault.hidden ? [false, true] : [isActive]);
 
 /**
  * The items that turn a component off on every machine, or on again.
@@ -119,7 +119,7 @@ function listSwitchItems(projection, faults, name) {
   const fault = faults.find((candidate) => candidate.name === 'switch_off');
   if (!fault) return [];
   return listComponents(projection, name).flatMap(({ program }) =>
-    possibleStates(fault, Boolean(projection.tables.switches?.[program])).map((isOff) => ({
+    listPossibleStates(fault, Boolean(projection.tables.switches?.[program])).map((isOff) => ({
       key: `switch:${fault.hidden ? isOff : ''}:${program}`,
       act: `switch:${isOff ? 'on' : 'off'}:${program}`,
       heals: isOff,
@@ -148,8 +148,8 @@ function createItem(fault, { machine, program = '', heals }) {
     heals,
     program,
     group: program ? fault.label : '',
-    label: heals ? healLabel(fault, program) : fault.label,
-    shortLabel: heals ? healLabel(fault, program) : program,
+    label: heals ? formatHealLabel(fault, program) : fault.label,
+    shortLabel: heals ? formatHealLabel(fault, program) : program,
     preview: heals ? healingPreview : fault.preview,
   };
 }
@@ -160,7 +160,7 @@ function createItem(fault, { machine, program = '', heals }) {
  * @param {{name: string, label: string}} fault
  * @param {string} program
  */
-function healLabel(fault, program) {
+function formatHealLabel(fault, program) {
   if (fault.name === 'power_off') return t('Restore the power');
   if (fault.name === 'isolate') return t('Reconnect the cable');
   if (fault.name === 'packet_loss') return t('Stop dropping packets');

@@ -1,6 +1,6 @@
 /** Draws everything around the stage: metrics, causes, timers, drawer, dock and connection status. */
 import { findLastChange, hasNodes, hasShop } from '../state/projection.js';
-import { isQuiet } from '../stage/motion.js';
+import { prefersReducedMotion } from '../stage/motion.js';
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
@@ -99,7 +99,7 @@ function refreshCauses(page, wall) {
     requestCauses(page, causes.of, { unasked: true });
 }
 
-let evidence = /** @type {typeof import('./evidence.js') | null} */ (null);
+let evidenceModule = /** @type {typeof import('./evidence.js') | null} */ (null);
 let isLoadingEvidence = false;
 
 /**
@@ -112,12 +112,12 @@ function getOrLoadEvidence(page) {
     isLoadingEvidence = true;
     Promise.all([import('./evidence.js'), loadStylesheet(page.root.dataset.reasonsSheet)]).then(
       ([module]) => {
-        evidence = module;
+        evidenceModule = module;
         page.redraw();
       },
     );
   }
-  return evidence;
+  return evidenceModule;
 }
 
 /**
@@ -141,7 +141,7 @@ function drawDock(page, wall, now, timelineSize) {
     isPaused: playback.playhead.paused,
     isHeld: playback.isHeld,
     isApproaching: playback.isSearching || playback.isApproaching,
-    approachSeconds: isQuiet() ? 0 : playback.approachSeconds,
+    approachSeconds: prefersReducedMotion() ? 0 : playback.approachSeconds,
     status: describeStatus(page, wall, page.isPhone()),
     mayAct: page.mayMove,
     isPhone: page.isPhone(),
@@ -189,7 +189,7 @@ function drawTimeline(page, { now, target }, { width, height }) {
 
 // Tabs whose code is loaded when first needed.
 const RECORD_TABS = new Set(['table', 'yaml', 'revisions', 'watch', 'raft']);
-let records = /** @type {typeof import('../drawer/records.js') | 'loading' | null} */ (null);
+let recordsModule = /** @type {typeof import('../drawer/records.js') | 'loading' | null} */ (null);
 let renderedRecord = /** @type {Content[] | null} */ (null);
 
 /**
@@ -199,13 +199,15 @@ let renderedRecord = /** @type {Content[] | null} */ (null);
  * @param {number} now
  */
 function drawRecordTab(page, tab, wall, now) {
-  if (records && records !== 'loading')
-    return tab === 'table' ? records.drawTables(page.projection, now) : records.drawRecord(page, tab, wall);
-  if (!records) {
-    records = 'loading';
+  if (recordsModule && recordsModule !== 'loading')
+    return tab === 'table'
+      ? recordsModule.drawTables(page.projection, now)
+      : recordsModule.drawRecord(page, tab, wall);
+  if (!recordsModule) {
+    recordsModule = 'loading';
     import('../drawer/records.js').then(async (module) => {
       await loadStylesheet(page.root.dataset.drawerSheet);
-      records = module;
+      recordsModule = module;
       page.redraw();
     });
   }

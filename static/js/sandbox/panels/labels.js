@@ -17,18 +17,28 @@ const MIN_READABLE_WIDTH = 60; // px; a shorter piece of a sentence is left out
 /**
  * Where a predicted time stands, and the one to which it was changed.
  *
- * @param {number} begun
- * @param {number | null} after
- * @param {number | null} later Both in seconds.
+ * @param {number} startedAt
+ * @param {number | null} predictedSeconds
+ * @param {number | null} revisedSeconds Both in seconds.
  * @returns {PredictionMark[]}
  */
-export const predictionMarks = (begun, after, later) => [
-  ...(after === null
+export const listPredictionMarks = (startedAt, predictedSeconds, revisedSeconds) => [
+  ...(predictedSeconds === null
     ? []
-    : [{ at: begun + after * 1e6, message: t('you said {number}', { number: inMinutes(after) }) }]),
-  ...(later === null
+    : [
+        {
+          at: startedAt + predictedSeconds * 1e6,
+          message: t('you said {number}', { number: inMinutes(predictedSeconds) }),
+        },
+      ]),
+  ...(revisedSeconds === null
     ? []
-    : [{ at: begun + later * 1e6, message: t('then {number}', { number: inMinutes(later) }) }]),
+    : [
+        {
+          at: startedAt + revisedSeconds * 1e6,
+          message: t('then {number}', { number: inMinutes(revisedSeconds) }),
+        },
+      ]),
 ];
 
 /**

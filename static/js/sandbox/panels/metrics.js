@@ -2,7 +2,7 @@
 import { rowsOf } from '../state/projection.js';
 import { SAMPLED_SPAN } from '../state/samples.js';
 import { inSeconds, formatRate, tag } from '../stage/tag.js';
-import { t, whole } from '../i18n.js';
+import { t, formatGroupedNumber } from '../i18n.js';
 
 /** @import { MetricsRow, TrafficRow } from '../connection/protocol.js' */
 /** @import { Children } from '../stage/tag.js' */
@@ -29,7 +29,7 @@ export function draw(projection, samples, variant) {
   const showsLatency =
     variant === 'full' || [row, ...samples].some(({ latency }) => (latency ?? 0) >= SLOW_LATENCY);
   const { ready = 0, desired = 0 } = row;
-  const isShort = ready < desired;
+  const lacksPods = ready < desired;
   const maxLatency = Math.max(...samples.map(({ latency }) => latency ?? 0), 50e3);
   return [
     drawMetric('success', {
@@ -48,8 +48,8 @@ export function draw(projection, samples, variant) {
     drawMetric('ready', {
       title: variant === 'full' ? t('Shop pods believed ready') : t('Believed ready'),
       value: t('{ready} of {desired}', { ready, desired }),
-      note: isShort ? t('{count} missing', { count: desired - ready }) : t('desired'),
-      tone: isShort ? 'wait' : '',
+      note: lacksPods ? t('{count} missing', { count: desired - ready }) : t('desired'),
+      tone: lacksPods ? 'wait' : '',
     }),
     drawMetric('writable', {
       title: isPhone || (variant === 'lesson' && showsLatency) ? t('Writable') : t('Control plane writable'),
@@ -91,7 +91,8 @@ function describeAnswered({ low: lowest, failed = 0 }, traffic, { isBrief }) {
   const low =
     typeof lowest === 'number' && lowest < 100 ? t('low {percent} %', { percent: Math.round(lowest) }) : '';
   if (isBrief) return low;
-  if (failed > 0) return [low, t('{count} failed', { count: whole(failed) })].filter(Boolean).join('; ');
+  if (failed > 0)
+    return [low, t('{count} failed', { count: formatGroupedNumber(failed) })].filter(Boolean).join('; ');
   return traffic ? formatRate(traffic.rate) : '';
 }
 

@@ -3,9 +3,9 @@
  * the cluster waited for. Pure.
  */
 import { inMinutes, tag } from '../stage/tag.js';
-import { plain, t } from '../i18n.js';
+import { formatNumber, t } from '../i18n.js';
 import { positionOf } from './axis.js';
-import { placeLabels, predictionMarks } from './labels.js';
+import { placeLabels, listPredictionMarks } from './labels.js';
 import { collectHistory, drawVisitorMarks } from './tracks.js';
 
 /** @import { Tree } from '../stage/tag.js' */
@@ -26,16 +26,20 @@ const LINE_HEIGHT = 17; // px between two lines of text
  * @param {number} width
  * @returns {Tree | null} Null if a later command has made the result out of date.
  */
-export function drawResultLine(projection, { begun, at, until, after, later }, width) {
+export function drawResultLine(
+  projection,
+  { begun: startedAt, at, until, after: predictedSeconds, later: revisedSeconds },
+  width,
+) {
   const { acts, points, visitors } = collectHistory(projection);
   if (acts.some((act) => act.at > until)) return null;
-  const start = acts.filter((act) => act.at <= begun).pop()?.at ?? begun;
+  const start = acts.filter((act) => act.at <= startedAt).pop()?.at ?? startedAt;
   const passedPoints = points.filter(
-    (point) => point.at > start && point.at <= (after === null ? until : at),
+    (point) => point.at > start && point.at <= (predictedSeconds === null ? until : at),
   );
-  const last = passedPoints[passedPoints.length - 1];
-  const end = after === null ? Math.max(last?.at ?? until, at) : at;
-  const predictions = predictionMarks(begun, after, later);
+  const lastPoint = passedPoints[passedPoints.length - 1];
+  const end = predictedSeconds === null ? Math.max(lastPoint?.at ?? until, at) : at;
+  const predictions = listPredictionMarks(startedAt, predictedSeconds, revisedSeconds);
   const axis = {
     from: start,
     to: Math.max(end, ...predictions.map((mark) => mark.at), start + 1),
@@ -57,13 +61,13 @@ export function drawResultLine(projection, { begun, at, until, after, later }, w
   );
   const bottom = Math.max(38, ...waitTexts.map((name) => Number(name?.attributes.y ?? 0))); // of the lowest line
   const runs = visitors
-    .filter(([first, final]) => final >= start && first <= end)
+    .filter(([runStart, runEnd]) => runEnd >= start && runStart <= end)
     .map((run) => clipRun(run, start, end));
   const errors = describeErrors(runs, start, end);
   const predictionLabels = predictions.map((mark) => ({ text: mark.message, x: x(mark.at), kind: 'yours' }));
-  const reachedAt = after === null && last ? last.at : end;
-  const outcomeLabel = last && {
-    text: last.message.replace(/\.$/, ''),
+  const reachedAt = predictedSeconds === null && lastPoint ? lastPoint.at : end;
+  const outcomeLabel = lastPoint && {
+    text: lastPoint.message.replace(/\.$/, ''),
     x: x(reachedAt),
     side: reachedAt < axis.to ? 0 : 1,
     kind: 'now',
@@ -107,10 +111,10 @@ export function drawResultLine(projection, { begun, at, until, after, later }, w
  * @param {number} end
  * @returns {Run}
  */
-function clipRun([first, final, served, failed], start, end) {
-  const from = Math.max(first, start);
-  const to = Math.min(final, end);
-  const share = final > first ? (to - from) / (final - first) : 1;
+function clipRun([runStart, runEnd, served, failed], start, end) {
+  const from = Math.max(runStart, start);
+  const to = Math.min(runEnd, end);
+  const share = runEnd > runStart ? (to - from) / (runEnd - runStart) : 1;
   return [from, to, Math.round(served * share), Math.round(failed * share)];
 }
 
@@ -141,6 +145,6 @@ function describeErrors(runs, start, end) {
 function formatDuration(duration) {
   if (duration < 1e6) return t('{number} ms', { number: Math.round(duration / 1e3) });
   return duration < 1e7
-    ? t('{seconds} s', { seconds: plain(Math.round(duration / 1e5) / 10) })
+    ? t('{seconds} s', { seconds: formatNumber(Math.round(duration / 1e5) / 10) })
     : inMinutes(Math.round(duration / 1e6));
 }

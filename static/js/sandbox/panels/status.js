@@ -1,5 +1,5 @@
 /** The status line of the dock, and the notices about the connection. */
-import { decimal, t } from '../i18n.js';
+import { formatDecimal, t } from '../i18n.js';
 import { formatInstant } from '../stage/tag.js';
 import { instantAt, startPlayhead } from '../state/playhead.js';
 
@@ -11,7 +11,7 @@ const MIN_SHOWN_LAG = 1500;
 const LAG_UPDATE_INTERVAL = 2000;
 const LOST_NOTICE_DELAY = 1000;
 const WAITING_NOTICE_DELAY = 1000;
-const UNDONE_SHOWN = 80; // characters shown of an undone command
+const UNDONE_LENGTH_MAX = 80; // characters shown of an undone command
 
 /**
  * @param {Page} page
@@ -58,7 +58,7 @@ export function drawConnection(page, wall) {
   const banner = page.part('connection');
   const waiting = page.part('waiting');
   const isLost = !connection.isOpen && hasProjection && wall - connection.lostAt > LOST_NOTICE_DELAY;
-  const isBack = connection.isOpen && wall < connection.caughtUp.until;
+  const isReconnected = connection.isOpen && wall < connection.caughtUp.until;
   const retryNote =
     connection.retryAt > wall
       ? t('Trying again in {seconds} s.', { seconds: Math.ceil((connection.retryAt - wall) / 1000) })
@@ -67,7 +67,7 @@ export function drawConnection(page, wall) {
     playback.stopped ||
     connection.finalError ||
     (connection.isOpen && connection.queuePosition && explainWaiting(connection)) ||
-    (isBack
+    (isReconnected
       ? connection.caughtUp.text
       : isLost &&
         t('Connection lost. The picture shows {instant} and is {seconds} s old. {trying}', {
@@ -80,8 +80,8 @@ export function drawConnection(page, wall) {
         'The server could not finish this command, so it was undone: {line}. The cluster is paused at the moment before it.',
         {
           line:
-            playback.undone.length > UNDONE_SHOWN
-              ? `${playback.undone.slice(0, UNDONE_SHOWN)}…`
+            playback.undone.length > UNDONE_LENGTH_MAX
+              ? `${playback.undone.slice(0, UNDONE_LENGTH_MAX)}…`
               : playback.undone,
         },
       ));
@@ -94,7 +94,7 @@ export function drawConnection(page, wall) {
     ); // stop the clock at the last known instant
   if (wall > connection.caughtUp.until) connection.caughtUp.until = 0;
   banner.hidden = !text;
-  banner.classList.toggle('good', isBack && !playback.stopped);
+  banner.classList.toggle('good', isReconnected && !playback.stopped);
   if (banner.textContent !== text) banner.textContent = text;
   drawDifference(page, { isCovered: Boolean(text) });
   waiting.hidden =
@@ -166,7 +166,7 @@ function explainWaiting({ finalError, lastError, queuePosition }) {
 function describeLag(connection, wall, isPhone) {
   if (wall - connection.lagNotice.at > LAG_UPDATE_INTERVAL) {
     const isBehind = connection.lag >= MIN_SHOWN_LAG;
-    const seconds = decimal(connection.lag / 1000, 1);
+    const seconds = formatDecimal(connection.lag / 1000, 1);
     connection.lag = 0;
     if (isBehind) connection.lagNotice.at = wall;
     connection.lagNotice.text = !isBehind

@@ -4,7 +4,7 @@
  *
  * What was recorded after the shown instant remains visible, but dimmed. scrub.js handles dragging and keys.
  */
-import { classes, clock, formatInstant, tag, truncate } from '../stage/tag.js';
+import { classes, formatClock, formatInstant, tag, truncate } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { isAt } from '../state/turning_points.js';
 import { computeSpan, computeTicks, positionOf } from './axis.js';
@@ -60,7 +60,7 @@ export function draw(projection, now, width, height, isPhone, options = {}) {
   const openingAct = acts[0]?.at === from ? acts[0] : null; // the command that the timeline begins with
   const start = options.clockStart ?? from;
   /** @param {number} at */
-  const formatSinceStart = (at) => clock(at - start);
+  const formatSinceStart = (at) => formatClock(at - start);
   const isRecent = !openingAct && !options.whole && !past; // no command was given yet
   const predicted = prediction
     .filter(({ at }) => at >= from)

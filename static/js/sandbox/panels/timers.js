@@ -8,7 +8,7 @@ import { t } from '../i18n.js';
 
 /** @typedef {TimerRow & Required<Pick<TimerRow, 'text' | 'armed' | 'due'>>} Timer */
 
-const EXPIRED_SHOWN = 60e6; // microseconds for which an expired timer stays visible
+const EXPIRED_VISIBLE_DURATION = 60e6; // microseconds for which an expired timer stays visible
 const ROUTINE_KEY = 'routine'; // of the row that only counts the routine timers
 
 /**
@@ -37,7 +37,7 @@ export const listTimers = (projection, after) =>
  * @param {boolean} options.mayAct Whether a click may run the cluster to the timer's end.
  */
 export function draw(projection, now, { limit, isExpanded, routine, mayAct }) {
-  const timers = listTimers(projection, now - EXPIRED_SHOWN).sort(
+  const timers = listTimers(projection, now - EXPIRED_VISIBLE_DURATION).sort(
     ([key, one], [otherKey, other]) =>
       rankTimer(one, now) - rankTimer(other, now) ||
       compareTimers(one, other, now) ||

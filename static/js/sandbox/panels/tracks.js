@@ -3,7 +3,7 @@
  * Pure.
  */
 import { getTracks } from '../state/branches.js';
-import { turningPointsOf } from '../state/turning_points.js';
+import { listTurningPoints } from '../state/turning_points.js';
 import { tag } from '../stage/tag.js';
 import { positionOf } from './axis.js';
 
@@ -34,7 +34,7 @@ export function collectHistory(projection, { branch, isPast = false } = {}) {
     if (state === 'act') acts.set(`${at} ${message}`, { at, message });
   return {
     acts: [...acts.values()].sort((one, other) => one.at - other.at),
-    points: turningPointsOf(projection, isPast ? branch?.turning_points : {}).filter(
+    points: listTurningPoints(projection, isPast ? branch?.turning_points : {}).filter(
       ({ event }) => event !== 'command',
     ),
     visitors:
@@ -53,13 +53,13 @@ export function collectHistory(projection, { branch, isPast = false } = {}) {
  */
 export function drawVisitorMarks(runs, axis, y, tallHeight) {
   const shortHeight = Math.round(tallHeight * 0.6);
-  const areSingle = axis.to - axis.from <= SINGLE_MARKS_MAX_SPAN;
+  const drawsSingleMarks = axis.to - axis.from <= SINGLE_MARKS_MAX_SPAN;
   const strokes = { band: '', served: '', failed: '' }; // in this order, errors are never hidden
   runs.forEach(([start, end, served, failed], index) => {
     if (end < axis.from || start > axis.to) return;
     for (const at of spreadInstants(start, end, failed, axis))
       strokes.failed += `M${positionOf(axis, at).toFixed(1)} ${y}v${tallHeight}`;
-    if (areSingle)
+    if (drawsSingleMarks)
       for (const at of spreadInstants(start, end, served, axis))
         strokes.served += `M${positionOf(axis, at).toFixed(1)} ${y}v${shortHeight}`;
     else if (served)

@@ -2,7 +2,7 @@
 import { ChevronUp, Pause, Play, SkipBack, SkipForward, SquareTerminal } from 'lucide';
 import { inlineIcon } from '../scenes/kit/icons.js';
 import { formatInstant, tag } from '../stage/tag.js';
-import { plain, t } from '../i18n.js';
+import { formatNumber, t } from '../i18n.js';
 
 /** @import { IconNode } from 'lucide' */
 /** @import { Branch } from '../connection/protocol.js' */
@@ -198,9 +198,9 @@ const drawSpeeds = (speed, disabled) =>
           'data-act': `speed:${choice}`,
           disabled,
           'aria-pressed': String(choice === speed),
-          title: t('1 s shown = {speed} s in the cluster', { speed: plain(choice) }),
+          title: t('1 s shown = {speed} s in the cluster', { speed: formatNumber(choice) }),
         },
-        `${plain(choice)}×`,
+        `${formatNumber(choice)}×`,
       ),
     ),
   );

@@ -17,11 +17,11 @@ const DRAG_THRESHOLD = 6; // px
 export function listenInScene(page, getTurn, sendMove) {
   const picture = page.part('picture');
   /** @param {Event} event */
-  const findThing = (event) => closestToTarget(event, '[data-see]');
+  const findShape = (event) => closestToTarget(event, '[data-see]');
   /** @param {Event} event */
   const isSubject = (event) => {
     const subject = getTurn()?.subject;
-    return Boolean(subject) && findThing(event)?.dataset.see === subject;
+    return Boolean(subject) && findShape(event)?.dataset.see === subject;
   };
   /** @param {MouseEvent} event */
   const findOptionAt = ({ clientX, clientY }) => {
@@ -42,8 +42,9 @@ export function listenInScene(page, getTurn, sendMove) {
   // Browsers ignore touch-action on the shapes of an SVG.
   picture.addEventListener('touchmove', (event) => drag && event.preventDefault(), { passive: false });
   picture.addEventListener('pointerdown', (event) => {
-    const thing = findThing(event);
-    if (thing && !event.button && isSubject(event)) drag = { thing, x: event.clientX, y: event.clientY };
+    const shape = findShape(event);
+    if (shape && !event.button && isSubject(event))
+      drag = { thing: shape, x: event.clientX, y: event.clientY };
   });
   picture.addEventListener('pointermove', (event) => {
     const target = findOptionAt(event)?.target ?? null;
@@ -81,7 +82,7 @@ export function listenInScene(page, getTurn, sendMove) {
     const isNumber = /^\d$/.test(event.key) && (isInPanel || isSubject(event)) && areLettersOn();
     const option = isNumber
       ? options[Number(event.key) - 1]
-      : event.key === 'Enter' && options.find(({ target }) => target === findThing(event)?.dataset.see);
+      : event.key === 'Enter' && options.find(({ target }) => target === findShape(event)?.dataset.see);
     if (option || isNumber) event.stopPropagation(); // elsewhere, a number opens a scene
     if (option && !event.repeat) sendMove(option.move);
   });

@@ -6,7 +6,7 @@ import { pointAlong } from '../scenes/kit/boxes.js';
 import { widthOf } from '../scenes/kit/canvas.js';
 import { COMPONENTS } from '../scenes/kit/icons.js';
 import { anyMachine, routeBetween } from '../scenes/kit/routes.js';
-import { isQuiet } from './motion.js';
+import { prefersReducedMotion } from './motion.js';
 import { render } from './svg.js';
 import { classes, tag, truncate } from './tag.js';
 
@@ -16,7 +16,7 @@ import { classes, tag, truncate } from './tag.js';
 
 /** @typedef {NonNullable<FrameMessage['messages']>[number]} TravellingMessage */
 
-const AT_ONCE_MAX = 12;
+const CONCURRENT_MESSAGES_MAX = 12;
 const LABEL_MAX = 150; // px
 const KEYFRAMES = 12;
 const TRAVEL_TIME = 900; // milliseconds
@@ -26,10 +26,10 @@ const TRAVEL_TIME = 900; // milliseconds
  * @param {TravellingMessage[]} messages
  */
 export function animateMessages(page, messages) {
-  if (!page.drawing || document.hidden || isQuiet()) return;
+  if (!page.drawing || document.hidden || prefersReducedMotion()) return;
   const layer = page.part('messages');
   for (const message of messages) {
-    if (layer.childElementCount >= AT_ONCE_MAX) return;
+    if (layer.childElementCount >= CONCURRENT_MESSAGES_MAX) return;
     const [, from, to] = message;
     const points = routeBetween(page.drawing.routes, from, to);
     if (points) animateMessage(layer, message, points);
@@ -49,9 +49,9 @@ function animateMessage(layer, [kind, from, to, , , outcome, label], points) {
     .map((address) => (/^cp-/.test(address) && kind !== 'raft' ? anyMachine(address) : address))
     .sort()
     .join(' ');
-  const isTaken = [...layer.children].some((flying) => flying.getAttribute('data-route') === route);
+  const isRouteLabelled = [...layer.children].some((other) => other.getAttribute('data-route') === route);
   const text =
-    isTaken || (kind === 'response' && outcome === 'done')
+    isRouteLabelled || (kind === 'response' && outcome === 'done')
       ? ''
       : truncate(label.split('/')[0], LABEL_MAX, 12, true);
   const width = widthOf(text, { size: 12, bold: true }) + 16;
@@ -69,9 +69,9 @@ function animateMessage(layer, [kind, from, to, , , outcome, label], points) {
         ]
       : [tag('circle', { r: 5 })],
   );
-  const reach = outcome === 'lost' ? 0.85 : 1;
+  const routeFraction = outcome === 'lost' ? 0.85 : 1;
   const keyframes = Array.from({ length: KEYFRAMES + 1 }, (_, index) => {
-    const [x, y] = pointAlong(points, (reach * index) / KEYFRAMES);
+    const [x, y] = pointAlong(points, (routeFraction * index) / KEYFRAMES);
     return { transform: `translate(${x}px,${y}px)`, opacity: index % KEYFRAMES ? 1 : 0 };
   });
   const animation = group.animate(keyframes, {

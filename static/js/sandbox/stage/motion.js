@@ -8,17 +8,17 @@
 
 /** @import { Attributes } from './tag.js' */
 
-const AT_ONCE_MAX = 24; // further shapes change at once
+const CONCURRENT_ANIMATIONS_MAX = 24; // further shapes change at once
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 const EASING = 'cubic-bezier(.3,.7,.2,1)';
 
-export const isQuiet = () => reducedMotion.matches;
+export const prefersReducedMotion = () => reducedMotion.matches;
 
 /** The number of running animations, by motion. */
 const runningCounts = { fade: 0, pod: 0 };
 
 /** @param {'fade' | 'pod'} motion */
-const mayStart = (motion) => !reducedMotion.matches && runningCounts[motion] < AT_ONCE_MAX;
+const mayStart = (motion) => !reducedMotion.matches && runningCounts[motion] < CONCURRENT_ANIMATIONS_MAX;
 
 /** @param {number[]} point */
 const translate = ([x, y]) => `translate(${x}px,${y}px)`;
@@ -63,10 +63,10 @@ export function animateEnter(element, { motion, at, from }) {
  */
 export function animateMove(element, from, to, motion) {
   if (motion !== 'pod' || !mayStart(motion)) return;
-  const [earlier] = element.getAnimations();
+  const [runningAnimation] = element.getAnimations();
   // A pod that is still moving continues from its current position.
-  const origin = earlier ? getComputedStyle(element).transform : translate(from);
-  earlier?.cancel();
+  const origin = runningAnimation ? getComputedStyle(element).transform : translate(from);
+  runningAnimation?.cancel();
   startAnimation(element, motion, { transform: [origin, translate(to)] }, 700);
 }
 

@@ -1,14 +1,14 @@
 /** Draws the open scene with its tabs, its caption and its text form. */
 import { t } from '../i18n.js';
 import { SCENES } from '../scenes/index.js';
-import { around } from '../scenes/kit/boxes.js';
+import { computeBoundingBox } from '../scenes/kit/boxes.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
 import { matchesReference } from '../scenes/kit/references.js';
-import { playedIn } from '../scenes/kit/roles.js';
+import { findLearnerProgram } from '../scenes/kit/roles.js';
 import { hasNodes, rowOf, withSystemRows } from '../state/projection.js';
-import { pointNow } from '../state/turning_points.js';
+import { findCurrentTurningPoint } from '../state/turning_points.js';
 import { placeCaption, showCaption } from './caption.js';
-import { isQuiet } from './motion.js';
+import { prefersReducedMotion } from './motion.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
 
@@ -62,21 +62,29 @@ export function drawStage(page, now, { width, height }) {
   const scene = getOrLoadScene(page, name);
   part('picture').ariaBusy = scene ? null : 'true';
   if (!width || !height || !scene) return; // hidden, or not loaded yet
-  const point = page.hasProjection && !selection.menu ? pointNow(page) : null;
+  const point = page.hasProjection && !selection.menu ? findCurrentTurningPoint(page) : null;
   playback.currentPoint = point?.number ?? '';
   if (!point) playback.hiddenPoint = '';
   const captionedPoint = point?.number === playback.hiddenPoint ? null : point;
   const subjects = captionedPoint
     ? (captionedPoint.names ?? [captionedPoint.of])
     : [tables?.role?.now.turn?.subject ?? ''];
-  const named = subjects.filter(Boolean);
-  const input = { projection, tables, focus, now, width, height, viewer: describeViewer(page, named) };
+  const namedReferences = subjects.filter(Boolean);
+  const input = {
+    projection,
+    tables,
+    focus,
+    now,
+    width,
+    height,
+    viewer: describeViewer(page, namedReferences),
+  };
 
-  const isNew = showCaption(page, captionedPoint);
-  if (isNew && page.variant === 'lesson') makeRoom(page);
+  const isNewCaption = showCaption(page, captionedPoint);
+  if (isNewCaption && page.variant === 'lesson') shrinkDrawerForCaption(page);
   let drawing = scene.draw(input);
   const captionHeight = captionedPoint
-    ? placeCaption(part('turning'), drawing, boxAround(drawing, named), input)
+    ? placeCaption(part('turning'), drawing, boxAround(drawing, namedReferences), input)
     : 0;
   if (captionHeight) drawing = scene.draw({ ...input, height: height - captionHeight });
   const scroller = part('scroller');
@@ -86,8 +94,8 @@ export function drawStage(page, now, { width, height }) {
   picture.setAttribute('height', String(Math.max(drawing.height, height - captionHeight)));
   picture.setAttribute('viewBox', `0 0 ${width} ${picture.getAttribute('height')}`); // to scale it on paper
   const subject = `${name} ${focus} ${width} ${tables !== null}`;
-  const hasChanged = picture.dataset.subject !== subject;
-  if (hasChanged) part('messages').replaceChildren(); // their routes no longer match
+  const hasSubjectChanged = picture.dataset.subject !== subject;
+  if (hasSubjectChanged) part('messages').replaceChildren(); // their routes no longer match
   Object.assign(picture.dataset, { scene: name, subject });
   page.drawing = drawing;
   render(part('things'), drawing.trees);
@@ -95,7 +103,8 @@ export function drawStage(page, now, { width, height }) {
     part('description'),
     drawing.description.map((sentence) => tag('li', null, sentence)),
   );
-  if (isNew || hasChanged) bringIntoView(scroller, boxAround(drawing, named) ?? boxAround(drawing, [focus]));
+  if (isNewCaption || hasSubjectChanged)
+    bringIntoView(scroller, boxAround(drawing, namedReferences) ?? boxAround(drawing, [focus]));
 }
 
 /** @param {Page} page */
@@ -114,7 +123,7 @@ async function loadRole(page) {
  *
  * @param {Page} page
  */
-function makeRoom(page) {
+function shrinkDrawerForCaption(page) {
   const { drawer } = page;
   if (page.part('panel').querySelector('.editor:not([hidden])')) return;
   drawer.shrinkAgain();
@@ -150,19 +159,19 @@ const drawSceneTabs = (openScene) =>
 
 /**
  * @param {Page} page
- * @param {string[]} named
+ * @param {string[]} namedReferences
  * @returns {Viewer}
  */
-const describeViewer = (page, named) => ({
+const describeViewer = (page, namedReferences) => ({
   selected: page.selection.reference,
   highlighted: page.selection.highlighted,
-  named,
-  picks: playedIn(page.scene) ? null : page.selection.picks, // they would look like hints
+  named: namedReferences,
+  picks: findLearnerProgram(page.scene) ? null : page.selection.picks, // they would look like hints
   isAsked: Boolean(page.selection.picks?.scene && page.selection.picks.among.length),
   invitation: chooseInvitation(page),
   mayAct: page.mayChange && page.hasProjection,
   showsSystem: page.scene.system || page.scene.isSystemFixed,
-  isMoving: !page.playback.playhead.paused && !isQuiet(),
+  isMoving: !page.playback.playhead.paused && !prefersReducedMotion(),
 });
 
 /**
@@ -175,7 +184,7 @@ export function boxAround({ places }, patterns) {
   const boxes = Object.entries(places)
     .filter(([reference]) => patterns.some((pattern) => matchesReference(pattern, reference)))
     .map(([, box]) => box);
-  return boxes.length ? around(boxes) : null;
+  return boxes.length ? computeBoundingBox(boxes) : null;
 }
 
 /**

@@ -42,7 +42,7 @@ const REASONS = {
  * @param {ComponentRow} row
  * @returns {{words: string[], tone: 'fail' | 'wait' | 'plain'}}
  */
-export function absenceOf(projection, row) {
+export function describeStoppedComponent(projection, row) {
   if (row.word === 'off') return { words: [t('off')], tone: 'fail' };
   if (row.why === 'failed' && /kubelet config file.*no such file/.test(row.error ?? ''))
     return { words: [t('crash loop: no configuration'), ...REASONS.failed], tone: 'fail' };
@@ -60,9 +60,9 @@ export function absenceOf(projection, row) {
  * @type {(projection: Projection, name: string) => string[]}
  */
 const listLostPrograms = (projection, name) =>
-  Object.entries({ kubelet: t('no kubelet'), runtime: t('no containerd') }).flatMap(([program, words]) => {
+  Object.entries({ kubelet: t('no kubelet'), runtime: t('no containerd') }).flatMap(([program, label]) => {
     const row = rowOf(projection, 'components', `${name}/${program}`);
-    return row && ['stopped', 'frozen'].includes(row.word) ? [words] : [];
+    return row && ['stopped', 'frozen'].includes(row.word) ? [label] : [];
   });
 
 /**
@@ -74,15 +74,15 @@ const listLostPrograms = (projection, name) =>
  */
 export function machineState(projection, name, row) {
   if (!projection.number) return { word: '', lost: false, faults: [] };
-  const lost = !row.power || !row.cable;
+  const isLost = !row.power || !row.cable;
   const faults = [
     ...(row.slow ? [t('slow')] : []),
     ...(row.impairments ?? []).map((impairment) => IMPAIRMENTS[impairment]),
     ...(row.role === 'control-plane' ? listLostPrograms(projection, name) : []),
   ];
-  if (!row.power) return { word: t('no power'), lost, faults };
-  if (!row.cable) return { word: t('no network'), lost, faults };
-  return { word: faults.join(', ') || describeHealthyMachine(projection, name, row), lost, faults };
+  if (!row.power) return { word: t('no power'), lost: isLost, faults };
+  if (!row.cable) return { word: t('no network'), lost: isLost, faults };
+  return { word: faults.join(', ') || describeHealthyMachine(projection, name, row), lost: isLost, faults };
 }
 
 /**
@@ -107,12 +107,17 @@ function describeHealthyMachine(projection, name, row) {
  */
 export function componentState(projection, now, row) {
   const machine = rowOf(projection, 'machines', row.machine) ?? { power: true };
-  const on = row.running && machine.power;
-  if (!machine.power) return { word: t('stopped'), on, behind: false };
-  if (!on) return { word: absenceOf(projection, row).words[0], on, behind: false };
-  if (row.frozen) return { word: t('frozen'), on, behind: false };
-  const behind = row.program === 'kube-proxy' && !areRulesCurrent(projection, row.machine);
-  return { word: behind ? t('behind') : describeRunningComponent(projection, now, row), on, behind };
+  const isRunning = row.running && machine.power;
+  if (!machine.power) return { word: t('stopped'), on: isRunning, behind: false };
+  if (!isRunning)
+    return { word: describeStoppedComponent(projection, row).words[0], on: isRunning, behind: false };
+  if (row.frozen) return { word: t('frozen'), on: isRunning, behind: false };
+  const isBehind = row.program === 'kube-proxy' && !areRulesCurrent(projection, row.machine);
+  return {
+    word: isBehind ? t('behind') : describeRunningComponent(projection, now, row),
+    on: isRunning,
+    behind: isBehind,
+  };
 }
 
 /**
@@ -160,7 +165,7 @@ function areRulesCurrent(projection, machine) {
  * @param {string} name
  * @param {MachineRow} row
  */
-export function beliefAndTaints(projection, name, row) {
+export function describeBeliefAndTaints(projection, name, row) {
   const node = rowOf(projection, 'nodes', name);
   if (!node) return { belief: null, chips: [] };
   const kubelet = rowOf(projection, 'components', `${name}/kubelet`);
@@ -169,24 +174,24 @@ export function beliefAndTaints(projection, name, row) {
     ? t('last heartbeat at {instant}', { instant: formatInstant(node.renewed) })
     : t('no heartbeat yet');
   const { word } = machineState(projection, name, row);
-  const believed = `Ready=${node.ready}`;
-  const changed = t('changed at {instant}', { instant: formatInstant(node.since) });
-  const since = [`${changed}; ${heartbeat}`, heartbeat, changed];
+  const believedCondition = `Ready=${node.ready}`;
+  const changedText = t('changed at {instant}', { instant: formatInstant(node.since) });
+  const sinceWordings = [`${changedText}; ${heartbeat}`, heartbeat, changedText];
   const belief =
     isHealthy && node.ready === 'True'
       ? null
       : {
-          of: believed,
+          of: believedCondition,
           words: [
-            t('cluster believes {state}', { state: believed }),
-            t('believed {what}', { what: believed }),
-            believed,
+            t('cluster believes {state}', { state: believedCondition }),
+            t('believed {what}', { what: believedCondition }),
+            believedCondition,
             node.ready,
           ],
           since:
             node.ready === 'True'
               ? [heartbeat, t('heartbeat at {instant}', { instant: formatInstant(node.renewed ?? 0) })]
-              : since,
+              : sinceWordings,
           so: isHealthy ? '' : word, // for headers without room for the state
         };
   /** @type {Record<string, string[]>} */

@@ -3,7 +3,7 @@
  * keeps its focus and its animations. Rendering the same trees again changes nothing.
  */
 import { animateEnter, animateLeave, animateMove } from './motion.js';
-import { withWholeQuantities } from './tag.js';
+import { keepUnitsWithNumbers } from './tag.js';
 
 /** @import { PageElement } from '../dom.js' */
 /** @import { Attributes, Content, Tree } from './tag.js' */
@@ -53,7 +53,7 @@ function prepareChildren(contents, { isVerbatim, isButton }) {
   const children = [];
   for (const content of contents) {
     if (typeof content === 'string') {
-      children.push(isVerbatim ? content : withWholeQuantities(content));
+      children.push(isVerbatim ? content : keepUnitsWithNumbers(content));
     } else if (content) {
       children.push(content);
       // Without a space, the texts of a button would run together for a screen reader.

@@ -1,5 +1,5 @@
 /** Trees: plain data that describe elements with attributes and children. svg.js puts them on the page. */
-import { decimal, t } from '../i18n.js';
+import { formatDecimal, t } from '../i18n.js';
 
 /**
  * Attributes of SVG or HTML, and some of our own. `key` identifies an element among its siblings, `at`
@@ -64,7 +64,7 @@ function withVisibleText(label, tree) {
  *
  * @param {string} text
  */
-export const withWholeQuantities = (text) =>
+export const keepUnitsWithNumbers = (text) =>
   text.replace(/(?<=\d) (?=(?:ms|s|min|h|[kMG]i?B)\b|%)/g, '\u00a0');
 
 /**
@@ -144,18 +144,18 @@ export const pickLabel = (pick) => (pick === 'picked' ? t('your pick') : pick ? 
  *
  * @param {number} duration
  */
-export const inSeconds = (duration, digits = 1) => `${decimal(duration / 1e6, digits)} s`;
+export const inSeconds = (duration, digits = 1) => `${formatDecimal(duration / 1e6, digits)} s`;
 
 /**
  * Microseconds as minutes and seconds: "5:56", "−0:12", or with decimals "5:56.4".
  *
  * @param {number} duration
  */
-export function clock(duration, digits = 0) {
+export function formatClock(duration, digits = 0) {
   const unit = 10 ** digits,
     units = Math.floor((Math.abs(duration) * unit) / 1e6),
     seconds = (units % (60 * unit)) / unit;
-  return `${duration < 0 && units ? '−' : ''}${Math.floor(units / unit / 60)}:${seconds < 10 ? '0' : ''}${decimal(seconds, digits)}`;
+  return `${duration < 0 && units ? '−' : ''}${Math.floor(units / unit / 60)}:${seconds < 10 ? '0' : ''}${formatDecimal(seconds, digits)}`;
 }
 
 let clockStart = /** @type {number | null} */ (null);
@@ -175,7 +175,7 @@ export const setClockStart = (at) => {
  * @param {number} at
  */
 export const formatInstant = (at, digits = 1) =>
-  clockStart === null ? inSeconds(at, digits) : clock(at - clockStart, digits);
+  clockStart === null ? inSeconds(at, digits) : formatClock(at - clockStart, digits);
 
 /**
  * A number of seconds in words: "5 min 56 s".
@@ -197,4 +197,4 @@ export function inMinutes(seconds) {
  * @param {number} rate
  */
 export const formatRate = (rate) =>
-  `${rate >= 10 || Number.isInteger(rate) ? String(Math.round(rate)) : decimal(rate, 1)}/s`;
+  `${rate >= 10 || Number.isInteger(rate) ? String(Math.round(rate)) : formatDecimal(rate, 1)}/s`;

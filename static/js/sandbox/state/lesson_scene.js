@@ -3,7 +3,7 @@
  * the open part. Each is shown once, when it begins, so the learner can always switch to another.
  */
 import { setScene } from './scene.js';
-import { pointNow } from './turning_points.js';
+import { findCurrentTurningPoint } from './turning_points.js';
 
 /** @import { Verdict } from '../connection/protocol.js' */
 /** @import { Page } from './page.js' */
@@ -15,11 +15,11 @@ import { pointNow } from './turning_points.js';
 export function followLesson(page, verdict) {
   const { cues } = page.scene;
   if (verdict?.scene) cues.part = [String(verdict.parts.length), ...verdict.scene];
-  const { among = [], scene } = page.selection.picks ?? {};
-  const point = pointNow(page);
-  if (among.length || scene) {
+  const { among: candidates = [], scene } = page.selection.picks ?? {};
+  const point = findCurrentTurningPoint(page);
+  if (candidates.length || scene) {
     const [, name = page.scene.name, focus = page.scene.focus] = cues.part;
-    if (cues.moment !== 'pick') setScene(page, ...(scene ?? chooseSceneForPicks(among, name, focus)));
+    if (cues.moment !== 'pick') setScene(page, ...(scene ?? chooseSceneForPicks(candidates, name, focus)));
     Object.assign(cues, { moment: 'pick', shownPart: '' });
   } else if (point?.scene) {
     if (cues.moment !== point.number) setScene(page, point.scene, point.focus ?? '');
@@ -34,15 +34,18 @@ export function followLesson(page, verdict) {
 /**
  * A scene that draws all candidates of a prediction: the given one if it does, or else the cluster.
  *
- * @param {string[]} among References of machines or components.
+ * @param {string[]} candidates References of machines or components.
  * @param {string} name
  * @param {string} focus
  * @returns {[string, string]}
  */
-function chooseSceneForPicks(among, name, focus) {
+function chooseSceneForPicks(candidates, name, focus) {
   const allStartWith = (/** @type {string} */ prefix) =>
-    among.every((reference) => reference.startsWith(prefix));
+    candidates.every((reference) => reference.startsWith(prefix));
   if (name === 'scheduler' && allStartWith('machines/worker-')) return [name, focus];
   if (name === 'etcd' && allStartWith('machines/cp-')) return [name, focus];
-  return ['cluster', among.some((reference) => reference.startsWith('machines/cp-')) ? 'control-plane' : ''];
+  return [
+    'cluster',
+    candidates.some((reference) => reference.startsWith('machines/cp-')) ? 'control-plane' : '',
+  ];
 }

@@ -87,7 +87,7 @@ export class Page {
 
   /** @param {HTMLElement} root */
   constructor(root) {
-    const narrow = matchMedia('(max-width: 719px)');
+    const phoneQuery = matchMedia('(max-width: 719px)');
     const parts = Object.fromEntries(
       Array.from(root.querySelectorAll('[data-part]'), (part) => [part.getAttribute('data-part'), part]),
     );
@@ -99,7 +99,7 @@ export class Page {
      * @type {(name: string) => HTMLElement}
      */
     this.part = (name) => /** @type {HTMLElement} */ (parts[name]);
-    this.isPhone = () => narrow.matches && this.variant !== 'home';
+    this.isPhone = () => phoneQuery.matches && this.variant !== 'home';
     const isFramed = window.parent !== window; // a frame has no room for an open panel
     if (this.variant === 'full' || (this.isPhone() && !isFramed)) this.drawer.tab = 'because';
     /** Whether this is a saved moment, without a running cluster. */

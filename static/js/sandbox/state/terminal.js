@@ -25,7 +25,7 @@ import { readStored, store } from './storage.js';
 export const PROMPT = 'workstation$';
 export const TABS_MAX = 4;
 const ENTRIES_MAX = 60;
-const SCREEN_READER = 'k8sarch-screen-reader';
+const SCREEN_READER_STORAGE_KEY = 'k8sarch-screen-reader';
 
 /** The state of the terminals. */
 export class Terminal {
@@ -41,7 +41,7 @@ export class Terminal {
   tabs = [1];
   current = 1;
   /** Whether xterm.js runs in its screen reader mode. */
-  hasScreenReader = readStored(SCREEN_READER) === 'on';
+  hasScreenReader = readStored(SCREEN_READER_STORAGE_KEY) === 'on';
   /**
    * How the kubectl commands that change nothing begin.
    *
@@ -50,7 +50,7 @@ export class Terminal {
   readOnlyVerbs = [];
   /** A manifest that the Editor tab is to open. */
   manifest = /** @type {string | null} */ (null);
-  #count = 0;
+  #entryCount = 0;
 
   addTab() {
     if (this.tabs.length === TABS_MAX) return;
@@ -68,7 +68,7 @@ export class Terminal {
 
   toggleScreenReader() {
     this.hasScreenReader = !this.hasScreenReader;
-    store(SCREEN_READER, this.hasScreenReader ? 'on' : 'off');
+    store(SCREEN_READER_STORAGE_KEY, this.hasScreenReader ? 'on' : 'off');
   }
 
   /** @param {string | undefined} id */
@@ -78,7 +78,7 @@ export class Terminal {
 
   /** @param {Entry} entry */
   add(entry) {
-    entry.number = ++this.#count;
+    entry.number = ++this.#entryCount;
     this.entries.push(entry);
     // Keep commands that are still running, unless all of them are.
     const oldestDone = this.entries.findIndex(({ isDone }) => isDone);

@@ -6,7 +6,7 @@
 
 /** @typedef {TurningPointRow & {number: string}} TurningPoint */
 
-const READ_WITHIN = 1e6; // microseconds
+const AT_POINT_TOLERANCE = 1e6; // microseconds
 
 /**
  * The turning points and commands up to the shown instant, oldest first.
@@ -15,7 +15,7 @@ const READ_WITHIN = 1e6; // microseconds
  * @param {Record<string, TurningPointRow>} [recorded] Those that are known after that instant.
  * @returns {TurningPoint[]}
  */
-export const turningPointsOf = (projection, recorded = {}) =>
+export const listTurningPoints = (projection, recorded = {}) =>
   Object.entries({ ...recorded, ...projection.tables.turning_points })
     .map(([number, row]) => ({ number, ...row }))
     .sort((one, other) => one.at - other.at || Number(one.number) - Number(other.number));
@@ -26,10 +26,10 @@ export const turningPointsOf = (projection, recorded = {}) =>
  *
  * @param {Page} page
  */
-export function pointNow({ projection, playback }) {
+export function findCurrentTurningPoint({ projection, playback }) {
   const { paused, speed } = playback.playhead; // a recording plays at speed 0
   if ((!paused && speed) || playback.isOver) return null;
-  const point = turningPointsOf(projection).findLast((candidate) => isAt(candidate, projection.at));
+  const point = listTurningPoints(projection).findLast((candidate) => isAt(candidate, projection.at));
   if (!point || point.event === 'command') return null;
   return point.at === projection.at || point.number === playback.currentPoint ? point : null;
 }
@@ -41,4 +41,4 @@ export function pointNow({ projection, playback }) {
  * @param {{at: number}} point
  * @param {number} now In microseconds.
  */
-export const isAt = ({ at }, now) => at <= now && now - at < READ_WITHIN;
+export const isAt = ({ at }, now) => at <= now && now - at < AT_POINT_TOLERANCE;

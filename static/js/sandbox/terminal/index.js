@@ -29,7 +29,7 @@ export class Terminals {
   /** @param {boolean} isOpen Whether the panel shows a terminal. */
   draw(isOpen) {
     const { tabs, current } = this.#page.terminal;
-    if (isOpen) this.#paneOf(current);
+    if (isOpen) this.#getOrCreatePane(current);
     for (const [tab, pane] of this.#panes) {
       if (tabs.includes(tab)) pane.draw(isOpen && tab === current);
       else {
@@ -49,14 +49,16 @@ export class Terminals {
     const { terminal, root } = this.#page;
     const isPredicting = root.dataset.step === '1';
     /** @param {Session} session */
-    const isTaken = ({ document, isRemote, running }) => document || isRemote || running.some(isFullScreen);
-    const free = [terminal.current, ...terminal.tabs].find((tab) => !isTaken(this.#paneOf(tab).session));
-    if (free) terminal.current = free;
+    const isBusy = ({ document, isRemote, running }) => document || isRemote || running.some(isFullScreen);
+    const freeTab = [terminal.current, ...terminal.tabs].find(
+      (tab) => !isBusy(this.#getOrCreatePane(tab).session),
+    );
+    if (freeTab) terminal.current = freeTab;
     else terminal.addTab();
-    const { session } = this.#paneOf(terminal.current);
-    const blank = PLACEHOLDER.exec(text);
-    if (blank) session.draft = { text, cursor: blank.index, selected: blank[0].length };
-    else if (text.split(/\s+/).length < 3 || isPredicting || isTaken(session))
+    const { session } = this.#getOrCreatePane(terminal.current);
+    const placeholder = PLACEHOLDER.exec(text);
+    if (placeholder) session.draft = { text, cursor: placeholder.index, selected: placeholder[0].length };
+    else if (text.split(/\s+/).length < 3 || isPredicting || isBusy(session))
       session.draft = { text: `${text} `, cursor: text.length + 1, selected: 0 };
     else session.enter(text);
   }
@@ -71,7 +73,7 @@ export class Terminals {
   }
 
   /** @param {number} tab */
-  #paneOf(tab) {
+  #getOrCreatePane(tab) {
     const pane = this.#panes.get(tab) ?? new Pane(new Session(this.#page, tab));
     this.#panes.set(tab, pane);
     return pane;
@@ -81,14 +83,14 @@ export class Terminals {
 /** What one tab shows: its terminal, or the editor in the terminal's place. */
 class Pane {
   #element = document.createElement('div');
-  #log = this.#add('transcript');
-  #inputPlace = this.#add('terminal-input');
-  #editorPlace = this.#add('editor');
+  #log = this.#addChild('transcript');
+  #inputContainer = this.#addChild('terminal-input');
+  #editorContainer = this.#addChild('editor');
   #input = /** @type {Screen | TouchInput | null} */ (null);
   #editor = /** @type {Editor | null} */ (null);
   #document = /** @type {Document | null} */ (null);
   #isTouch = /** @type {boolean | null} */ (null);
-  #lastEntry = 0;
+  #lastEntryNumber = 0;
 
   /** @param {Session} session */
   constructor(session) {
@@ -99,7 +101,7 @@ class Pane {
   }
 
   /** @param {string} className */
-  #add(className) {
+  #addChild(className) {
     return this.#element.appendChild(Object.assign(document.createElement('div'), { className }));
   }
 
@@ -109,8 +111,8 @@ class Pane {
     const { page } = session;
     session.update();
     this.#element.hidden = !isShown;
-    this.#log.hidden = this.#inputPlace.hidden = session.document !== null;
-    this.#editorPlace.hidden = session.document === null;
+    this.#log.hidden = this.#inputContainer.hidden = session.document !== null;
+    this.#editorContainer.hidden = session.document === null;
     if (session.document !== this.#document) this.#openEditor(session.document);
     if (isShown && !session.document) {
       this.#chooseInput(page.isPhone() || hasTouchScreen.matches);
@@ -134,15 +136,16 @@ class Pane {
   #drawTranscript() {
     const { entries, running, page } = this.session;
     const log = this.#log;
-    const last = entries.at(-1)?.number ?? 0;
+    const lastEntryNumber = entries.at(-1)?.number ?? 0;
     // Follow the output, unless the user has scrolled up.
-    const follows =
+    const shouldScrollToEnd =
       this.#isTouch &&
-      (last !== this.#lastEntry || log.scrollHeight - log.scrollTop - log.clientHeight < NEAR_END);
+      (lastEntryNumber !== this.#lastEntryNumber ||
+        log.scrollHeight - log.scrollTop - log.clientHeight < NEAR_END);
     const isAnnounced = !running.some(isFullScreen) && (this.#isTouch || !page.terminal.hasScreenReader);
-    render(log, transcript.trees(entries, Boolean(this.#isTouch), isAnnounced));
-    if (follows) log.scrollTop = log.scrollHeight;
-    this.#lastEntry = last;
+    render(log, transcript.draw(entries, Boolean(this.#isTouch), isAnnounced));
+    if (shouldScrollToEnd) log.scrollTop = log.scrollHeight;
+    this.#lastEntryNumber = lastEntryNumber;
   }
 
   /** @param {boolean} isTouch */
@@ -155,29 +158,30 @@ class Pane {
     this.#log.classList.toggle('visually-hidden', !isTouch);
     if (isTouch) this.#log.tabIndex = 0;
     else this.#log.removeAttribute('tabindex');
-    const place = this.#inputPlace;
-    render(place, isTouch ? [] : [t('Loading.')]);
-    if (isTouch) return void (this.#input = new TouchInput(this.session, place));
-    const { fontSize, fontFamily } = getComputedStyle(place);
+    const container = this.#inputContainer;
+    render(container, isTouch ? [] : [t('Loading.')]);
+    if (isTouch) return void (this.#input = new TouchInput(this.session, container));
+    const { fontSize, fontFamily } = getComputedStyle(container);
     // xterm.js measures the characters once, so it needs the font first.
-    const font = document.fonts.load(`${fontSize} ${fontFamily}`).catch(() => {});
-    const [{ Screen }] = await Promise.all([import('./screen.js'), font]);
+    const fontLoaded = document.fonts.load(`${fontSize} ${fontFamily}`).catch(() => {});
+    const [{ Screen }] = await Promise.all([import('./screen.js'), fontLoaded]);
     if (this.#isTouch || this.#input) return;
-    if (place.checkVisibility()) {
-      render(place, []);
-      this.#input = new Screen(this.session, place);
+    if (container.checkVisibility()) {
+      render(container, []);
+      this.#input = new Screen(this.session, container);
     } else this.#isTouch = null; // try again when it is shown
     if (this.#input) this.session.page.redraw();
   }
 
-  /** @param {Document | null} opened */
-  async #openEditor(opened) {
-    this.#document = opened;
+  /** @param {Document | null} openedDocument */
+  async #openEditor(openedDocument) {
+    this.#document = openedDocument;
     this.#editor?.dispose();
     this.#editor = null;
-    if (!opened) return;
+    if (!openedDocument) return;
     const { Editor } = await import('../editor/index.js');
-    if (this.#document === opened) this.#editor = new Editor(this.session.page, this.#editorPlace, opened);
+    if (this.#document === openedDocument)
+      this.#editor = new Editor(this.session.page, this.#editorContainer, openedDocument);
     this.session.page.redraw();
   }
 }

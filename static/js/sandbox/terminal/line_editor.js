@@ -23,7 +23,7 @@ const KEYS_BY_METHOD = {
   searchBack: ['\x12'],
 };
 const METHODS = /** @type {(keyof typeof KEYS_BY_METHOD)[]} */ (Object.keys(KEYS_BY_METHOD));
-const CONTROLS = /[\x00-\x08\x0b-\x1f\x7f-\x9f]/g;
+const CONTROL_CHARACTERS = /[\x00-\x08\x0b-\x1f\x7f-\x9f]/g;
 
 export class LineEditor {
   text = '';
@@ -34,9 +34,9 @@ export class LineEditor {
   /** What Ctrl+R searches for, or null. */
   query = /** @type {string | null} */ (null);
   /** Which line of the history is shown, or null for the user's own. */
-  #index = /** @type {number | null} */ (null);
+  #historyIndex = /** @type {number | null} */ (null);
   #draft = '';
-  #cut = '';
+  #killBuffer = '';
 
   /** @param {string[]} history Earlier lines, oldest first. Its owner adds to it. */
   constructor(history) {
@@ -54,13 +54,13 @@ export class LineEditor {
   /** Begin a new line. */
   reset(text = '', cursor = text.length, selected = 0) {
     Object.assign(this, { text, cursor, selected, query: null });
-    this.#index = null;
+    this.#historyIndex = null;
   }
 
   /** @param {string} data Typed text, or the characters of one key. */
   press(data) {
     const method = METHODS.find((name) => KEYS_BY_METHOD[name].includes(data));
-    if (!method) return void (data.match(CONTROLS) || this.insert(data));
+    if (!method) return void (data.match(CONTROL_CHARACTERS) || this.insert(data));
     if (method !== 'searchBack' && method !== 'backspace') this.query = null;
     this[method]();
     this.selected = 0;
@@ -68,27 +68,27 @@ export class LineEditor {
 
   /** @param {string} typed */
   insert(typed) {
-    const text = typed.replace(/\r\n?/g, '\n').replace(CONTROLS, '');
-    if (this.query !== null) return this.#search(this.query + text, (this.#index ?? Infinity) + 1);
+    const text = typed.replace(/\r\n?/g, '\n').replace(CONTROL_CHARACTERS, '');
+    if (this.query !== null) return this.#search(this.query + text, (this.#historyIndex ?? Infinity) + 1);
     this.text = this.before + text + this.after.slice(this.selected);
     this.cursor += text.length;
     this.selected = 0;
   }
 
   left() {
-    this.cursor -= lengthOf(/.$/su, this.before);
+    this.cursor -= measureMatch(/.$/su, this.before);
   }
 
   right() {
-    this.cursor += lengthOf(/^./su, this.after);
+    this.cursor += measureMatch(/^./su, this.after);
   }
 
   wordLeft() {
-    this.cursor -= lengthOf(/^\W*\w*/, this.before.split('').reverse().join(''));
+    this.cursor -= measureMatch(/^\W*\w*/, this.before.split('').reverse().join(''));
   }
 
   wordRight() {
-    this.cursor += lengthOf(/^\W*\w*/, this.after);
+    this.cursor += measureMatch(/^\W*\w*/, this.after);
   }
 
   home() {
@@ -96,18 +96,18 @@ export class LineEditor {
   }
 
   end() {
-    this.cursor += lengthOf(/^.*/, this.after);
+    this.cursor += measureMatch(/^.*/, this.after);
   }
 
   /** Move to the line above, or from the first line to the previous command. */
   up() {
-    if (this.#index !== null || !this.before.includes('\n')) return this.#recall(-1);
+    if (this.#historyIndex !== null || !this.before.includes('\n')) return this.#recall(-1);
     this.home();
     this.left();
   }
 
   down() {
-    if (this.#index !== null || !this.after.includes('\n')) return this.#recall(1);
+    if (this.#historyIndex !== null || !this.after.includes('\n')) return this.#recall(1);
     this.end();
     this.right();
   }
@@ -124,24 +124,24 @@ export class LineEditor {
   }
 
   cutWord() {
-    this.#cut = this.#remove(() => (this.cursor = this.before.trimEnd().search(/\S*$/)));
+    this.#killBuffer = this.#remove(() => (this.cursor = this.before.trimEnd().search(/\S*$/)));
   }
 
   cutToStart() {
-    this.#cut = this.#remove(this.home);
+    this.#killBuffer = this.#remove(this.home);
   }
 
   cutToEnd() {
-    this.#cut = this.#remove(this.end);
+    this.#killBuffer = this.#remove(this.end);
   }
 
   yank() {
-    this.insert(this.#cut);
+    this.insert(this.#killBuffer);
   }
 
   /** Begin a search for what is typed, or go on to the next older match. */
   searchBack() {
-    this.#search(this.query ?? this.text, this.query === null ? Infinity : (this.#index ?? Infinity));
+    this.#search(this.query ?? this.text, this.query === null ? Infinity : (this.#historyIndex ?? Infinity));
   }
 
   /**
@@ -161,23 +161,23 @@ export class LineEditor {
 
   /** @param {number} step */
   #recall(step) {
-    this.#show(Math.max((this.#index ?? this.history.length) + step, 0));
+    this.#show(Math.max((this.#historyIndex ?? this.history.length) + step, 0));
   }
 
   /**
    * @param {string} query
-   * @param {number} below Only older lines than this one count.
+   * @param {number} beforeIndex Only older lines than this one count.
    */
-  #search(query, below) {
+  #search(query, beforeIndex) {
     this.query = query;
-    const match = this.history.findLastIndex((line, index) => index < below && line.includes(query));
+    const match = this.history.findLastIndex((line, index) => index < beforeIndex && line.includes(query));
     if (query && match >= 0) this.#show(match);
   }
 
   /** @param {number} index */
   #show(index) {
-    if (this.#index === null) this.#draft = this.text;
-    this.#index = index < this.history.length ? index : null;
+    if (this.#historyIndex === null) this.#draft = this.text;
+    this.#historyIndex = index < this.history.length ? index : null;
     this.text = this.history[index] ?? this.#draft;
     this.cursor = this.text.length;
   }
@@ -187,4 +187,4 @@ export class LineEditor {
  * @param {RegExp} pattern
  * @param {string} text
  */
-const lengthOf = (pattern, text) => text.match(pattern)?.[0].length ?? 0;
+const measureMatch = (pattern, text) => text.match(pattern)?.[0].length ?? 0;

@@ -28,12 +28,12 @@ import { completionOf, isUnfinished } from './syntax.js';
 /** @import { Session } from './session.js' */
 
 const SCROLLBACK = 20_000; // rows; more than the longest output of one command
-const PASTED = /^\x1b\[200~(.*?)\r?\x1b\[201~$/s;
+const BRACKETED_PASTE = /^\x1b\[200~(.*?)\r?\x1b\[201~$/s;
 const [CTRL_C, CTRL_D, CTRL_L] = ['\x03', '\x04', '\x0c'];
-const [WRAP, NO_WRAP, MARK_PASTES] = ['\x1b[?7h', '\x1b[?7l', '\x1b[?2004h'];
-const [OTHER_SCREEN, MAIN_SCREEN] = ['\x1b[?1049h\x1b[?25l', '\x1b[?1049l\x1b[?25h'];
+const [WRAP, NO_WRAP, ENABLE_BRACKETED_PASTE] = ['\x1b[?7h', '\x1b[?7l', '\x1b[?2004h'];
+const [ALTERNATE_SCREEN, MAIN_SCREEN] = ['\x1b[?1049h\x1b[?25l', '\x1b[?1049l\x1b[?25h'];
 const [HOME, ERASE_BELOW, ERASE_SCROLLBACK] = ['\x1b[H', '\x1b[J', '\x1b[3J'];
-const up = (/** @type {number} */ rows) => (rows > 0 ? `\x1b[${rows}A` : '');
+const cursorUp = (/** @type {number} */ rows) => (rows > 0 ? `\x1b[${rows}A` : '');
 
 /** The dark colours of tokens.css. */
 const THEME = {
@@ -61,29 +61,29 @@ const THEME = {
 export class Screen {
   #line = new LineEditor(history);
   /** What is printed of each command's output. @type {WeakMap<Entry, string>} */
-  #printed = new WeakMap();
+  #printedByEntry = new WeakMap();
   /** The command that printed last. */
-  #speaker = /** @type {Entry | null} */ (null);
+  #lastPrintedEntry = /** @type {Entry | null} */ (null);
   /** The prompt as it is drawn. */
-  #drawn = { rows: [''], row: 0, left: '' };
+  #drawnPrompt = { rows: [''], row: 0, left: '' };
   /** What `watch` shows, or null. */
-  #fullScreen = /** @type {string | null} */ (null);
+  #fullScreenText = /** @type {string | null} */ (null);
   #isResizing = false;
-  #clearings;
+  #clearCount;
   #session;
   #terminal;
-  #fit = new FitAddon();
-  #resized = new ResizeObserver(() => this.#resize());
+  #fitAddon = new FitAddon();
+  #resizeObserver = new ResizeObserver(() => this.#resize());
 
   /**
    * @param {Session} session
-   * @param {HTMLElement} place It must be visible, and its font loaded.
+   * @param {HTMLElement} container It must be visible, and its font loaded.
    */
-  constructor(session, place) {
-    const { fontFamily, fontSize } = getComputedStyle(place);
+  constructor(session, container) {
+    const { fontFamily, fontSize } = getComputedStyle(container);
     Terminal.strings.promptLabel = t('kubectl command');
     this.#session = session;
-    this.#clearings = session.clearings;
+    this.#clearCount = session.clearings;
     const terminal = (this.#terminal = new Terminal({
       convertEol: true,
       fontFamily,
@@ -92,18 +92,18 @@ export class Screen {
       scrollback: SCROLLBACK,
       theme: THEME,
     }));
-    terminal.loadAddon(this.#fit);
+    terminal.loadAddon(this.#fitAddon);
     terminal.loadAddon(new WebLinksAddon());
-    withAdoptedStyles(() => terminal.open(place));
+    withAdoptedStyles(() => terminal.open(container));
     terminal.textarea?.setAttribute(
       'aria-description',
       t('Tab completes a word. Shift+Tab, or Tab on an empty line, leaves the terminal.'),
     );
-    terminal.attachCustomKeyEventHandler((event) => this.#takes(event));
+    terminal.attachCustomKeyEventHandler((event) => this.#shouldHandleKey(event));
     terminal.onData((data) => this.#onInput(data));
-    this.#fit.fit();
-    terminal.write(MARK_PASTES);
-    this.#resized.observe(place);
+    this.#fitAddon.fit();
+    terminal.write(ENABLE_BRACKETED_PASTE);
+    this.#resizeObserver.observe(container);
   }
 
   focus() {
@@ -111,7 +111,7 @@ export class Screen {
   }
 
   dispose() {
-    this.#resized.disconnect();
+    this.#resizeObserver.disconnect();
     this.#terminal.dispose();
   }
 
@@ -128,36 +128,36 @@ export class Screen {
       session.draft = null;
     }
     const watch = session.running.find(isFullScreen);
-    if (!watch && this.#fullScreen !== null) {
+    if (!watch && this.#fullScreenText !== null) {
       this.#terminal.write(MAIN_SCREEN);
-      this.#fullScreen = null;
+      this.#fullScreenText = null;
     }
-    if (this.#fullScreen === null) this.#print(this.#news());
+    if (this.#fullScreenText === null) this.#print(this.#collectNewOutput());
     if (watch) this.#showFullScreen(watch);
   }
 
   /** The commands and output that are not printed yet. */
-  #news() {
+  #collectNewOutput() {
     const session = this.#session;
-    let news = '';
-    if (session.clearings !== this.#clearings) news = HOME + ERASE_BELOW + ERASE_SCROLLBACK;
-    this.#clearings = session.clearings;
+    let output = '';
+    if (session.clearings !== this.#clearCount) output = HOME + ERASE_BELOW + ERASE_SCROLLBACK;
+    this.#clearCount = session.clearings;
     for (const entry of session.entries) {
       const command = withoutEscapes(entry.shown ?? entry.line);
-      const { fresh, printed } = unprinted(entry, this.#printed.get(entry) ?? '');
-      if (!this.#printed.has(entry)) {
-        news += `${promptOf(entry.prompt)}${command}\n`;
+      const { fresh: newText, printed } = unprinted(entry, this.#printedByEntry.get(entry) ?? '');
+      if (!this.#printedByEntry.has(entry)) {
+        output += `${promptOf(entry.prompt)}${command}\n`;
         this.#terminal.scrollToBottom();
-      } else if (!fresh) continue;
+      } else if (!newText) continue;
       // Other commands have printed since, so say whose output this is.
-      else if (entry !== this.#speaker) news += `${grey(`[${command.split('\n')[0]}]`)}\n`;
-      news += coloured(fresh);
-      if (entry.isReadOnly && session.page.variant === 'lesson' && !fitsInto(fresh, this.#terminal))
+      else if (entry !== this.#lastPrintedEntry) output += `${grey(`[${command.split('\n')[0]}]`)}\n`;
+      output += coloured(newText);
+      if (entry.isReadOnly && session.page.variant === 'lesson' && !fitsInto(newText, this.#terminal))
         session.page.drawer.grow();
-      this.#printed.set(entry, printed);
-      this.#speaker = entry;
+      this.#printedByEntry.set(entry, printed);
+      this.#lastPrintedEntry = entry;
     }
-    return news;
+    return output;
   }
 
   /**
@@ -166,77 +166,77 @@ export class Screen {
    * @param {string} text
    */
   #print(text) {
-    const [old, next] = [this.#drawn, this.#promptRows()];
+    const [previous, next] = [this.#drawnPrompt, this.#layOutPrompt()];
     const { rows, row, left } = next;
     // Write only the typed characters, so that a screen reader announces nothing else.
     const isAppended =
-      rows.length === old.rows.length &&
-      row === old.row &&
-      rows.every((each, index) => index === row || each === old.rows[index]) &&
-      old.rows[row] === old.left &&
+      rows.length === previous.rows.length &&
+      row === previous.row &&
+      rows.every((rowText, index) => index === row || rowText === previous.rows[index]) &&
+      previous.rows[row] === previous.left &&
       rows[row] === left &&
-      left.startsWith(old.left);
-    if (!text && isAppended) this.#terminal.write(left.slice(old.left.length));
-    else if (text || JSON.stringify(old) !== JSON.stringify(next))
+      left.startsWith(previous.left);
+    if (!text && isAppended) this.#terminal.write(left.slice(previous.left.length));
+    else if (text || JSON.stringify(previous) !== JSON.stringify(next))
       this.#terminal.write(
         // Without wrapping, wide characters cannot make the prompt taller than calculated.
-        `${this.#erasePrompt()}${text}${NO_WRAP}${rows.join('\n')}${up(rows.length - 1 - row)}\r${left}${WRAP}`,
+        `${this.#erasePrompt()}${text}${NO_WRAP}${rows.join('\n')}${cursorUp(rows.length - 1 - row)}\r${left}${WRAP}`,
       );
-    this.#drawn = next;
+    this.#drawnPrompt = next;
   }
 
   #erasePrompt() {
-    const { row } = this.#drawn;
-    this.#drawn = { rows: [''], row: 0, left: '' };
-    return `\r${up(row)}${ERASE_BELOW}`;
+    const { row } = this.#drawnPrompt;
+    this.#drawnPrompt = { rows: [''], row: 0, left: '' };
+    return `\r${cursorUp(row)}${ERASE_BELOW}`;
   }
 
-  #promptRows() {
+  #layOutPrompt() {
     const [line, { refusal, prompt, running, hint }] = [this.#line, this.#session];
     const { cols } = this.#terminal;
     if (refusal) return { rows: [grey(refusal.slice(0, cols))], row: 0, left: '' };
     if (line.query !== null) return promptRows(`(reverse-i-search)\`${line.query}':`, line, this.#terminal);
     if (running.length && !line.text) {
-      const unfinished =
+      const partialLine =
         withoutEscapes(outputOf(running[0]))
           .split('\n')
           .at(-1)
           ?.slice(1 - cols) ?? '';
-      return { rows: [unfinished || grey(` ${hint}`.slice(0, cols))], row: 0, left: unfinished };
+      return { rows: [partialLine || grey(` ${hint}`.slice(0, cols))], row: 0, left: partialLine };
     }
-    const drawn = promptRows(prompt, line, this.#terminal);
-    if (!line.text) drawn.rows[drawn.row] += grey(hint.slice(0, Math.max(cols - prompt.length - 1, 0)));
-    return drawn;
+    const layout = promptRows(prompt, line, this.#terminal);
+    if (!line.text) layout.rows[layout.row] += grey(hint.slice(0, Math.max(cols - prompt.length - 1, 0)));
+    return layout;
   }
 
   /** @param {Entry} watch */
   #showFullScreen(watch) {
     const { cols, rows } = this.#terminal;
-    const wrapped = withoutEscapes(outputOf(watch))
+    const wrappedLines = withoutEscapes(outputOf(watch))
       .trimEnd()
       .split('\n')
       .flatMap((line) => line.match(new RegExp(`.{1,${cols}}`, 'gu')) ?? ['']);
-    const hidden = wrapped.length - (rows - 1);
+    const hiddenCount = wrappedLines.length - (rows - 1);
     const note =
-      hidden > 0
-        ? t('Ctrl+C stops it, and shows {count} more lines.', { count: hidden })
+      hiddenCount > 0
+        ? t('Ctrl+C stops it, and shows {count} more lines.', { count: hiddenCount })
         : t('Ctrl+C stops it.');
-    const text = `${wrapped.slice(0, rows - 1).join('\n')}\n${grey(note)}`;
-    if (this.#fullScreen === null) this.#terminal.write(OTHER_SCREEN);
-    if (text !== this.#fullScreen) this.#terminal.write(HOME + ERASE_BELOW + NO_WRAP + text + WRAP);
-    this.#fullScreen = text;
+    const text = `${wrappedLines.slice(0, rows - 1).join('\n')}\n${grey(note)}`;
+    if (this.#fullScreenText === null) this.#terminal.write(ALTERNATE_SCREEN);
+    if (text !== this.#fullScreenText) this.#terminal.write(HOME + ERASE_BELOW + NO_WRAP + text + WRAP);
+    this.#fullScreenText = text;
   }
 
   /** Fit the terminal to its place. Erase the prompt first, because xterm.js would rewrap it. */
   #resize() {
     const terminal = this.#terminal;
-    const size = terminal.element?.checkVisibility() ? this.#fit.proposeDimensions() : null;
+    const size = terminal.element?.checkVisibility() ? this.#fitAddon.proposeDimensions() : null;
     if (!size || this.#isResizing || (size.cols === terminal.cols && size.rows === terminal.rows)) return;
     this.#isResizing = true;
-    terminal.write(this.#fullScreen === null ? this.#erasePrompt() : '', () => {
-      if (terminal.element?.checkVisibility()) this.#fit.fit();
+    terminal.write(this.#fullScreenText === null ? this.#erasePrompt() : '', () => {
+      if (terminal.element?.checkVisibility()) this.#fitAddon.fit();
       this.#isResizing = false;
-      this.#fullScreen &&= '';
+      this.#fullScreenText &&= '';
       this.update();
     });
   }
@@ -246,9 +246,9 @@ export class Screen {
    *
    * @param {KeyboardEvent} event
    */
-  #takes(event) {
+  #shouldHandleKey(event) {
     const { key, ctrlKey, shiftKey, type } = event;
-    if (key === 'Tab') return !shiftKey && this.#line.text.trim() !== '' && this.#fullScreen === null;
+    if (key === 'Tab') return !shiftKey && this.#line.text.trim() !== '' && this.#fullScreenText === null;
     if (key === 'Escape' && this.#line.query !== null) {
       event.stopPropagation();
       return true;
@@ -268,8 +268,8 @@ export class Screen {
   /** @param {string} data */
   #onInput(data) {
     const [line, session] = [this.#line, this.#session];
-    const pasted = data.match(PASTED);
-    if (this.#fullScreen !== null) {
+    const pasted = data.match(BRACKETED_PASTE);
+    if (this.#fullScreenText !== null) {
       if (data === CTRL_C || data === 'q') session.interrupt();
       else if (data === '\r') approach(session.page);
     } else if (pasted) line.insert(pasted[1]);
@@ -300,12 +300,14 @@ export class Screen {
     line.insert('');
     const { before } = line;
     const words = await this.#session.complete(before, line.text.slice(before.length));
-    if (line.before !== before || this.#fullScreen !== null || this.#isResizing) return;
-    const added = completionOf(before, words);
-    line.insert(added);
-    const listed = `${promptOf(this.#session.prompt)}${line.text}\n`;
+    if (line.before !== before || this.#fullScreenText !== null || this.#isResizing) return;
+    const completion = completionOf(before, words);
+    line.insert(completion);
+    const echoedLine = `${promptOf(this.#session.prompt)}${line.text}\n`;
     this.#print(
-      added || words.length < 2 ? '' : listed + inColumns(words.map(withoutEscapes), this.#terminal.cols),
+      completion || words.length < 2
+        ? ''
+        : echoedLine + inColumns(words.map(withoutEscapes), this.#terminal.cols),
     );
   }
 }

@@ -28,9 +28,9 @@ import { commandsIn, lastWord, quoted } from './syntax.js';
  * @property {string} [onExit] A command to run when the user leaves.
  */
 
-const HISTORY = 'tab-k8sarch-history'; // lasts as long as the browser's tab
+const HISTORY_STORAGE_KEY = 'tab-k8sarch-history'; // lasts as long as the browser's tab
 const HISTORY_MAX = 200;
-const LONG = 1000; // milliseconds until a command counts as running
+const RUNNING_HINT_DELAY = 1000; // milliseconds until a command counts as running
 const EDIT_OBJECT =
   /^((?:k(?:ubectl)?\s+)?(?:-\S+\s+\S+\s+)?)edit(?=\s+[^\s|;&][^|;&]*$)(?!.*\s(-h|--help)\b)/;
 const EDIT_FILE = /^(?:sudo\s+)?(vim?|nano|code)\s+([\w./~@+${}-]+|'[^']+'|"[^"]+")$/;
@@ -38,14 +38,14 @@ const EXEC = /^(k(?:ubectl)?\s.*\bexec\s.*)\s--\s+((?:\/\S*)?(?:ba|a|da|z)?sh)$/
 const SSH = /^ssh\s+(?:\w+@)?([\w.-]+)$/;
 const CRICTL_EXEC = /^((?:sudo\s+)?crictl\s+exec(?:\s+-\S+)+\s+\w+)\s+((?:\/\S*)?(?:ba|a|da|z)?sh)$/;
 const SUBSHELL = /^(?:sudo\s+-[is]|(?:sudo\s+)?(?:bash|su(?:\s+-)?(?:\s+root)?))$/;
-const ENTERS = /^To enter it: (.+)$/m; // what kubectl run and debug say with -i
+const EXEC_HINT = /^To enter it: (.+)$/m; // what kubectl run and debug say with -i
 const INTERACTIVE = /\s(?:-(?:it|ti|i|t)|--stdin|--tty)(?=\s|$)/g;
 const KUBECTL = /^k(ubectl)?(?=\s)/;
 const NAMESPACE = /\s(-n|--namespace)[=\s]+\S+/;
 const IN_BACKGROUND = /[^&]&\s*$/;
 
 /** All tabs share it. */
-export const history = /** @type {string[]} */ (JSON.parse(readStored(HISTORY) ?? '[]'));
+export const history = /** @type {string[]} */ (JSON.parse(readStored(HISTORY_STORAGE_KEY) ?? '[]'));
 
 export class Session {
   /** What the view is to write at the prompt; `selected` letters at the cursor are a placeholder. */
@@ -57,7 +57,7 @@ export class Session {
   #remote = /** @type {Remote | null} */ (null);
   #queue = /** @type {string[]} */ ([]);
   /** The commands whose completion is awaited. @type {Map<Entry, (text: string) => void>} */
-  #awaited = new Map();
+  #resolversByEntry = new Map();
 
   /**
    * @param {Page} page
@@ -88,7 +88,7 @@ export class Session {
 
   /** The commands that run in the foreground. */
   get running() {
-    return [...new Set([...this.entries, ...this.#awaited.keys()])].filter(
+    return [...new Set([...this.entries, ...this.#resolversByEntry.keys()])].filter(
       ({ line, isDone }) => !isDone && !IN_BACKGROUND.test(line),
     );
   }
@@ -105,7 +105,7 @@ export class Session {
   get hint() {
     const { page } = this;
     const [running] = this.running;
-    if (running && !page.isDue(running.since + LONG, performance.now())) return '';
+    if (running && !page.isDue(running.since + RUNNING_HINT_DELAY, performance.now())) return '';
     if (running && mayContinue(page)) return t('The clock is paused. Press Enter to continue.');
     if (running && page.playback.playhead.paused)
       return t('The clock is paused. Resume it to get the answer.');
@@ -123,19 +123,19 @@ export class Session {
   async enter(text) {
     const commands = commandsIn(text);
     if (!commands.length) return mayContinue(this.page) ? approach(this.page) : this.echo(text);
-    for (const each of commands) if (history.at(-1) !== each) history.push(each);
+    for (const command of commands) if (history.at(-1) !== command) history.push(command);
     history.splice(0, history.length - HISTORY_MAX);
-    store(HISTORY, JSON.stringify(history));
-    if (commands.length === 1) return this.#begin(commands[0]);
+    store(HISTORY_STORAGE_KEY, JSON.stringify(history));
+    if (commands.length === 1) return this.#execute(commands[0]);
     const isIdle = !this.#queue.length;
     const queue = this.#queue;
     queue.push(...commands);
-    for (; isIdle && queue.length; queue.shift()) await this.#begin(queue[0]);
+    for (; isIdle && queue.length; queue.shift()) await this.#execute(queue[0]);
   }
 
   /** End the commands in the foreground, and forget those that wait. */
   interrupt() {
-    this.#forgetQueue();
+    this.#clearQueue();
     for (const { line } of this.running) if (this.page.mayAct) this.page.send({ do: 'interrupt', line });
   }
 
@@ -175,9 +175,9 @@ export class Session {
 
   /** Resume whatever was waiting for a command that has ended. */
   update() {
-    for (const [entry, resolve] of this.#awaited) {
+    for (const [entry, resolve] of this.#resolversByEntry) {
       if (!entry.isDone) continue;
-      this.#awaited.delete(entry);
+      this.#resolversByEntry.delete(entry);
       resolve(entry.text ?? '');
     }
   }
@@ -205,12 +205,14 @@ export class Session {
    * @param {{movesClock?: boolean}} [options] Whether a lesson goes on to its next turning point.
    */
   query(line, { movesClock = false } = {}) {
-    return this.#outputOf(runCommand(this.page, this.#wrapped(line), { tab: null, movesClock }));
+    return this.#waitForOutput(runCommand(this.page, this.#wrapForRemote(line), { tab: null, movesClock }));
   }
 
   /** @param {Entry} entry */
-  #outputOf(entry) {
-    return /** @type {Promise<string>} */ (new Promise((resolve) => this.#awaited.set(entry, resolve)));
+  #waitForOutput(entry) {
+    return /** @type {Promise<string>} */ (
+      new Promise((resolve) => this.#resolversByEntry.set(entry, resolve))
+    );
   }
 
   /**
@@ -219,11 +221,11 @@ export class Session {
    * @param {string} line
    * @returns {string}
    */
-  #wrapped(line, remote = this.#remote) {
+  #wrapForRemote(line, remote = this.#remote) {
     if (!remote) return line;
     if (remote.machine) return remote.wrap(line);
     const script = remote.folder === remote.home ? line : `cd ${quoted(remote.folder ?? '')} && ${line}`;
-    return this.#wrapped(remote.wrap(script), remote.outer);
+    return this.#wrapForRemote(remote.wrap(script), remote.outer);
   }
 
   /**
@@ -231,34 +233,38 @@ export class Session {
    *
    * @param {string} line
    */
-  async #begin(line) {
+  async #execute(line) {
     const [file, ssh, remote] = [line.match(EDIT_FILE), line.match(SSH), this.#remote];
     const exec = line.match(EXEC) ?? line.match(CRICTL_EXEC);
     if (line === 'clear') return this.clear();
     if (file) return editFile(this, line, file[1], file[2]);
     if (remote && /^(exit|logout)\b/.test(line)) return this.#leave(line, remote);
     if (remote && !remote.machine) {
-      if (/^cd\b/.test(line)) return this.#changeFolder(remote, line, this.echo(line));
+      if (/^cd\b/.test(line)) return this.#changeDirectory(remote, line, this.echo(line));
     } else if (EDIT_OBJECT.test(line)) return editObject(this, line, line.replace(EDIT_OBJECT, '$1get'));
     else if (exec && line.match(INTERACTIVE))
-      return this.#changeFolder(containerOf(exec, remote), '', this.echo(line));
+      return this.#changeDirectory(createContainerShell(exec, remote), '', this.echo(line));
     else if (ssh) return this.#logIn(ssh[1], this.echo(line));
     else if (remote && SUBSHELL.test(line)) {
       this.#remote = { ...remote, outer: remote }; // the same shell, with one more `exit`
       return this.echo(line);
     }
     const shown = this.#remote ? line : undefined;
-    const entry = runCommand(this.page, this.#wrapped(line), { tab: this.tab, prompt: this.prompt, shown });
+    const entry = runCommand(this.page, this.#wrapForRemote(line), {
+      tab: this.tab,
+      prompt: this.prompt,
+      shown,
+    });
     if (IN_BACKGROUND.test(line)) return;
-    const output = await this.#outputOf(entry);
+    const output = await this.#waitForOutput(entry);
     if (remote && remote === this.#remote && entry.directory !== undefined)
-      this.#follow(remote, entry.directory);
-    const started = /\b(run|debug)\b/.test(line) && output.match(ENTERS)?.[1].match(EXEC);
-    if (started && line.match(INTERACTIVE))
-      await this.#changeFolder(
-        containerOf(started, remote, /\s--rm\b/.test(line)),
+      this.#syncDirectory(remote, entry.directory);
+    const execMatch = /\b(run|debug)\b/.test(line) && output.match(EXEC_HINT)?.[1].match(EXEC);
+    if (execMatch && line.match(INTERACTIVE))
+      await this.#changeDirectory(
+        createContainerShell(execMatch, remote, /\s--rm\b/.test(line)),
         '',
-        this.echo(started[0]),
+        this.echo(execMatch[0]),
       );
   }
 
@@ -268,7 +274,7 @@ export class Session {
    */
   async #logIn(machine, print) {
     const entry = runCommand(this.page, `ssh ${machine} -MS ${this.tab} pwd`, { tab: null });
-    const output = await this.#outputOf(entry);
+    const output = await this.#waitForOutput(entry);
     if (!entry.directory) return print(output);
     const wrap = (/** @type {string} */ script) =>
       `ssh ${machine} -S ${this.tab} ${/^\w[\w ./=-]*$/.test(script) ? script : quoted(script)}`;
@@ -282,17 +288,17 @@ export class Session {
    * @param {Remote} remote
    * @param {string} directory
    */
-  #follow(remote, directory) {
+  #syncDirectory(remote, directory) {
     let shell = /** @type {Remote | null} */ (remote);
     for (; shell && shell.machine === remote.machine; shell = shell.outer) shell.folder = directory;
     if (!directory) {
       this.#remote = shell;
-      this.#forgetQueue(); // those commands were meant for the machine
+      this.#clearQueue(); // those commands were meant for the machine
     }
     this.page.redraw();
   }
 
-  #forgetQueue() {
+  #clearQueue() {
     this.#queue.length = 0;
     this.#queue = [];
   }
@@ -304,10 +310,10 @@ export class Session {
    * @param {string} line
    * @param {(text: string) => void} print
    */
-  async #changeFolder(remote, line, print) {
-    const script = this.#wrapped(line ? `${line} && pwd` : 'pwd', remote);
+  async #changeDirectory(remote, line, print) {
+    const script = this.#wrapForRemote(line ? `${line} && pwd` : 'pwd', remote);
     // As a command that changes something, it lets a lesson's paused clock run until the answer is there.
-    const output = await this.#outputOf(runCommand(this.page, script, { tab: null }));
+    const output = await this.#waitForOutput(runCommand(this.page, script, { tab: null }));
     const folder = output.match(/^\/.*$/m)?.[0];
     if (!folder || /\n./.test(output.slice(output.indexOf(folder)))) return print(output);
     this.#remote = { ...remote, folder, home: remote.home ?? folder };
@@ -329,14 +335,14 @@ export class Session {
 /**
  * @param {RegExpMatchArray} match Of EXEC or CRICTL_EXEC.
  * @param {Remote | null} outer
- * @param {boolean} [isRemoved] Whether its pod is deleted afterwards.
+ * @param {boolean} [deletesPodOnExit] Whether its pod is deleted afterwards.
  * @returns {Remote}
  */
-function containerOf([, command, shell], outer, isRemoved = false) {
+function createContainerShell([, command, shell], outer, deletesPodOnExit = false) {
   const exec = command.replace(INTERACTIVE, '');
   return {
     outer,
     wrap: (script) => `${exec}${exec.startsWith('k') ? ' --' : ''} ${shell} -c ${quoted(script)}`,
-    onExit: isRemoved ? exec.replace(' exec', ' delete --wait=false pod').replace(/ -c \S+/, '') : '',
+    onExit: deletesPodOnExit ? exec.replace(' exec', ' delete --wait=false pod').replace(/ -c \S+/, '') : '',
   };
 }

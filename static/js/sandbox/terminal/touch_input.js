@@ -13,27 +13,27 @@ import { completionOf, lastWord } from './syntax.js';
 /** @import { Session } from './session.js' */
 
 export class TouchInput {
-  #recalled = new LineEditor(history);
+  #historyEditor = new LineEditor(history);
   /** The completions for the last word. */
-  #words = /** @type {string[]} */ ([]);
-  #listening = new AbortController();
+  #completions = /** @type {string[]} */ ([]);
+  #abortController = new AbortController();
   #session;
-  #place;
+  #container;
 
   /**
    * @param {Session} session
-   * @param {HTMLElement} place
+   * @param {HTMLElement} container
    */
-  constructor(session, place) {
-    const { signal } = this.#listening;
+  constructor(session, container) {
+    const { signal } = this.#abortController;
     this.#session = session;
-    this.#place = place;
-    place.addEventListener('keydown', (event) => this.#onKey(event), { signal });
-    place.addEventListener('click', (event) => this.#onClick(event), { signal });
+    this.#container = container;
+    container.addEventListener('keydown', (event) => this.#onKey(event), { signal });
+    container.addEventListener('click', (event) => this.#onClick(event), { signal });
   }
 
   get #field() {
-    return /** @type {HTMLTextAreaElement} */ (this.#place.querySelector('textarea'));
+    return /** @type {HTMLTextAreaElement} */ (this.#container.querySelector('textarea'));
   }
 
   focus() {
@@ -41,20 +41,20 @@ export class TouchInput {
   }
 
   dispose() {
-    this.#listening.abort();
+    this.#abortController.abort();
   }
 
   update() {
     const session = this.#session;
     const { draft, refusal } = session;
-    render(this.#place, refusal ? [tag('p', { class: 'empty' }, refusal)] : this.#trees());
+    render(this.#container, refusal ? [tag('p', { class: 'empty' }, refusal)] : this.#drawControls());
     session.draft = null;
     if (!draft || refusal) return;
     this.#field.value = draft.text;
     this.#field.setSelectionRange(draft.cursor, draft.cursor + draft.selected);
   }
 
-  #trees() {
+  #drawControls() {
     const { prompt, hint, running, isRemote } = this.#session;
     /** @type {(name: string, label: string, text: string, options?: {disabled?: boolean}) => Tree} */
     const keyButton = (name, label, text, { disabled = false } = {}) =>
@@ -80,7 +80,7 @@ export class TouchInput {
         keyButton('up', t('Previous command'), '↑', { disabled: history.length === 0 }),
         keyButton('tab', t('Complete the word (Tab)'), 'Tab'),
         running.length > 0 && keyButton('stop', t('Stop {line}', { line: running[0].line }), t('Stop')),
-        this.#words.map((word) =>
+        this.#completions.map((word) =>
           tag('button', { key: `:${word}`, type: 'button', 'data-word': word }, word),
         ),
       ),
@@ -94,8 +94,8 @@ export class TouchInput {
     event.preventDefault();
     this.#session.enter(field.value);
     field.value = '';
-    this.#words = [];
-    this.#recalled.reset();
+    this.#completions = [];
+    this.#historyEditor.reset();
   }
 
   /** @param {MouseEvent} event */
@@ -108,17 +108,17 @@ export class TouchInput {
     /** @param {string} text */
     const write = (text) => field.setRangeText(text, field.selectionStart, field.selectionEnd, 'end');
     field.focus();
-    this.#words = [];
+    this.#completions = [];
     if (word) write(`${word.slice(lastWord(before).length)} `);
     else if (key === 'up') {
-      this.#recalled.up();
-      field.value = this.#recalled.text;
+      this.#historyEditor.up();
+      field.value = this.#historyEditor.text;
     } else if (!before.trim()) write('kubectl ');
     else {
       const words = await this.#session.complete(before, field.value.slice(before.length));
       if (field.value.slice(0, field.selectionStart) !== before) return;
       write(completionOf(before, words));
-      this.#words = words.length > 1 ? words : [];
+      this.#completions = words.length > 1 ? words : [];
     }
     this.update();
   }

@@ -9,7 +9,7 @@ import { outputOf, withoutEscapes } from './output.js';
 
 // A table keeps its columns aligned, and scrolls. The fields of `describe` and a table that ends
 // with a message wrap like all other output, because the ends of their lines matter most.
-const COLUMNS = /^(?!\S+:|.*MESSAGE\s*\n).*\S {3,}\S/;
+const TABLE_HEADER = /^(?!\S+:|.*MESSAGE\s*\n).*\S {3,}\S/;
 
 /** The tree of each command, which is made again only when its text changes. */
 const cachedTrees = /** @type {WeakMap<Entry, {text: string | null, isShown: boolean, tree: Tree}>} */ (
@@ -21,7 +21,7 @@ const cachedTrees = /** @type {WeakMap<Entry, {text: string | null, isShown: boo
  * @param {boolean} isShown Whether it is visible.
  * @param {boolean} isAnnounced Whether screen readers announce new output.
  */
-export const trees = (entries, isShown, isAnnounced) => [
+export const draw = (entries, isShown, isAnnounced) => [
   tag(
     'div',
     {
@@ -50,7 +50,7 @@ function drawEntry(entry, isShown) {
     {
       key: entry.number,
       lang: 'en',
-      ...(isShown && COLUMNS.test(output) && { class: 'columns', tabindex: 0 }),
+      ...(isShown && TABLE_HEADER.test(output) && { class: 'columns', tabindex: 0 }),
     },
     tag('b', null, `${entry.prompt === PROMPT ? '$' : entry.prompt} ${entry.shown ?? entry.line}`),
     output !== '' && `\n${output}`,

@@ -7,7 +7,7 @@ import { Canvas, widthOf, wrapText } from '../kit/canvas.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
 import { drawArrow, drawCard, drawChip, drawHeading, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
 import { drawLevels } from './priority_levels.js';
-import { outcomeOf, shortUser, stagesOf } from './request_stages.js';
+import { describeOutcome, shortenUser, buildStages } from './request_stages.js';
 
 /** @import { AccessRow, RecentRequestRow, ShownRequestRow } from '../../connection/protocol.js' */
 /** @import { Drawing, Input } from '../index.js' */
@@ -15,8 +15,8 @@ import { outcomeOf, shortUser, stagesOf } from './request_stages.js';
 /** @import { Stage } from './request_stages.js' */
 
 const ONE_COLUMN_BELOW = 800; // px of width
-const LINE = 17;
-const ROW = 28; // of the list of requests
+const LINE_HEIGHT = 17;
+const ROW_HEIGHT = 28; // of the list of requests
 const TONES = { passed: 'ok', refused: 'fail', waiting: 'wait', skipped: 'plain', unreached: 'plain' };
 
 /** @type {ShownRequestRow} Stands in until the first request: it has reached no stage. */
@@ -57,7 +57,7 @@ export function drawApiServer(input) {
   const request = input.tables?.request?.shown;
   const access = input.tables?.access?.shown;
   const isNarrow = input.width < ONE_COLUMN_BELOW;
-  const stages = stagesOf(request ?? NO_REQUEST, access);
+  const stages = buildStages(request ?? NO_REQUEST, access);
   const sender = { ...area, width: isNarrow ? area.width : Math.min(area.width * 0.58, 560), height: 52 };
   drawSender(canvas, request, sender);
   let y = drawStages(canvas, request, stages, bottomOf(sender) + 26, isNarrow);
@@ -66,20 +66,25 @@ export function drawApiServer(input) {
   if (levels.length) y = drawLevels(canvas, levels, y + 22, isNarrow);
   if (access && (!levels.length || request?.stage === 'authorization'))
     y = drawAccess(canvas, access, y + 22, isNarrow);
-  if (!levels.length || isNarrow || bottomOf(area) - y >= 34 + 3 * ROW)
+  if (!levels.length || isNarrow || bottomOf(area) - y >= 34 + 3 * ROW_HEIGHT)
     y = drawRequests(canvas, Object.entries(input.tables?.requests ?? {}), request?.key, y + 22, isNarrow);
-  const back = t('Whole cluster');
+  const backLabel = t('Whole cluster');
   const corner = isNarrow
     ? [area.x, y + 12]
-    : [rightOf(area) - widthOf(back, { size: 12, bold: true }) - 32, area.y];
-  const button = drawChip(canvas, 'api/back', corner, back, {
+    : [rightOf(area) - widthOf(backLabel, { size: 12, bold: true }) - 32, area.y];
+  const button = drawChip(canvas, 'api/back', corner, backLabel, {
     icon: ArrowLeft,
     act: 'scene:cluster:',
-    label: back,
+    label: backLabel,
   });
-  const caches = t('Caches');
-  const left = isNarrow ? rightOf(button) + 8 : button.x - widthOf(caches, { size: 12, bold: true }) - 24;
-  drawChip(canvas, 'api/caches', [left, button.y], caches, { act: 'scene:cluster:caches', label: caches });
+  const cachesLabel = t('Caches');
+  const left = isNarrow
+    ? rightOf(button) + 8
+    : button.x - widthOf(cachesLabel, { size: 12, bold: true }) - 24;
+  drawChip(canvas, 'api/caches', [left, button.y], cachesLabel, {
+    act: 'scene:cluster:caches',
+    label: cachesLabel,
+  });
   return canvas.finish(Math.max(y, bottomOf(button)));
 }
 
@@ -93,18 +98,18 @@ function drawSender(canvas, request, box) {
     return;
   }
   const program = request.client.split('/')[1];
-  const known = COMPONENTS[program];
+  const component = COMPONENTS[program];
   const name =
     request.agent && program === 'controller-manager'
       ? t('{name} controller', { name: request.agent })
-      : (known?.name ?? 'kubectl');
+      : (component?.name ?? 'kubectl');
   const action = `${request.verb} ${request.resource} ${request.name}`.trim();
   const origin = request.namespace
     ? t('from {sender}, in the namespace {namespace}', { sender: name, namespace: request.namespace })
     : t('from {sender}', { sender: name });
   drawTile(canvas, 'api/sender', box, {
-    icon: known?.icon ?? SquareTerminal,
-    tone: known ? program : 'you',
+    icon: component?.icon ?? SquareTerminal,
+    tone: component ? program : 'you',
     title: [action, `${request.verb} ${request.resource}`],
     detail: [origin, name],
     aliases: [`components/${request.client}`],
@@ -135,7 +140,7 @@ function drawStages(canvas, request, stages, top, isNarrow) {
         )
       : [],
   );
-  const tallest = 68 + LINE * Math.max(3, ...lines.map((stageLines) => stageLines.length));
+  const tallest = 68 + LINE_HEIGHT * Math.max(3, ...lines.map((stageLines) => stageLines.length));
   /** @param {number} index */
   const isBrief = (index) => ['unreached', 'skipped'].includes(stages[index].state);
   let y = inside.y;
@@ -144,7 +149,7 @@ function drawStages(canvas, request, stages, top, isNarrow) {
         const box = {
           ...inside,
           y: y + (index === 4 ? 8 : 0),
-          height: isBrief(index) ? 36 : 40 + LINE * stageLines.length,
+          height: isBrief(index) ? 36 : 40 + LINE_HEIGHT * stageLines.length,
         };
         y = bottomOf(box) + 14;
         return box;
@@ -202,7 +207,7 @@ function drawStages(canvas, request, stages, top, isNarrow) {
             })
           : canvas.text(10, 40, stage.question, { size: 12, color: 'soft', width: box.width - 14 }),
         ...(isNarrow && isBrief(index) ? [] : lines[index]).map(({ text, isFirst }, line) =>
-          canvas.text(10, (isNarrow ? 40 : 66) + line * LINE, text, {
+          canvas.text(10, (isNarrow ? 40 : 66) + line * LINE_HEIGHT, text, {
             size: isFirst && widthOf(text, { bold: true }) <= box.width - 14 ? 13 : 12,
             bold: isFirst,
             color: isFirst ? 'tone' : 'ink',
@@ -235,17 +240,17 @@ function drawAnswer(canvas, request, y) {
   const { area } = canvas;
   const style = { size: 12, mono: true, width: area.width - 24 };
   const lines = request.message ? wrapText(request.message, style).slice(0, 8) : [];
-  const box = { ...area, y, height: 40 + (lines.length ? lines.length * LINE + 2 : 0) };
+  const box = { ...area, y, height: 40 + (lines.length ? lines.length * LINE_HEIGHT + 2 : 0) };
   drawCard(canvas, 'api/answer', box, { tone: toneOf(request), className: 'tinted' }, () => [
-    canvas.text(12, 20, outcomeOf(request), { size: 16, bold: true, color: 'tone' }),
-    ...lines.map((line, index) => canvas.text(12, 43 + index * LINE, line, style)),
+    canvas.text(12, 20, describeOutcome(request), { size: 16, bold: true, color: 'tone' }),
+    ...lines.map((line, index) => canvas.text(12, 43 + index * LINE_HEIGHT, line, style)),
   ]);
-  canvas.describe(`${outcomeOf(request)}. ${request.message}`);
+  canvas.describe(`${describeOutcome(request)}. ${request.message}`);
   return bottomOf(box);
 }
 
 /** @type {(object: string[]) => string[]} The names of the default roles are too long for a narrow tile. */
-const titlesOf = ([kind, name]) => [`${kind} ${name}`, kind];
+const listTitles = ([kind, name]) => [`${kind} ${name}`, kind];
 
 /**
  * User, binding and role. What is missing is dashed.
@@ -255,7 +260,7 @@ const titlesOf = ([kind, name]) => [`${kind} ${name}`, kind];
 function drawAccess(canvas, access, y, isNarrow) {
   const { area } = canvas;
   const { user, binding, role, allows } = access;
-  const title = t('May {user} {action} now?', { user: shortUser(user), action: access.needs });
+  const title = t('May {user} {action} now?', { user: shortenUser(user), action: access.needs });
   const answer = binding && allows ? t('Yes.') : t('No.');
   canvas.label('api/access', [area.x, y], [`${title} ${answer}`], {
     size: 14,
@@ -272,17 +277,17 @@ function drawAccess(canvas, access, y, isNarrow) {
     {
       icon: UserRound,
       exists: true,
-      title: `${isAccount ? 'ServiceAccount' : 'User'} ${shortUser(user)}`,
-      detail: [user, shortUser(user)],
+      title: `${isAccount ? 'ServiceAccount' : 'User'} ${shortenUser(user)}`,
+      detail: [user, shortenUser(user)],
     },
     binding
-      ? { icon: Link, exists: true, title: titlesOf(binding), detail: t('gives the role to this user') }
+      ? { icon: Link, exists: true, title: listTitles(binding), detail: t('gives the role to this user') }
       : { icon: Link, exists: false, title: t('No RoleBinding'), detail: t('names this user') },
     role
       ? {
           icon: ScrollText,
           exists: allows,
-          title: titlesOf(role),
+          title: listTitles(role),
           detail: allows ? access.rule : t('only {rule}', { rule: access.rule }),
         }
       : {
@@ -326,7 +331,7 @@ function drawRequests(canvas, requests, shownKey, y, isNarrow) {
   const { area } = canvas;
   if (requests.length < 2) return y - 22;
   drawHeading(canvas, 'api/requests', [area.x, y], t('Recent requests'));
-  const count = Math.max(Math.floor((bottomOf(area) - y - 12) / ROW), 3);
+  const count = Math.max(Math.floor((bottomOf(area) - y - 12) / ROW_HEIGHT), 3);
   const newest = requests
     .toReversed()
     .sort(([, one], [, other]) => other.at - one.at)
@@ -334,9 +339,9 @@ function drawRequests(canvas, requests, shownKey, y, isNarrow) {
   const width = isNarrow ? area.width : Math.max(area.width - 360, 520);
   const hasUser = width >= 520;
   newest.forEach(([key, request], index) => {
-    const box = { x: area.x, y: y + 12 + index * ROW, width, height: ROW - 3 };
+    const box = { x: area.x, y: y + 12 + index * ROW_HEIGHT, width, height: ROW_HEIGHT - 3 };
     const action = `${request.verb} ${request.resource}`;
-    const outcome = outcomeOf(request);
+    const outcome = describeOutcome(request);
     const left = hasUser ? 236 : 10;
     const options = { act: `scene:cluster:api-server/${key}`, label: `${action}, ${outcome}`, radius: 7 };
     drawCard(
@@ -347,7 +352,7 @@ function drawRequests(canvas, requests, shownKey, y, isNarrow) {
       () => [
         hasUser && canvas.text(10, 13, formatInstant(request.at), { size: 12, color: 'soft' }),
         hasUser &&
-          canvas.text(76, 13, request.code === 401 ? t('unknown') : shortUser(request.user), {
+          canvas.text(76, 13, request.code === 401 ? t('unknown') : shortenUser(request.user), {
             size: 12,
             width: 156,
           }),
@@ -360,5 +365,5 @@ function drawRequests(canvas, requests, shownKey, y, isNarrow) {
       ],
     );
   });
-  return y + 12 + newest.length * ROW;
+  return y + 12 + newest.length * ROW_HEIGHT;
 }

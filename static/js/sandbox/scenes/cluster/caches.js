@@ -21,8 +21,8 @@ import { drawArrow, drawCard, drawChip } from '../kit/shapes.js';
  * @property {number} more
  */
 
-const TILE = 46; // px of height
-const ROW = 30;
+const TILE_HEIGHT = 46; // px of height
+const ROW_HEIGHT = 30;
 const ONE_COLUMN_BELOW = 700; // px of width
 
 const STATES = { outdated: t('outdated'), deleted: t('no longer exists'), missing: t('not yet known') };
@@ -42,15 +42,16 @@ function buildList(address, detail, { pods, count }) {
 }
 
 /** @param {PodList} list */
-const heightOf = ({ lines, more }) => TILE + 6 + ROW * Math.max(lines.length, 1) + (more ? 20 : 0);
+const measureListHeight = ({ lines, more }) =>
+  TILE_HEIGHT + 6 + ROW_HEIGHT * Math.max(lines.length, 1) + (more ? 20 : 0);
 
 /** @type {(canvas: Canvas, list: PodList, place: OpenBox) => void} */
 function drawList(canvas, list, place) {
   const { address, detail, lines, more } = list;
-  drawComponent(canvas, address, { ...place, height: TILE }, { detail });
-  const top = place.y + TILE + 6;
+  drawComponent(canvas, address, { ...place, height: TILE_HEIGHT }, { detail });
+  const top = place.y + TILE_HEIGHT + 6;
   lines.forEach(({ key, note, tone }, index) => {
-    const box = { ...place, y: top + index * ROW, height: ROW - 4 };
+    const box = { ...place, y: top + index * ROW_HEIGHT, height: ROW_HEIGHT - 4 };
     const name = key.split('/')[1];
     const look = { tone: tone || 'plain', className: tone && 'tinted', radius: 7, aliases: [`pods/${key}`] };
     drawCard(canvas, `caches/${address}/${key}`, box, look, () => [
@@ -64,7 +65,7 @@ function drawList(canvas, list, place) {
     ]);
   });
   const rest = more ? t('{count} more', { count: more }) : lines.length ? '' : t('no pods');
-  const point = [place.x + 10, top + lines.length * ROW + 10];
+  const point = [place.x + 10, top + lines.length * ROW_HEIGHT + 10];
   if (rest) canvas.label(`caches/${address}/rest`, point, rest, { size: 12, color: 'soft' });
   const phrases = [...lines.map(({ key, note }) => `${key} (${note})`), rest].filter(Boolean);
   canvas.describe(`${address}, ${detail}: ${phrases.join(', ')}.`);
@@ -75,7 +76,7 @@ function drawList(canvas, list, place) {
  *
  * @param {CacheTables} tables
  */
-function listsByMachine({ caches = {}, running = {} }) {
+function groupListsByMachine({ caches = {}, running = {} }) {
   /** @type {Record<string, PodList[]>} */
   const lists = {};
   for (const address of Object.keys(caches).sort()) {
@@ -84,10 +85,10 @@ function listsByMachine({ caches = {}, running = {} }) {
     (lists[host] ??= []).push(buildList(address, detail, caches[address]));
   }
   for (const [host, { containers }] of Object.entries(running)) {
-    const lines = containers.map(([key, runs]) => ({
+    const lines = containers.map(([key, isRunning]) => ({
       key,
-      note: runs ? t('running') : t('not running'),
-      tone: runs ? 'ok' : '',
+      note: isRunning ? t('running') : t('not running'),
+      tone: isRunning ? 'ok' : '',
     }));
     lists[host].push({ address: `${host}/runtime`, detail: t('containers'), lines, more: 0 });
   }
@@ -105,12 +106,17 @@ export function drawCaches(input) {
   ];
   const stored = buildList(server, t('the pods in etcd'), tables.stored?.pods ?? { pods: [], count: 0 });
   const width = isNarrow ? area.width : 320;
-  const top = { x: area.x + (area.width - width) / 2, y: area.y, width, height: heightOf(stored) + 16 };
+  const top = {
+    x: area.x + (area.width - width) / 2,
+    y: area.y,
+    width,
+    height: measureListHeight(stored) + 16,
+  };
   drawCard(canvas, 'caches/stored', top, { layer: 'back', tone: 'api-server', className: 'outlined' });
   drawList(canvas, stored, inset(top, 10));
 
-  const hosts = listsByMachine(tables);
-  const pitch = Math.max(0, ...hosts.flatMap(([, lists]) => lists.map(heightOf))) + 12;
+  const hosts = groupListsByMachine(tables);
+  const pitch = Math.max(0, ...hosts.flatMap(([, lists]) => lists.map(measureListHeight))) + 12;
   const indent = isNarrow ? 40 : 0;
   const cells = grid(
     { x: area.x + indent, y: bottomOf(top) + (isNarrow ? 16 : 130), width: area.width - indent },
@@ -139,8 +145,8 @@ export function drawCaches(input) {
     const point = [box.x + box.width / 2 + 18, box.y - 12];
     canvas.label(`caches/watch/${host}/label`, point, word, { size: 12, bold: true, color: 'tone', tone });
   });
-  const back = t('Whole cluster');
+  const backLabel = t('Whole cluster');
   const corner = [area.x, bottomOf(cells.at(-1) ?? top) + 12];
-  const options = { icon: ArrowLeft, act: 'scene:cluster:', label: back };
-  return canvas.finish(bottomOf(drawChip(canvas, 'caches/back', corner, back, options)));
+  const options = { icon: ArrowLeft, act: 'scene:cluster:', label: backLabel };
+  return canvas.finish(bottomOf(drawChip(canvas, 'caches/back', corner, backLabel, options)));
 }

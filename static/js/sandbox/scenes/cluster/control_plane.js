@@ -65,7 +65,8 @@ export function drawControlPlane(canvas, steps) {
     scheduler: tileAt(rightOf(box) - pad - width, 0),
     'api-server': tileAt(middle, 1),
   };
-  for (const [program, place] of Object.entries(boxes)) drawMerged(canvas, program, names, place, steps);
+  for (const [program, place] of Object.entries(boxes))
+    drawMergedComponent(canvas, program, names, place, steps);
   canvas.birthplace = [boxes['controller-manager'].x, boxes['controller-manager'].y];
   const api = boxes['api-server'];
   const kubectlBox = {
@@ -101,7 +102,7 @@ function drawLinks(canvas, names, boxes, steps, labelY) {
   /** @type {(key: string, path: Point[], numberAt: number) => void} */
   const drawLink = (key, path, numberAt) => {
     const isKubectl = key === 'kubectl';
-    const address = isKubectl ? `${names[0]}/api-server` : addressOf(canvas, key, names);
+    const address = isKubectl ? `${names[0]}/api-server` : findLeaderAddress(canvas, key, names);
     const sender = isKubectl ? 'workstation/kubectl' : `*/${key}`;
     canvas.route(sender, '*/api-server', key === 'etcd' ? path.toReversed() : path);
     /** @type {ArrowOptions} */
@@ -204,7 +205,7 @@ function drawHeader(canvas, names, box) {
  *
  * @type {(canvas: Canvas, program: string, names: string[]) => string}
  */
-function addressOf(canvas, program, names) {
+function findLeaderAddress(canvas, program, names) {
   const leader = rowsOf(canvas.input.projection, 'components').find(
     ([, row]) => row.program === program && row.leads,
   );
@@ -216,19 +217,19 @@ function addressOf(canvas, program, names) {
  *
  * @type {(canvas: Canvas, program: string, names: string[], box: Box, steps: Steps) => void}
  */
-function drawMerged(canvas, program, names, box, steps) {
+function drawMergedComponent(canvas, program, names, box, steps) {
   const { projection } = canvas.input;
-  const address = addressOf(canvas, program, names);
-  const refuses = program === 'api-server' && rowOf(projection, 'metrics', 'shop')?.writable === false;
+  const address = findLeaderAddress(canvas, program, names);
+  const refusesWrites = program === 'api-server' && rowOf(projection, 'metrics', 'shop')?.writable === false;
   const result = steps[program]?.result;
   let detail = JOBS[program];
-  if (refuses) detail = [t('cannot write'), ''];
+  if (refusesWrites) detail = [t('cannot write'), ''];
   else if (result) detail = [result, result.split(' ')[0], ''];
   drawComponent(canvas, address, box, {
     key: `merged/${program}`,
     aliases: names.map((name) => `components/${name}/${program}`),
     detail,
-    detailColor: refuses ? 'fail' : 'soft',
+    detailColor: refusesWrites ? 'fail' : 'soft',
     active: isLatest(steps, program),
   });
   const row = rowOf(projection, 'components', address);

@@ -51,7 +51,7 @@ function drawCluster(input) {
   const waitingPods = podsOn(input.projection, '');
 
   const plane = drawPlane(canvas, steps);
-  const workers = drawWorkers(canvas, roomForWorkers(canvas, plane, waitingPods), steps);
+  const workers = drawWorkers(canvas, computeWorkersArea(canvas, plane, waitingPods), steps);
   if (plane.entrance) {
     const isNumbered = !showsReplicas(input); // replicas have no numbers that this one could follow
     drawWatches(canvas, plane.entrance, workers, { step: steps.kubelet, isNumbered });
@@ -84,7 +84,7 @@ function drawPlane(canvas, steps) {
  * @param {PodEntry[]} waitingPods
  * @returns {Box}
  */
-function roomForWorkers(canvas, plane, waitingPods) {
+function computeWorkersArea(canvas, plane, waitingPods) {
   const { area, input, isPhone } = canvas;
   const usualGap = isPhone ? PHONE_GAP : clamp(input.height - HEIGHT_WITHOUT_GAP, GAP_MIN, plane.gap);
   const gap = waitingPods.length ? Math.max(usualGap, GAP_WITH_PODS) : usualGap;

@@ -18,12 +18,12 @@ import { drawKubectl } from './steps.js';
 /** @import { Drawing, Input } from '../index.js' */
 /** @import { Box, Point } from '../kit/boxes.js' */
 
-/** @typedef {ReturnType<typeof sizesOf>} Sizes */
+/** @typedef {ReturnType<typeof computeSizes>} Sizes */
 
-const WEB = 'shop/web';
+const WEB_WORKLOAD = 'shop/web';
 const WIDTH_MAX = 1000; // px
 const ZOOM_MAX = 1.55;
-const ON_WORKERS = ['kubelet', 'runtime', 'kube-proxy'];
+const WORKER_PROGRAMS = ['kubelet', 'runtime', 'kube-proxy'];
 /** @type {Record<string, string>} */
 const JOBS = {
   'controller-manager': t('creates missing pods'),
@@ -42,21 +42,21 @@ const isIntroduced = (canvas, name) => canvas.input.viewer.introduced?.includes(
  *
  * @param {Canvas} canvas
  */
-function sizesOf({ input, isPhone }) {
-  const part = isPhone ? 0 : clamp((input.height - 510) / 250, 0, 1);
+function computeSizes({ input, isPhone }) {
+  const fraction = isPhone ? 0 : clamp((input.height - 510) / 250, 0, 1);
   /** @type {(min: number, max: number) => number} */
-  const between = (min, max) => Math.round(min + part * (max - min));
+  const interpolate = (min, max) => Math.round(min + fraction * (max - min));
   return {
     pad: isPhone ? 5 : 12,
     gap: isPhone ? 6 : 18,
-    header: between(28, 42),
-    tile: between(isPhone ? 34 : 44, 58),
-    link: between(26, 52),
-    lane: between(38, 72),
-    row: between(isPhone ? 27 : 50, 56),
-    pod: between(40, 62),
-    requests: between(26, 64),
-    visitors: between(44, 56),
+    header: interpolate(28, 42),
+    tile: interpolate(isPhone ? 34 : 44, 58),
+    link: interpolate(26, 52),
+    lane: interpolate(38, 72),
+    row: interpolate(isPhone ? 27 : 50, 56),
+    pod: interpolate(40, 62),
+    requests: interpolate(26, 64),
+    visitors: interpolate(44, 56),
   };
 }
 
@@ -67,20 +67,22 @@ function sizesOf({ input, isPhone }) {
 export function drawOverview(input) {
   const canvas = new Canvas(input);
   const { area } = canvas;
-  const sizes = sizesOf(canvas);
+  const sizes = computeSizes(canvas);
   const workers = machinesOf(input.projection, 'worker');
   const names = workers.filter((name) => isIntroduced(canvas, name));
-  const programs = ON_WORKERS.filter((program) => isIntroduced(canvas, program));
+  const programs = WORKER_PROGRAMS.filter((program) => isIntroduced(canvas, program));
   /** @param {number} width */
-  const centred = (width) => ({ x: area.x + (area.width - width) / 2, width });
+  const centreHorizontally = (width) => ({ x: area.x + (area.width - width) / 2, width });
   const width = Math.min(area.width, WIDTH_MAX);
   const planeHeight = sizes.header + 2 * sizes.tile + sizes.link + sizes.pad + 4;
   const above = isIntroduced(canvas, 'etcd') ? planeHeight + sizes.lane : 0;
   const height = sizes.header + programs.length * sizes.row + sizes.pod + sizes.pad + 2;
   const y = area.y + Math.max(area.height - above - height - sizes.requests - sizes.visitors, 0) * 0.45;
 
-  const api = above ? drawPlane(canvas, { ...centred(width), y, height: planeHeight }, sizes) : null;
-  const row = { ...centred(names.length > 1 ? width : 300), y: y + above };
+  const api = above
+    ? drawPlane(canvas, { ...centreHorizontally(width), y, height: planeHeight }, sizes)
+    : null;
+  const row = { ...centreHorizontally(names.length > 1 ? width : 300), y: y + above };
   grid(row, names.length, { height, gap: sizes.gap }).forEach((box, index) => {
     drawWorker(canvas, names[index], box, programs, sizes);
     if (!api) return;
@@ -88,7 +90,11 @@ export function drawOverview(input) {
     const path = curve(port(box, 'top', 1 - along), port(api, 'bottom', along));
     if (machineRow(input.projection, names[index]).power) drawLink(canvas, 'kubelet', path, names[index]);
   });
-  const visitorsRow = { ...centred(width), y: row.y + height + sizes.requests, height: sizes.visitors };
+  const visitorsRow = {
+    ...centreHorizontally(width),
+    y: row.y + height + sizes.requests,
+    height: sizes.visitors,
+  };
   drawVisitors(canvas, visitorsRow);
   const zoom = Math.min(area.width / row.width, area.height / (bottomOf(visitorsRow) - y), ZOOM_MAX);
   return { ...canvas.finish(bottomOf(visitorsRow)), zoom: Math.max(zoom, 1) };
@@ -177,7 +183,7 @@ function drawComponentOrBlank(canvas, machine, program, box) {
     ]);
     return;
   }
-  const count = rowOf(projection, 'workloads', WEB)?.desired ?? 0;
+  const count = rowOf(projection, 'workloads', WEB_WORKLOAD)?.desired ?? 0;
   const job = JOBS[program] ?? t('stores: {count} × web wanted', { count });
   drawComponent(canvas, address, box, { detail: [job, ''], motion: 'pod', aliases: [] }); // no crown
   if (rowOf(projection, 'components', address)?.running)
@@ -201,7 +207,7 @@ function drawWorker(canvas, name, box, programs, sizes) {
  *
  * @param {PodRow} pod
  */
-function lookOf(pod) {
+function choosePodStyle(pod) {
   if (!pod.node) return { words: t('no worker'), shape: Clock, tone: 'wait' };
   if (pod.stopped) return { words: t('stopped'), shape: CircleOff, tone: 'fail' };
   if (pod.phase === 'Pending') return { words: t('not started'), shape: LoaderCircle, tone: 'wait' };
@@ -217,17 +223,17 @@ function drawPods(canvas, node, room) {
   const { projection } = canvas.input;
   const pods = podsOn(projection, node);
   const isPod = isIntroduced(canvas, 'kubelet');
-  const isDark = rowOf(projection, 'machines', node)?.power === false;
+  const isUnpowered = rowOf(projection, 'machines', node)?.power === false;
   grid(room, pods.length, { height: room.height, gap: 4 }).forEach((box, index) => {
     const [key, pod] = pods[index];
-    const { words, shape, tone } = lookOf(pod);
+    const { words, shape, tone } = choosePodStyle(pod);
     const title = isPod ? t('pod {app}', pod) : t('container {app}', pod);
     const options = {
       tone,
       radius: 10,
       motion: 'pod',
       aliases: [`pods/${key}`],
-      className: classes(shape === Cube ? 'outlined' : 'tinted dashed', isDark && 'unpowered'),
+      className: classes(shape === Cube ? 'outlined' : 'tinted dashed', isUnpowered && 'unpowered'),
       attributes: { from: node ? null : canvas.birthplace },
     };
     const [left, size] = box.width >= 150 ? [46, 22] : box.width >= 100 ? [27, 15] : [8, 0];

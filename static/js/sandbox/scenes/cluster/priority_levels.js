@@ -2,7 +2,7 @@
 import { t } from '../../i18n.js';
 import { bottomOf, grid } from '../kit/boxes.js';
 import { drawCard, drawHeading } from '../kit/shapes.js';
-import { shortUser } from './request_stages.js';
+import { shortenUser } from './request_stages.js';
 
 /** @import { PriorityLevelRow } from '../../connection/protocol.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
@@ -46,7 +46,7 @@ export function drawLevels(canvas, levels, y, isNarrow) {
           ? t('{waiting} wait, {rejected} rejected', { waiting, rejected })
           : t('Nobody waits');
       const account = user.replace(/^system:serviceaccount:([^:]*):/, '$1/');
-      const sender = user && t('Most from {user}', { user: shortUser(account) });
+      const sender = user && t('Most from {user}', { user: shortenUser(account) });
       const style = { size: 12, width: cells[index].width - 16 };
       drawCard(
         canvas,
@@ -57,7 +57,7 @@ export function drawLevels(canvas, levels, y, isNarrow) {
           canvas.text(10, 16, name, { ...style, size: 14, bold: true }),
           canvas.text(10, 35, state, { ...style, bold: true, color: 'tone' }),
           canvas.text(10, 52, describeSeats(level), style),
-          sender && canvas.text(10, 69, [sender, shortUser(user)], { ...style, color: 'soft' }),
+          sender && canvas.text(10, 69, [sender, shortenUser(user)], { ...style, color: 'soft' }),
         ],
       );
       canvas.describe(`${name}: ${state}. ${describeSeats(level)}. ${sender}`);

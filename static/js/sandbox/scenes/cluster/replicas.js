@@ -3,12 +3,12 @@ import { KeyRound, Minimize2, Scale } from 'lucide';
 import { t } from '../../i18n.js';
 import { machineState } from '../../stage/states.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
-import { bottomOf, centreOf, columnsFor, curve, grid, port, rightOf } from '../kit/boxes.js';
+import { bottomOf, centreOf, countColumns, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { COMPONENTS } from '../kit/icons.js';
 import { drawComponent, drawMachine, MACHINE_HEADER, machineRow, machinesOf } from '../kit/machines.js';
 import { drawPodGrid } from '../kit/pods.js';
 import { drawArrow, drawChip, drawTile, IDLE_LINE, LOST_MESSAGE } from '../kit/shapes.js';
-import { heightOfPods, otherPodsOn } from './static_pods.js';
+import { measurePodsHeight, otherPodsOn } from './static_pods.js';
 import { drawKubectl, isLatest } from './steps.js';
 
 /** @import { ComponentRow } from '../../connection/protocol.js' */
@@ -20,8 +20,8 @@ import { drawKubectl, isLatest } from './steps.js';
 /** @import { Steps } from './steps.js' */
 
 const PROGRAMS = ['controller-manager', 'scheduler', 'etcd', 'api-server']; // from the top
-const WAITING = ['candidate', 'left out', 'no etcd'];
-const NARROW = 150; // px of a machine's width
+const WAITING_STATUSES = ['candidate', 'left out', 'no etcd'];
+const NARROW_WIDTH = 150; // px of a machine's width
 
 /**
  * Whether the machines of the control plane are drawn separately: they are the focus, the user must pick one,
@@ -60,9 +60,9 @@ export function drawReplicas(canvas, steps) {
   const { projection } = input;
   const names = machinesOf(projection, 'control-plane');
   const gap = isPhone ? 6 : 24;
-  const columns = columnsFor(area.width, names.length, 104, gap);
+  const columns = countColumns(area.width, names.length, 104, gap);
   const pitch = isPhone || input.height < 620 ? 30 : 36;
-  const podsHeight = heightOfPods(projection, names, (area.width + gap) / columns - gap - 21);
+  const podsHeight = measurePodsHeight(projection, names, (area.width + gap) / columns - gap - 21);
   const boxes = grid(area, names.length, {
     columns,
     gap,
@@ -74,12 +74,12 @@ export function drawReplicas(canvas, steps) {
   const entrance = { x: area.x + (area.width - width) / 2, y: top, width, height: isPhone ? 34 : 46 };
   /** @type {Record<string, Box>} */
   const tiles = {};
-  let used = 0;
-  let silent = ''; // a machine that is still used, although it does not answer
+  let usedCount = 0;
+  let silentMachine = ''; // a machine that is still used, although it does not answer
   names.forEach((name, index) => {
     const note = zones.size > 1 ? t('zone {zone}', { zone: machineRow(projection, name).zone }) : '';
     const room = drawMachine(canvas, name, boxes[index], { note });
-    const isNarrow = boxes[index].width < NARROW;
+    const isNarrow = boxes[index].width < NARROW_WIDTH;
     const inner = isNarrow ? { ...room, x: room.x - 6, width: room.width + 12 } : room;
     PROGRAMS.forEach((program, row) => {
       const address = `${name}/${program}`;
@@ -93,27 +93,27 @@ export function drawReplicas(canvas, steps) {
     });
     const server = rowOf(projection, 'components', `${name}/api-server`);
     const row = machineRow(projection, name);
-    const answers = row.power && row.cable && server?.running !== false && !server?.frozen;
+    const isAnswering = row.power && row.cable && server?.running !== false && !server?.frozen;
     const path = curve(port(entrance, 'top', (index + 1) / (names.length + 1)), port(boxes[index], 'bottom'));
-    const usedLine = answers ? { tone: 'api-server' } : LOST_MESSAGE;
+    const usedLine = isAnswering ? { tone: 'api-server' } : LOST_MESSAGE;
     const line = server?.left_out ? IDLE_LINE : usedLine;
     const act = `depth:messages:components/${name}/api-server`;
     if (columns === names.length) drawArrow(canvas, `backend/${name}`, path, { ...line, act });
     canvas.route('workstation/kubectl', `${name}/api-server`, path);
-    if (!server?.left_out) used += 1;
-    if (!server?.left_out && !answers) silent = name;
+    if (!server?.left_out) usedCount += 1;
+    if (!server?.left_out && !isAnswering) silentMachine = name;
   });
   connectMembers(canvas, names.slice(0, columns), tiles);
 
-  const detail = silent
-    ? t('still sends to {machine}', { machine: silent })
-    : t('uses {used} of {count} API servers', { used, count: names.length });
+  const detail = silentMachine
+    ? t('still sends to {machine}', { machine: silentMachine })
+    : t('uses {used} of {count} API servers', { used: usedCount, count: names.length });
   drawTile(canvas, 'load-balancer', entrance, {
     icon: Scale,
     title: t('load balancer'),
     tone: 'plain',
-    detail: [detail, `${used}/${names.length}`],
-    detailColor: silent ? 'fail' : used < names.length ? 'wait' : 'soft',
+    detail: [detail, `${usedCount}/${names.length}`],
+    detailColor: silentMachine ? 'fail' : usedCount < names.length ? 'wait' : 'soft',
   });
   canvas.describe(`${t('load balancer')}: ${detail}.`);
   const kubectlBox = { x: area.x, y: centreOf(entrance)[1] - 15, width: isPhone ? 88 : 108, height: 30 };
@@ -147,11 +147,11 @@ function drawReplica(canvas, address, box, steps) {
   const row = rowOf(projection, 'components', address);
   const holder = canvas.input.tables?.leases?.[program]?.holder;
   const isDeposed = row?.leads && holder && holder !== name;
-  const word = isDeposed ? t('believes it leads') : replicaStatus(projection, row);
+  const word = isDeposed ? t('believes it leads') : describeReplica(projection, row);
   const step = steps[program]?.address === address ? steps[program] : null;
   drawComponent(canvas, address, box, {
     detail: step && !isDeposed ? [step.result, word] : word,
-    detailColor: isDeposed || word !== row?.word || WAITING.includes(word) ? 'wait' : 'soft',
+    detailColor: isDeposed || word !== row?.word || WAITING_STATUSES.includes(word) ? 'wait' : 'soft',
     dimmed: row?.word === 'stands by' && !step,
     active: Boolean(step) && isLatest(steps, program),
   });
@@ -165,7 +165,7 @@ function drawReplica(canvas, address, box, steps) {
  *
  * @type {(projection: Projection, row?: ComponentRow) => string}
  */
-function replicaStatus(projection, row) {
+function describeReplica(projection, row) {
   if (row?.word !== 'stands by') return row?.word ?? '';
   const server = rowOf(projection, 'components', `${row.machine}/api-server`);
   return isWorking(server) && server?.word !== 'no etcd' ? row.word : t('cut off');

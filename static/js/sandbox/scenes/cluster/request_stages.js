@@ -8,13 +8,13 @@ import { t } from '../../i18n.js';
 /** @typedef {'passed' | 'refused' | 'waiting' | 'skipped' | 'unreached'} State */
 /** @typedef {{name: string, icon: IconNode, question: string, state: State, lines: string[]}} Stage */
 
-const READS = ['get', 'list', 'watch'];
+const READ_VERBS = ['get', 'list', 'watch'];
 /**
  * The stages of k8sarch/cluster/apiserver/stages.py, by their place in the drawing.
  *
  * @type {Record<string, number>}
  */
-const PLACES = {
+const STAGE_POSITIONS = {
   connection: -1,
   authentication: 0,
   'flow control': 0.5, // between two cards
@@ -28,10 +28,10 @@ const PLACES = {
 };
 
 /** @type {(user: string) => string} */
-export const shortUser = (user) => user.replace(/^system:serviceaccount:[^:]*:|^system:/, '');
+export const shortenUser = (user) => user.replace(/^system:serviceaccount:[^:]*:|^system:/, '');
 
 /** @type {(request: RecentRequestRow) => string} */
-export const outcomeOf = ({ code, reason, stage }) =>
+export const describeOutcome = ({ code, reason, stage }) =>
   code
     ? `${code} ${reason || (code === 201 ? 'Created' : 'OK')}`
     : stage
@@ -43,21 +43,25 @@ export const outcomeOf = ({ code, reason, stage }) =>
  * @param {AccessRow} [access]
  * @returns {Stage[]}
  */
-export function stagesOf(request, access) {
+export function buildStages(request, access) {
   const [stage, plugin] = request.stage.split(': ');
-  const isRead = READS.includes(request.verb);
+  const isRead = READ_VERBS.includes(request.verb);
   const isMissing = request.reason === 'NotFound' && !plugin;
-  const refusedAt = !stage ? Infinity : isMissing || (isRead && PLACES[stage] > 1) ? 4 : (PLACES[stage] ?? 4);
+  const refusedAt = !stage
+    ? Infinity
+    : isMissing || (isRead && STAGE_POSITIONS[stage] > 1)
+      ? 4
+      : (STAGE_POSITIONS[stage] ?? 4);
   const hasToken = request.credential === 'token' || request.user.startsWith('system:serviceaccount:');
   const credential = hasToken ? t('token') : t('client certificate');
   const action = `${request.verb} ${request.resource}`;
-  const admitted = [
+  const admissionLines = [
     ...request.changes.map(([name, path]) =>
       t('{plugin}: {field}', { plugin: name, field: path.split('.').pop() }),
     ),
     ...request.webhooks.map((name) => t('Asked the webhook {name}', { name })),
   ];
-  const stored = isRead
+  const storageLine = isRead
     ? t('Read, nothing stored')
     : request.revision
       ? t('At revision {number}', { number: request.revision })
@@ -69,7 +73,7 @@ export function stagesOf(request, access) {
       icon: Fingerprint,
       question: t('Who is it?'),
       passed: [
-        shortUser(request.user),
+        shortenUser(request.user),
         request.impersonates ? t('impersonated with --as') : t('by {credential}', { credential }),
       ],
       refused: [
@@ -99,7 +103,7 @@ export function stagesOf(request, access) {
       question: t('Do policies allow it?'),
       passed: [
         request.changes.length ? t('Admitted and changed') : t('Admitted'),
-        ...(admitted.length ? admitted : [t('without changes')]),
+        ...(admissionLines.length ? admissionLines : [t('without changes')]),
       ],
       refused: [plugin ?? t('Cannot be decoded'), t('refuses it')],
     },
@@ -114,17 +118,18 @@ export function stagesOf(request, access) {
       name: 'etcd',
       icon: Database,
       question: isRead ? t('Read it') : t('Store it'),
-      passed: [stored],
+      passed: [storageLine],
       refused: [request.reason],
     },
   ];
-  return stages.map(({ passed, refused, ...heading }, place) => {
+  return stages.map(({ passed, refused, ...heading }, position) => {
     const isSkipped =
-      ((isRead || isMissing) && [2, 3].includes(place)) || (place === 3 && request.verb.startsWith('delete'));
-    if (place > refusedAt) return { ...heading, state: 'unreached', lines: [t('Not reached')] };
-    if (place === refusedAt) return { ...heading, state: 'refused', lines: refused };
+      ((isRead || isMissing) && [2, 3].includes(position)) ||
+      (position === 3 && request.verb.startsWith('delete'));
+    if (position > refusedAt) return { ...heading, state: 'unreached', lines: [t('Not reached')] };
+    if (position === refusedAt) return { ...heading, state: 'refused', lines: refused };
     if (isSkipped) return { ...heading, state: 'skipped', lines: [t('Not needed')] };
-    if (!request.code && place > 1) return { ...heading, state: 'waiting', lines: [t('In progress')] };
+    if (!request.code && position > 1) return { ...heading, state: 'waiting', lines: [t('In progress')] };
     return { ...heading, state: 'passed', lines: passed };
   });
 }

@@ -3,7 +3,7 @@ import { t } from '../../i18n.js';
 import { machineState } from '../../stage/states.js';
 import { classes } from '../../stage/tag.js';
 import { rowOf } from '../../state/projection.js';
-import { bottomOf, clamp, columnsFor, grid } from '../kit/boxes.js';
+import { bottomOf, clamp, countColumns, grid } from '../kit/boxes.js';
 import { widthOf, wrapText } from '../kit/canvas.js';
 import { COMPONENTS } from '../kit/icons.js';
 import {
@@ -14,7 +14,7 @@ import {
   machineRow,
   machinesOf,
 } from '../kit/machines.js';
-import { drawPodGrid, leastHeightOf, podsOn } from '../kit/pods.js';
+import { drawPodGrid, measureMinGridHeight, podsOn } from '../kit/pods.js';
 import { drawCard } from '../kit/shapes.js';
 
 /** @import { Projection } from '../../state/projection.js' */
@@ -43,12 +43,12 @@ const MANIFESTS = {
 };
 const PROGRAMS = Object.keys(MANIFESTS);
 /** @type {TextStyle} */
-const ERROR = { size: 12, mono: true, color: 'fail' };
-const ERROR_LINES = 3;
+const ERROR_STYLE = { size: 12, mono: true, color: 'fail' };
+const ERROR_LINES_MAX = 3;
 // In px.
 const GAP = 6;
-const TITLE = 28;
-const LINE = 16;
+const TITLE_HEIGHT = 28;
+const LINE_HEIGHT = 16;
 const PODS_HEIGHT_MAX = 58;
 
 /**
@@ -69,8 +69,8 @@ export const otherPodsOn = (projection, name) =>
  * @param {string[]} names
  * @param {number} width
  */
-export function heightOfPods(projection, names, width) {
-  const heights = names.map((name) => leastHeightOf(otherPodsOn(projection, name), width));
+export function measurePodsHeight(projection, names, width) {
+  const heights = names.map((name) => measureMinGridHeight(otherPodsOn(projection, name), width));
   return clamp(Math.max(...heights), -GAP, PODS_HEIGHT_MAX) + GAP;
 }
 
@@ -82,26 +82,26 @@ export function drawStaticPods(canvas) {
   const { area, input } = canvas;
   const { projection } = input;
   const names = machinesOf(projection, 'control-plane');
-  const columns = columnsFor(area.width, names.length, 210, 10);
+  const columns = countColumns(area.width, names.length, 210, 10);
   const width = Math.floor((area.width + 10) / columns) - 10 - 2 * MACHINE_PADDING;
   const tileColumns = width >= 500 ? 2 : 1;
   const tileHeight = width >= 500 ? 52 : width >= 330 ? 28 : 44;
   const sizes = {
     tileColumns,
     tileHeight,
-    folder: TITLE + (PROGRAMS.length / tileColumns) * (tileHeight + GAP),
+    folder: TITLE_HEIGHT + (PROGRAMS.length / tileColumns) * (tileHeight + GAP),
     programs: width >= 500 ? 46 : 28,
-    pods: heightOfPods(projection, names, width),
+    pods: measurePodsHeight(projection, names, width),
   };
   let y = area.y;
   for (let first = 0; first < names.length; first += columns) {
-    const inRow = names.slice(first, first + columns);
-    const errors = inRow.map((name) => errorLinesOn(projection, name, width));
-    const errorHeight = Math.max(...errors.map(({ length }) => length && length * LINE + GAP));
+    const rowNames = names.slice(first, first + columns);
+    const errors = rowNames.map((name) => buildErrorLines(projection, name, width));
+    const errorHeight = Math.max(...errors.map(({ length }) => length && length * LINE_HEIGHT + GAP));
     const height =
       MACHINE_HEADER + sizes.folder + GAP + sizes.programs + sizes.pods + errorHeight + MACHINE_PADDING;
-    grid({ ...area, y }, inRow.length, { columns, height, gap: 10 }).forEach((box, index) =>
-      drawNode(canvas, inRow[index], box, sizes, errors[index]),
+    grid({ ...area, y }, rowNames.length, { columns, height, gap: 10 }).forEach((box, index) =>
+      drawNode(canvas, rowNames[index], box, sizes, errors[index]),
     );
     y += height + 10;
   }
@@ -113,18 +113,21 @@ export function drawStaticPods(canvas) {
  *
  * @type {(projection: Projection, name: string, width: number) => string[]}
  */
-function errorLinesOn(projection, name, width) {
+function buildErrorLines(projection, name, width) {
   const row = ['runtime', 'kubelet', ...PROGRAMS]
     .map((program) => rowOf(projection, 'components', `${name}/${program}`))
     .find((candidate) => candidate?.error && !candidate.running);
   if (!row?.error || !machineRow(projection, name).power) return [];
   /** @param {string} error */
-  const linesOf = (error) => wrapText(`${COMPONENTS[row.program].name}: ${error}`, { ...ERROR, width });
-  const whole = linesOf(row.error);
+  const wrapError = (error) =>
+    wrapText(`${COMPONENTS[row.program].name}: ${error}`, { ...ERROR_STYLE, width });
+  const allLines = wrapError(row.error);
   // An error of Go ends with its cause.
   const lines =
-    whole.length > ERROR_LINES ? linesOf(`… ${row.error.split(': ').slice(-2).join(': ')}`) : whole;
-  return [...lines.slice(0, ERROR_LINES - 1), lines.slice(ERROR_LINES - 1).join(' ')].filter(Boolean);
+    allLines.length > ERROR_LINES_MAX
+      ? wrapError(`… ${row.error.split(': ').slice(-2).join(': ')}`)
+      : allLines;
+  return [...lines.slice(0, ERROR_LINES_MAX - 1), lines.slice(ERROR_LINES_MAX - 1).join(' ')].filter(Boolean);
 }
 
 /** @type {(canvas: Canvas, name: string, box: Box, sizes: Sizes, errorLines: string[]) => void} */
@@ -157,8 +160,8 @@ function drawNode(canvas, name, box, sizes, errorLines) {
   const y = bottomOf(kubelet) + GAP;
   drawPodGrid(canvas, name, pods, { ...room, y, height: sizes.pods - GAP });
   errorLines.forEach((line, index) =>
-    canvas.label(`error/${name}/${index}`, [room.x, y + sizes.pods + (index + 0.6) * LINE], line, {
-      ...ERROR,
+    canvas.label(`error/${name}/${index}`, [room.x, y + sizes.pods + (index + 0.6) * LINE_HEIGHT], line, {
+      ...ERROR_STYLE,
       width: room.width,
     }),
   );
@@ -180,7 +183,7 @@ function drawFolder(canvas, name, box, { tileColumns, tileHeight }, hasPower) {
     }),
   ]);
   const isAlone = machinesOf(canvas.input.projection, 'control-plane').length === 1;
-  const inner = { x: box.x + GAP, y: box.y + TITLE, width: box.width - 2 * GAP };
+  const inner = { x: box.x + GAP, y: box.y + TITLE_HEIGHT, width: box.width - 2 * GAP };
   grid(inner, PROGRAMS.length, { columns: tileColumns, height: tileHeight, gap: GAP }).forEach(
     (cell, index) => {
       const program = PROGRAMS[index];

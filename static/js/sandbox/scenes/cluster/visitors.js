@@ -31,10 +31,17 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
   const success = rowOf(projection, 'metrics', 'shop')?.success ?? 100;
   const y = bottom + 31;
   const source = drawChip(canvas, 'visitors', [canvas.area.x, y - 11], t('traffic'), { icon: Users });
-  const loads = loadsOf(projection);
-  const fails = Object.values(loads).some(({ failed }) => failed) || success < 100;
+  const loads = sumLoadsByNode(projection);
+  const hasFailures = Object.values(loads).some(({ failed }) => failed) || success < 100;
   const targets = frame
-    ? [{ name: 'all', box: frame, rate: rowOf(projection, 'traffic', 'users>web')?.rate ?? 0, failed: fails }]
+    ? [
+        {
+          name: 'all',
+          box: frame,
+          rate: rowOf(projection, 'traffic', 'users>web')?.rate ?? 0,
+          failed: hasFailures,
+        },
+      ]
     : Object.entries(boxes).map(([name, box]) => ({ name, box, ...(loads[name] ?? { rate: 0, failed: 0 }) }));
   // Failing ones are drawn last, so that they are on top.
   for (const { name, box, rate, failed } of targets.toSorted(
@@ -72,7 +79,7 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
  *
  * @param {Projection} projection
  */
-function loadsOf(projection) {
+function sumLoadsByNode(projection) {
   /** @type {Record<string, {rate: number, failed: number}>} */
   const loads = {};
   for (const [, hop] of rowsOf(projection, 'traffic'))

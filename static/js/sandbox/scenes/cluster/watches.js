@@ -38,7 +38,7 @@ export function drawWatches(canvas, entrance, { boxes, frame }, { step, isNumber
     canvas.route('*/api-server', `${name}/kube-proxy`, path);
     if (frame) continue;
     const healthyLine = step?.address === `${name}/kubelet` ? activeLine : IDLE_LINE;
-    const line = brokenLine(projection, name) ?? healthyLine;
+    const line = chooseBrokenLineStyle(projection, name) ?? healthyLine;
     drawArrow(canvas, `watch/${name}`, path, { ...line, act: `depth:messages:components/${name}/kubelet` });
   }
   if (frame) {
@@ -55,7 +55,7 @@ export function drawWatches(canvas, entrance, { boxes, frame }, { step, isNumber
  * @param {string} name
  * @returns {ArrowOptions | null}
  */
-function brokenLine(projection, name) {
+function chooseBrokenLineStyle(projection, name) {
   const { power, cable } = machineRow(projection, name);
   if (!power || !cable) return LOST_MESSAGE;
   if (!hasApiServer(projection)) return { ...IDLE_LINE, tone: 'fail' };

@@ -1,10 +1,10 @@
 /** The workers: their components and pods, and the Node status of any that is unhealthy. */
 import { Ban, Eye } from 'lucide';
 import { t } from '../../i18n.js';
-import { beliefAndTaints, componentState, machineState } from '../../stage/states.js';
+import { describeBeliefAndTaints, componentState, machineState } from '../../stage/states.js';
 import { inMinutes } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
-import { around, bottomOf, clamp, columnsFor, grid, inset } from '../kit/boxes.js';
+import { computeBoundingBox, bottomOf, clamp, countColumns, grid, inset } from '../kit/boxes.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
 import { drawInvitation } from '../kit/invitation.js';
 import {
@@ -15,8 +15,8 @@ import {
   machineRow,
   machinesOf,
 } from '../kit/machines.js';
-import { drawPodGrid, leastHeightOf, POD_HEIGHT, podsOn } from '../kit/pods.js';
-import { bar, CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
+import { drawPodGrid, measureMinGridHeight, POD_HEIGHT, podsOn } from '../kit/pods.js';
+import { drawMeter, CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
 import { isLatest } from './steps.js';
 
 /** @import { NodeRow } from '../../connection/protocol.js' */
@@ -30,9 +30,9 @@ import { isLatest } from './steps.js';
 const PROGRAMS = ['kubelet', 'runtime', 'kube-proxy'];
 // In px.
 const GAP = 6;
-const ROW = 28; // height of the components in a row
-const STACK = 46 + 2 * (ROW + GAP); // height of the components in a column
-const BELIEF = 54;
+const ROW_HEIGHT = 28; // height of the components in a row
+const STACK_HEIGHT = 46 + 2 * (ROW_HEIGHT + GAP); // height of the components in a column
+const BELIEF_HEIGHT = 54;
 const PODS_HEIGHT_MAX = 58; // for which a worker grows; further pods are grouped
 const HEIGHT_MAX = 380;
 
@@ -47,19 +47,19 @@ export function drawWorkers(canvas, room, steps) {
   const names = machinesOf(projection, 'worker');
   if (!names.length) return { boxes: {}, frame: null, bottom: room.y };
   const gap = canvas.isPhone || names.length > 4 ? 8 : 14;
-  const columns = columnsFor(room.width, names.length, 136, gap);
+  const columns = countColumns(room.width, names.length, 136, gap);
   const rows = Math.ceil(names.length / columns);
   const inner = rows > 1 ? inset(room, 6) : room;
   const podsWidth = (inner.width + gap) / columns - gap - 2 * MACHINE_PADDING - 1;
   /** @param {string} name */
-  const podsHeight = (name) => leastHeightOf(podsOn(projection, name), podsWidth);
+  const podsHeight = (name) => measureMinGridHeight(podsOn(projection, name), podsWidth);
   /** @param {string} name */
-  const minHeightOf = (name) =>
+  const measureMinHeight = (name) =>
     MACHINE_HEADER +
-    ROW +
+    ROW_HEIGHT +
     2 * GAP +
     10 +
-    heightOfNotes(canvas, name) +
+    measureNotesHeight(canvas, name) +
     clamp(
       podsHeight(name),
       POD_HEIGHT,
@@ -69,15 +69,15 @@ export function drawWorkers(canvas, room, steps) {
   /** @type {Box[]} */
   const cells = [];
   for (let first = 0, y = inner.y; first < names.length; first += columns) {
-    const inRow = names.slice(first, first + columns);
-    const height = Math.floor(Math.max(evenHeight, ...inRow.map(minHeightOf)));
-    cells.push(...grid({ ...inner, y }, inRow.length, { columns, height, gap }));
+    const rowNames = names.slice(first, first + columns);
+    const height = Math.floor(Math.max(evenHeight, ...rowNames.map(measureMinHeight)));
+    cells.push(...grid({ ...inner, y }, rowNames.length, { columns, height, gap }));
     y += height + gap;
   }
-  const frame = rows > 1 ? inset(around(cells), -6) : null;
+  const frame = rows > 1 ? inset(computeBoundingBox(cells), -6) : null;
   if (frame) drawCard(canvas, 'workers', frame, { layer: 'back', className: 'group', radius: 16 });
   const isStacked =
-    evenHeight - MACHINE_HEADER - STACK - 18 >= Math.max(...names.map(podsHeight), POD_HEIGHT);
+    evenHeight - MACHINE_HEADER - STACK_HEIGHT - 18 >= Math.max(...names.map(podsHeight), POD_HEIGHT);
   names.forEach((name, index) => drawWorker(canvas, name, cells[index], isStacked, steps));
   const boxes = Object.fromEntries(names.map((name, index) => [name, cells[index]]));
   return { boxes, frame, bottom: bottomOf(frame ?? cells[0]) };
@@ -91,15 +91,17 @@ export function drawWorkers(canvas, room, steps) {
  */
 export const isSilent = (projection, name) => rowOf(projection, 'nodes', name)?.ready === 'Unknown';
 
-/** @type {(canvas: Canvas, name: string) => ReturnType<typeof beliefAndTaints>} */
+/** @type {(canvas: Canvas, name: string) => ReturnType<typeof describeBeliefAndTaints>} */
 const notesOf = ({ input: { projection } }, name) =>
-  beliefAndTaints(projection, name, machineRow(projection, name));
+  describeBeliefAndTaints(projection, name, machineRow(projection, name));
 
 /** @type {(canvas: Canvas, name: string) => number} */
-function heightOfNotes(canvas, name) {
+function measureNotesHeight(canvas, name) {
   const { belief, chips } = notesOf(canvas, name);
   const isInvited = canvas.input.viewer.invitation?.machine === name && !belief;
-  return (belief ? BELIEF + GAP : 0) + (chips.length ? CHIP_HEIGHT + GAP : 0) + (isInvited ? 32 + GAP : 0);
+  return (
+    (belief ? BELIEF_HEIGHT + GAP : 0) + (chips.length ? CHIP_HEIGHT + GAP : 0) + (isInvited ? 32 + GAP : 0)
+  );
 }
 
 /** @type {(canvas: Canvas, name: string, box: Box, mayStack: boolean, steps: Steps) => void} */
@@ -114,13 +116,13 @@ function drawWorker(canvas, name, box, mayStack, steps) {
   );
   const room = drawMachine(canvas, name, box, hasZones && state ? { note } : {});
   const pods = podsOn(projection, name);
-  const notesHeight = heightOfNotes(canvas, name);
+  const notesHeight = measureNotesHeight(canvas, name);
   const isStacked =
-    mayStack && room.height - STACK - notesHeight >= POD_HEIGHT + GAP && !(belief && !row.power);
+    mayStack && room.height - STACK_HEIGHT - notesHeight >= POD_HEIGHT + GAP && !(belief && !row.power);
   let y = room.y + drawComponents(canvas, name, room, isStacked, steps) + GAP;
   if (belief) {
-    drawBelief(canvas, name, { ...room, y, height: BELIEF });
-    y += BELIEF + GAP;
+    drawBelief(canvas, name, { ...room, y, height: BELIEF_HEIGHT });
+    y += BELIEF_HEIGHT + GAP;
   } else if (viewer.invitation?.machine === name) {
     drawInvitation(canvas, { ...room, y, height: 32 });
     y += 32 + GAP;
@@ -147,7 +149,7 @@ function drawWorker(canvas, name, box, mayStack, steps) {
 function drawComponents(canvas, name, room, isStacked, steps) {
   const { projection, now } = canvas.input;
   const step = steps.kubelet?.address === `${name}/kubelet` ? steps.kubelet : null;
-  const cells = grid(room, 3, { columns: isStacked ? 1 : 3, height: ROW, gap: GAP });
+  const cells = grid(room, 3, { columns: isStacked ? 1 : 3, height: ROW_HEIGHT, gap: GAP });
   const hasNames = isStacked || cells[0].width >= 116;
   const [kubelet, ...others] = cells;
   if (!hasNames) {
@@ -159,7 +161,7 @@ function drawComponents(canvas, name, room, isStacked, steps) {
   }
   if (isStacked) {
     kubelet.height = 46;
-    for (const cell of others) cell.y += 46 - ROW;
+    for (const cell of others) cell.y += 46 - ROW_HEIGHT;
   }
   PROGRAMS.forEach((program, index) => {
     const address = `${name}/${program}`;
@@ -174,16 +176,16 @@ function drawComponents(canvas, name, room, isStacked, steps) {
       runtime: [word],
       'kube-proxy': behind ? [t('stale rules'), t('stale')] : [],
     };
-    const isQuiet = program === 'kubelet' && isSilent(projection, name);
+    const isKubeletSilent = program === 'kubelet' && isSilent(projection, name);
     drawComponent(canvas, address, cells[index], {
-      className: isQuiet ? 'dashed' : '',
+      className: isKubeletSilent ? 'dashed' : '',
       title: [COMPONENTS[program].name, ''],
       detail: details[program],
-      detailColor: behind || isQuiet ? 'wait' : 'soft',
+      detailColor: behind || isKubeletSilent ? 'wait' : 'soft',
       active: program === 'kubelet' && Boolean(step) && isLatest(steps, 'kubelet'),
     });
   });
-  return isStacked ? STACK : ROW;
+  return isStacked ? STACK_HEIGHT : ROW_HEIGHT;
 }
 
 /**
@@ -206,7 +208,7 @@ function findNodeTimer(projection, name, isReady) {
  *
  * @type {(canvas: Canvas, name: string, node: NodeRow, due?: number) => string[]}
  */
-function outlookOf({ input: { projection, now, tables } }, name, { ready, renewed }, due) {
+function describeOutlook({ input: { projection, now, tables } }, name, { ready, renewed }, due) {
   if (due !== undefined) {
     const duration = inMinutes(Math.ceil(Math.max(due - now, 0) / 1e6));
     if (ready === 'True') return [t('Unknown in {duration}', { duration }), duration];
@@ -237,8 +239,8 @@ function drawBelief(canvas, name, box) {
   const { ready } = node;
   const state = { True: 'Ready', False: 'NotReady', Unknown: 'Unknown' }[ready];
   const timer = findNodeTimer(projection, name, ready === 'True');
-  const outlook = outlookOf(canvas, name, node, timer?.due);
-  const believes = [
+  const outlook = describeOutlook(canvas, name, node, timer?.due);
+  const beliefWordings = [
     t('The cluster believes: {state}', { state }),
     t('Cluster believes: {state}', { state }),
     t('Believed: {state}', { state }),
@@ -255,9 +257,9 @@ function drawBelief(canvas, name, box) {
   const width = box.width - 16;
   drawCard(canvas, `belief/${name}`, box, options, () => [
     icon(Eye, 8, 7, 14),
-    canvas.text(27, 14, believes, { size: 12, bold: true, width: width - 17 }),
+    canvas.text(27, 14, beliefWordings, { size: 12, bold: true, width: width - 17 }),
     canvas.text(8, timer ? 32 : 36, outlook, { size: 12, color: 'tone', width }),
-    timer && bar({ x: 8, y: 43, width, height: 5 }, (now - timer.armed) / (timer.due - timer.armed)),
+    timer && drawMeter({ x: 8, y: 43, width, height: 5 }, (now - timer.armed) / (timer.due - timer.armed)),
   ]);
   canvas.describe(`${options.label}; ${outlook[0]}.`);
 }

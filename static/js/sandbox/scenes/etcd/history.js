@@ -4,7 +4,7 @@ import { classes, joinLabel, tag } from '../../stage/tag.js';
 import { bottomOf, clamp, port } from '../kit/boxes.js';
 import { drawComponent } from '../kit/machines.js';
 import { drawArrow, drawCard } from '../kit/shapes.js';
-import { shortNames, verbName } from './model.js';
+import { listShortNames, translateVerb } from './model.js';
 
 /** @import { RevisionRow } from '../../connection/protocol.js' */
 /** @import { Box } from '../kit/boxes.js' */
@@ -12,9 +12,9 @@ import { shortNames, verbName } from './model.js';
 /** @import { Model } from './model.js' */
 
 const PAD = 14;
-const HEADER = 58;
-const ROW = 34;
-const WATCHER = 104; // px for the scheduler and the arrow to it
+const HEADER_HEIGHT = 58;
+const ROW_HEIGHT = 34;
+const WATCHER_HEIGHT = 104; // px for the scheduler and the arrow to it
 
 /**
  * Returns where the history ends.
@@ -24,11 +24,11 @@ const WATCHER = 104; // px for the scheduler and the arrow to it
  * @param {Box} area
  */
 export function drawHistory(canvas, { members: [{ name }], revisions = {} }, area) {
-  const count = clamp(Math.floor((area.height - HEADER - WATCHER - 8) / ROW), 6, 12);
+  const count = clamp(Math.floor((area.height - HEADER_HEIGHT - WATCHER_HEIGHT - 8) / ROW_HEIGHT), 6, 12);
   const rows = Object.values(revisions)
     .sort((one, other) => one.revision - other.revision)
     .slice(-count);
-  const box = { ...area, height: HEADER + Math.max(rows.length, 1) * ROW + 8 };
+  const box = { ...area, height: HEADER_HEIGHT + Math.max(rows.length, 1) * ROW_HEIGHT + 8 };
   const note = [
     t('Each write gets the next number. Lease renewals and Events are left out.'),
     t('without Lease renewals and Events'),
@@ -40,13 +40,13 @@ export function drawHistory(canvas, { members: [{ name }], revisions = {} }, are
   rows.forEach((row, index) =>
     drawRevision(canvas, row, {
       x: box.x + PAD,
-      y: box.y + HEADER + index * ROW,
+      y: box.y + HEADER_HEIGHT + index * ROW_HEIGHT,
       width: box.width - 2 * PAD,
-      height: ROW - 4,
+      height: ROW_HEIGHT - 4,
     }),
   );
   const unread = rows.filter((row) => row.unread).length;
-  const watcher = { x: box.x, y: bottomOf(box) + WATCHER - 56, width: 200, height: 56 };
+  const watcher = { x: box.x, y: bottomOf(box) + WATCHER_HEIGHT - 56, width: 200, height: 56 };
   const path = [[port(watcher, 'top').point[0], bottomOf(box)], port(watcher, 'top').point];
   drawComponent(canvas, `${name}/scheduler`, watcher, { detail: t('reads changes in order') });
   drawArrow(canvas, 'etcd/watch', path, { tone: unread ? 'wait' : 'scheduler', dashed: unread > 0 });
@@ -66,7 +66,7 @@ export function drawHistory(canvas, { members: [{ name }], revisions = {} }, are
 
 /** @type {(canvas: Canvas, row: RevisionRow, box: Box) => void} */
 function drawRevision(canvas, row, box) {
-  const verb = verbName(row.verb);
+  const verb = translateVerb(row.verb);
   const unread = row.unread ? t('not read by the scheduler') : '';
   const label = joinLabel(t('revision {revision}', row), `${verb} ${row.path}`, unread);
   const options = {
@@ -78,7 +78,7 @@ function drawRevision(canvas, row, box) {
     radius: 7,
   };
   const y = box.height / 2;
-  const names = [row.path, ...shortNames(row.name).map((name) => `${row.kind} ${name}`), row.kind];
+  const names = [row.path, ...listShortNames(row.name).map((name) => `${row.kind} ${name}`), row.kind];
   canvas.shape(`etcd/revision/${row.revision}`, box, options, () => [
     tag('rect', { class: 'frame', width: box.width, height: box.height, rx: 7 }),
     canvas.text(10, y, String(row.revision), { bold: true, color: 'tone' }),

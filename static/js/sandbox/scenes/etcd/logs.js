@@ -4,7 +4,7 @@ import { classes, joinLabel, tag } from '../../stage/tag.js';
 import { bottomOf } from '../kit/boxes.js';
 import { SOFT, widthOf } from '../kit/canvas.js';
 import { drawCard } from '../kit/shapes.js';
-import { inBytes, shortNames, verbName } from './model.js';
+import { formatBytes, listShortNames, translateVerb } from './model.js';
 
 /** @import { LogEntryRow, LogWriteRow } from '../../connection/protocol.js' */
 /** @import { Box } from '../kit/boxes.js' */
@@ -12,8 +12,8 @@ import { inBytes, shortNames, verbName } from './model.js';
 /** @import { Member, Model } from './model.js' */
 
 const PAD = 14;
-const HEADER = 54;
-const NAMES = 44; // px for the names of the members
+const HEADER_HEIGHT = 54;
+const NAMES_WIDTH = 44; // px for the names of the members
 const CELL_WIDTH = 142; // at least
 
 const LOOKS = {
@@ -26,7 +26,7 @@ const LOOKS = {
 const rowHeight = (count) => (count > 3 ? 37 : 42);
 
 /** @type {(count: number) => number} */
-export const logsHeight = (count) => HEADER + count * rowHeight(count) + 6;
+export const logsHeight = (count) => HEADER_HEIGHT + count * rowHeight(count) + 6;
 
 /**
  * The alternative texts for the two lines of an entry.
@@ -34,9 +34,9 @@ export const logsHeight = (count) => HEADER + count * rowHeight(count) + 6;
  * @param {LogEntryRow | LogWriteRow} entry
  * @returns {string[][]}
  */
-function wordsOf(entry) {
-  const verb = verbName(entry.verb);
-  if ('kind' in entry) return [[`${verb} ${entry.kind}`, verb], shortNames(entry.name)];
+function describeEntry(entry) {
+  const verb = translateVerb(entry.verb);
+  if ('kind' in entry) return [[`${verb} ${entry.kind}`, verb], listShortNames(entry.name)];
   const words = {
     empty: [[t('new leader')], [t('term {term} begins', entry)]],
     compact: [[t('compact')], [t('the history')]],
@@ -54,7 +54,7 @@ function wordsOf(entry) {
  */
 export function drawLogs(canvas, { members, entries = {} }, box) {
   const lagWidth = canvas.isPhone ? 0 : 48;
-  const room = box.width - 2 * PAD - NAMES - lagWidth;
+  const room = box.width - 2 * PAD - NAMES_WIDTH - lagWidth;
   const columns = Math.max(Math.floor(room / CELL_WIDTH), 1);
   const step = room / columns;
   const allIndexes = new Set(Object.values(entries).map((entry) => entry.index));
@@ -67,17 +67,17 @@ export function drawLogs(canvas, { members, entries = {} }, box) {
   drawCard(canvas, 'etcd/logs', box, { layer: 'back', aliases: ['logs/etcd'] }, () => [
     canvas.text(PAD, 20, title, { size: 14, bold: true }),
     canvas.text(noteLeft, 20, note, { ...SOFT, width: box.width - noteLeft - PAD }),
-    hasLegend && legend(canvas, box.width - PAD),
+    hasLegend && drawLegend(canvas, box.width - PAD),
     indexes.map((index, column) =>
-      canvas.text(PAD + NAMES + column * step + 8, 43, t('entry {index}', { index }), SOFT),
+      canvas.text(PAD + NAMES_WIDTH + column * step + 8, 43, t('entry {index}', { index }), SOFT),
     ),
     members.map((member, row) => {
-      const y = HEADER + (row + 0.5) * height - 2;
+      const y = HEADER_HEIGHT + (row + 0.5) * height - 2;
       return tag(
         'g',
         {},
-        canvas.text(PAD, y, member.name, { bold: true, width: NAMES - 4 }),
-        !indexes.length && canvas.text(PAD + NAMES, y, t('Nothing else was written lately.'), SOFT),
+        canvas.text(PAD, y, member.name, { bold: true, width: NAMES_WIDTH - 4 }),
+        !indexes.length && canvas.text(PAD + NAMES_WIDTH, y, t('Nothing else was written lately.'), SOFT),
         lagWidth > 0 &&
           member.behind &&
           canvas.text(box.width - PAD, y, t('behind'), {
@@ -93,7 +93,7 @@ export function drawLogs(canvas, { members, entries = {} }, box) {
   members.forEach((member, row) => {
     const phrases = indexes.map((index, column) => {
       const key = member.log?.find((entryKey) => entries[entryKey]?.index === index);
-      const [x, y] = [box.x + PAD + NAMES + column * step, box.y + HEADER + row * height];
+      const [x, y] = [box.x + PAD + NAMES_WIDTH + column * step, box.y + HEADER_HEIGHT + row * height];
       const place = { x, y, width: Math.floor(step - 5), height: height - 4 };
       if (key) return drawEntry(canvas, member, key, entries[key], place);
       drawCard(canvas, `etcd/gap/${member.name}/${index}`, place, { className: 'gap', radius: 7 }, () => [
@@ -107,7 +107,7 @@ export function drawLogs(canvas, { members, entries = {} }, box) {
 }
 
 /** @type {(canvas: Canvas, right: number) => Parts} */
-function legend(canvas, right) {
+function drawLegend(canvas, right) {
   let x = right;
   return [LOOKS.held, LOOKS.committed].map(({ tone, className, name }) => {
     x -= widthOf(name, SOFT) + 34;
@@ -129,7 +129,7 @@ function drawEntry(canvas, member, key, entry, box) {
   let look = LOOKS.held;
   if (member.replaced?.includes(key)) look = LOOKS.replaced;
   else if (entry.index <= (member.commit ?? 0)) look = LOOKS.committed;
-  const [first, second] = wordsOf(entry);
+  const [first, second] = describeEntry(entry);
   const label = joinLabel(`${first[0]} ${second[0]}`, t('term {term}', entry), look.name);
   const options = {
     tone: look === LOOKS.committed && member.state !== 'running' ? 'plain' : look.tone,
@@ -158,32 +158,34 @@ function drawEntry(canvas, member, key, entry, box) {
  */
 export function drawFiles(canvas, { members, status: { quota = 0 } }, box) {
   const height = rowHeight(members.length);
-  const room = box.width - 2 * PAD - NAMES;
+  const room = box.width - 2 * PAD - NAMES_WIDTH;
   const largest = Math.max(quota, ...members.map((member) => member.size ?? 0));
-  const x = PAD + NAMES;
+  const x = PAD + NAMES_WIDTH;
   /** @param {number} bytes */
   const widthFor = (bytes) => Math.round((room * bytes) / largest);
   /** @param {Member} member */
   const describeSize = ({ size, in_use: used = 0 }) =>
-    size ? t('{size}, of which {used} in use', { size: inBytes(size), used: inBytes(used) }) : t('no answer');
+    size
+      ? t('{size}, of which {used} in use', { size: formatBytes(size), used: formatBytes(used) })
+      : t('no answer');
   drawCard(canvas, 'etcd/files', box, {}, () => [
     canvas.text(PAD, 20, t('The database file of each member'), { size: 14, bold: true }),
-    canvas.text(x + widthFor(quota), 42, t('quota {size}', { size: inBytes(quota) }), {
+    canvas.text(x + widthFor(quota), 42, t('quota {size}', { size: formatBytes(quota) }), {
       ...SOFT,
       anchor: 'end',
     }),
     members.map((member, row) => {
-      const y = HEADER + row * height;
+      const y = HEADER_HEIGHT + row * height;
       /** @param {string} className */
-      const part = (className, bytes = 0) =>
+      const drawBarPart = (className, bytes = 0) =>
         tag('rect', { class: className, x, y, width: widthFor(bytes), height: 14, rx: 4 });
       return tag(
         'g',
         { class: (member.size ?? 0) >= quota * 0.9 ? 'tone-fail' : 'tone-etcd' },
-        canvas.text(PAD, y + 7, member.name, { bold: true, width: NAMES - 4 }),
-        part('track', quota),
-        part('level free-pages', member.size),
-        part('level', member.in_use),
+        canvas.text(PAD, y + 7, member.name, { bold: true, width: NAMES_WIDTH - 4 }),
+        drawBarPart('track', quota),
+        drawBarPart('level free-pages', member.size),
+        drawBarPart('level', member.in_use),
         canvas.text(x, y + 25, describeSize(member), SOFT),
       );
     }),

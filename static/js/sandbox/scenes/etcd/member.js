@@ -6,15 +6,15 @@ import { rowOf } from '../../state/projection.js';
 import { bottomOf, clamp, port } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { drawComponent, drawMachine } from '../kit/machines.js';
-import { isCandidate, zoneName } from './model.js';
+import { isCandidate, formatZone } from './model.js';
 
 /** @import { IconNode } from 'lucide' */
 /** @import { Box, Point } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Member, Model } from './model.js' */
 
-export const FULL = { width: 256, height: 168 }; // px; with the API server of the machine
-export const COMPACT = { width: 176, height: 122 };
+export const FULL_SIZE = { width: 256, height: 168 }; // px; with the API server of the machine
+export const COMPACT_SIZE = { width: 176, height: 122 };
 const API_SERVER_HEIGHT = 28;
 
 /**
@@ -26,10 +26,10 @@ const API_SERVER_HEIGHT = 28;
  */
 export function drawMember(canvas, model, member, box, showsZone) {
   const { name } = member;
-  const isFull = box.height >= FULL.height;
-  const room = drawMachine(canvas, name, box, { note: showsZone ? zoneName(member.zone) : '' });
+  const isFull = box.height >= FULL_SIZE.height;
+  const room = drawMachine(canvas, name, box, { note: showsZone ? formatZone(member.zone) : '' });
   const etcdBox = { ...room, y: room.y - 2, height: room.height + 2 - (isFull ? API_SERVER_HEIGHT + 6 : 0) };
-  const look = lookOf(canvas, model, member);
+  const look = chooseMemberLook(canvas, model, member);
   const term = member.term ? t('term {term}', { term: member.term }) : '';
   const sentence = joinLabel(
     t('etcd on {machine}', { machine: name }),
@@ -51,7 +51,7 @@ export function drawMember(canvas, model, member, box, showsZone) {
   const top = etcdBox.height / 2 - lines.length * 9.5;
   canvas.shape(`components/${name}/etcd`, etcdBox, options, () => [
     tag('rect', { class: 'frame', width: etcdBox.width, height: etcdBox.height, rx: 10 }),
-    dial(canvas, [radius + (isFull ? 9 : 7), etcdBox.height / 2], radius, look),
+    drawDial(canvas, [radius + (isFull ? 9 : 7), etcdBox.height / 2], radius, look),
     canvas.text(
       left,
       top,
@@ -96,11 +96,13 @@ export function drawMember(canvas, model, member, box, showsZone) {
  */
 
 /** @type {(canvas: Canvas, model: Model, member: Member) => Look} */
-function lookOf(canvas, model, member) {
+function chooseMemberLook(canvas, model, member) {
   const { state, timeout, due } = member;
-  const kept = member.log ? [[t('its log stays on disk'), t('log on disk')]] : [];
-  if (state === 'off') return { tone: 'plain', icon: CircleOff, title: [t('Stopped')], lines: kept };
-  if (state === 'crashed') return { tone: 'fail', icon: CircleOff, title: [t('Stopped')], lines: kept };
+  const logOnDiskLines = member.log ? [[t('its log stays on disk'), t('log on disk')]] : [];
+  if (state === 'off')
+    return { tone: 'plain', icon: CircleOff, title: [t('Stopped')], lines: logOnDiskLines };
+  if (state === 'crashed')
+    return { tone: 'fail', icon: CircleOff, title: [t('Stopped')], lines: logOnDiskLines };
   if (state === 'silent') return { tone: 'wait', icon: CircleHelp, title: [t('No answer')], lines: [] };
   if (state === 'frozen')
     return {
@@ -109,7 +111,7 @@ function lookOf(canvas, model, member) {
       title: [t('Frozen')],
       lines: [[t('answers nobody'), t('silent')]],
     };
-  if (member.role === 'leader') return leaderLook(model, member);
+  if (member.role === 'leader') return chooseLeaderLook(model, member);
   const title = [member.role ? t('Follower') : 'etcd'];
   if (!timeout) return { tone: 'etcd', icon: Database, title, lines: [] };
   const timer = { timeout, left: due ? clamp(due - canvas.input.now, 0, timeout) : timeout };
@@ -137,17 +139,17 @@ function lookOf(canvas, model, member) {
     const lines = [[t('hears no heartbeat'), t('no heartbeat')], [t('at 0 it asks for votes')]];
     return { ...timer, tone: 'wait', title, lines };
   }
-  const follows = [t('follows {member}', { member: member.leader })];
+  const leaderWordings = [t('follows {member}', { member: member.leader })];
   return {
     ...timer,
     tone: 'etcd',
     title,
-    lines: [follows, [t('heartbeats reset the timer'), t('heartbeats reset it')]],
+    lines: [leaderWordings, [t('heartbeats reset the timer'), t('heartbeats reset it')]],
   };
 }
 
 /** @type {(model: Model, member: Member) => Look} */
-function leaderLook(model, member) {
+function chooseLeaderLook(model, member) {
   const look = { tone: 'etcd', icon: Crown, isActive: true, title: [t('Leader')] };
   if (model.status.leader !== member.name)
     return { ...look, tone: 'wait', lines: [[t('reaches no majority'), t('no majority')]] };
@@ -156,9 +158,14 @@ function leaderLook(model, member) {
     (voter) => voter.vote === member.name && voter.term === member.term,
   ).length;
   const votes = { count, all: model.members.length };
-  const won = [t('won {count} of {all} votes', votes), t('{count} of {all} votes', votes)];
-  const orders = [t('orders all writes'), t('takes writes')];
-  return { ...look, lines: model.isJustElected ? [won, orders] : [orders, [t('heartbeat every 100 ms')]] };
+  const electionWordings = [t('won {count} of {all} votes', votes), t('{count} of {all} votes', votes)];
+  const dutyWordings = [t('orders all writes'), t('takes writes')];
+  return {
+    ...look,
+    lines: model.isJustElected
+      ? [electionWordings, dutyWordings]
+      : [dutyWordings, [t('heartbeat every 100 ms')]],
+  };
 }
 
 /**
@@ -169,7 +176,7 @@ function leaderLook(model, member) {
  * @param {number} radius
  * @param {Look} look
  */
-function dial(canvas, [cx, cy], radius, { icon: shape, left = 0, timeout = 1, isActive }) {
+function drawDial(canvas, [cx, cy], radius, { icon: shape, left = 0, timeout = 1, isActive }) {
   if (shape) {
     const size = radius;
     return [

@@ -1,5 +1,5 @@
 /** The data of the etcd scene, from the projection and the rows of k8sarch/explain/scenes/etcd.py. */
-import { decimal, t } from '../../i18n.js';
+import { formatDecimal, t } from '../../i18n.js';
 import { rowOf } from '../../state/projection.js';
 import { machineRow, machinesOf } from '../kit/machines.js';
 import { byName } from '../kit/references.js';
@@ -13,7 +13,7 @@ import { byName } from '../kit/references.js';
  * @typedef {ReturnType<typeof buildModel>} Model
  */
 
-const ELECTION_SHOWN = 5e6; // how long the votes are shown, in microseconds
+const VOTES_VISIBLE_DURATION = 5e6; // how long the votes are shown, in microseconds
 
 /** @param {Input} input */
 export function buildModel({ projection, tables, now }) {
@@ -25,7 +25,7 @@ export function buildModel({ projection, tables, now }) {
       role: process?.leads ? 'leader' : '',
       term: process?.term ?? undefined,
     };
-    const state = stateOf(machine, process, row);
+    const state = computeMemberState(machine, process, row);
     return { ...row, name, zone: machine.zone, cable: machine.cable, state };
   });
   const working = members.filter((member) => member.state === 'running' && member.cable);
@@ -41,7 +41,7 @@ export function buildModel({ projection, tables, now }) {
     quorum: Math.floor(members.length / 2) + 1,
     status,
     isKnown: Boolean(projection.number),
-    isJustElected: status.elected !== undefined && now - status.elected < ELECTION_SHOWN,
+    isJustElected: status.elected !== undefined && now - status.elected < VOTES_VISIBLE_DURATION,
     entries: tables?.entries,
     revisions: tables?.revisions,
     snapshot: tables?.snapshots?.newest,
@@ -49,7 +49,7 @@ export function buildModel({ projection, tables, now }) {
 }
 
 /** @type {(machine: MachineRow, process: ComponentRow | undefined, row: MemberRow) => State} */
-function stateOf(machine, process, row) {
+function computeMemberState(machine, process, row) {
   if (!machine.power) return 'off';
   if (process?.running === false) return 'crashed';
   if (process?.frozen) return 'frozen';
@@ -60,22 +60,22 @@ function stateOf(machine, process, row) {
 export const isCandidate = (member) => member.state === 'running' && /candidate/.test(member.role ?? '');
 
 /** @type {(zone: string) => string} */
-export const zoneName = (zone) => t('Zone {zone}', { zone: zone.toUpperCase() });
+export const formatZone = (zone) => t('Zone {zone}', { zone: zone.toUpperCase() });
 
 /**
  * A size in the units of etcdctl.
  *
  * @param {number} bytes
  */
-export const inBytes = (bytes) =>
-  bytes >= 1e9 ? `${decimal(bytes / 1e9, 1)} GB` : `${decimal(bytes / 1e6, 1)} MB`;
+export const formatBytes = (bytes) =>
+  bytes >= 1e9 ? `${formatDecimal(bytes / 1e9, 1)} GB` : `${formatDecimal(bytes / 1e6, 1)} MB`;
 
 /**
  * What a write does to an object.
  *
  * @param {string} verb
  */
-export const verbName = (verb) =>
+export const translateVerb = (verb) =>
   ({
     create: t('create'),
     bind: t('bind'),
@@ -89,7 +89,7 @@ export const verbName = (verb) =>
  *
  * @param {string} name
  */
-export function shortNames(name) {
+export function listShortNames(name) {
   const parts = name.split('-');
   return parts.length < 2 ? [name] : [name, `${parts[0]}…${name.slice(-5)}`, `…${name.slice(-5)}`];
 }

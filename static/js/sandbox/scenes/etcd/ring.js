@@ -1,10 +1,10 @@
 /** The members in a ring, their zones, and what they send each other. */
 import { t } from '../../i18n.js';
-import { around, bottomOf, centreOf, clamp, inset, overlaps, pointAlong } from '../kit/boxes.js';
+import { computeBoundingBox, bottomOf, centreOf, clamp, inset, overlaps, pointAlong } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { CHIP_HEIGHT, drawArrow, drawCard, drawChip } from '../kit/shapes.js';
-import { COMPACT, drawMember, FULL } from './member.js';
-import { isCandidate, zoneName } from './model.js';
+import { COMPACT_SIZE, drawMember, FULL_SIZE } from './member.js';
+import { isCandidate, formatZone } from './model.js';
 
 /** @import { Box, Point } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
@@ -31,10 +31,11 @@ const RINGS = [
  * @param {number} count
  * @returns {Box[]}
  */
-export function ringBoxes(area, count) {
+export function layOutRing(area, count) {
   const corners = RINGS[count] ?? Array.from({ length: count }, (_, index) => [index % 2, index >> 1]);
   const rows = Math.max(0, ...corners.map(([, row]) => row)) + 1;
-  const size = count === 1 || (rows <= 2 && area.width >= 2 * FULL.width + 40) ? FULL : COMPACT;
+  const size =
+    count === 1 || (rows <= 2 && area.width >= 2 * FULL_SIZE.width + 40) ? FULL_SIZE : COMPACT_SIZE;
   const width = count === 1 ? area.width : Math.min(size.width, (area.width - 30) / 2);
   const span = Math.min(area.width - width, 2 * width);
   const isNarrow = span * 0.6 < width + 30;
@@ -63,19 +64,24 @@ export function drawRing(canvas, model, area) {
   if (!members.length) return area.y;
   const zones = [...new Set(members.map((member) => member.zone))];
   const hasFrames = zones.length > 1 && members.length <= 3 && !canvas.isPhone;
-  const boxes = ringBoxes(
+  const boxes = layOutRing(
     hasFrames ? inset(area, ZONE_PADDING, ZONE_PADDING + ZONE_LABEL) : area,
     members.length,
   );
   const frames = (hasFrames ? zones : []).map((zone) =>
-    drawZoneFrame(canvas, zone, around(boxes.filter((_, index) => members[index].zone === zone)), boxes),
+    drawZoneFrame(
+      canvas,
+      zone,
+      computeBoundingBox(boxes.filter((_, index) => members[index].zone === zone)),
+      boxes,
+    ),
   );
   members.forEach((member, index) => {
     drawMember(canvas, model, member, boxes[index], zones.length > 1 && !frames[zones.indexOf(member.zone)]);
     for (let other = 0; other < index; other += 1)
-      drawLink(canvas, model, [members[other], member], lineBetween(boxes[other], boxes[index]));
+      drawLink(canvas, model, [members[other], member], computeLinkLine(boxes[other], boxes[index]));
   });
-  return bottomOf(around([...boxes, ...frames.filter((frame) => frame !== null)]));
+  return bottomOf(computeBoundingBox([...boxes, ...frames.filter((frame) => frame !== null)]));
 }
 
 /**
@@ -91,7 +97,11 @@ function drawZoneFrame(canvas, zone, inner, boxes) {
   const padded = inset(inner, -ZONE_PADDING);
   const box = { ...padded, y: padded.y - (isOnTop ? ZONE_LABEL : 0), height: padded.height + ZONE_LABEL };
   drawCard(canvas, `etcd/zone/${zone}`, box, { layer: 'back', className: 'zone-frame', radius: 18 }, () => [
-    canvas.text(16, isOnTop ? 16 : box.height - 15, zoneName(zone), { size: 13, bold: true, color: 'soft' }),
+    canvas.text(16, isOnTop ? 16 : box.height - 15, formatZone(zone), {
+      size: 13,
+      bold: true,
+      color: 'soft',
+    }),
   ]);
   return box;
 }
@@ -101,14 +111,17 @@ function drawZoneFrame(canvas, zone, inner, boxes) {
  *
  * @type {(one: Box, other: Box) => Point[]}
  */
-function lineBetween(one, other) {
+function computeLinkLine(one, other) {
   /** @type {(box: Box, towards: Point) => Point} */
-  const edge = (box, [toX, toY]) => {
+  const findEdgePoint = (box, [toX, toY]) => {
     const [x, y] = centreOf(box);
-    const part = Math.min((box.width / 2 + 3) / Math.abs(toX - x), (box.height / 2 + 3) / Math.abs(toY - y));
-    return [x + (toX - x) * part, y + (toY - y) * part];
+    const fraction = Math.min(
+      (box.width / 2 + 3) / Math.abs(toX - x),
+      (box.height / 2 + 3) / Math.abs(toY - y),
+    );
+    return [x + (toX - x) * fraction, y + (toY - y) * fraction];
   };
-  return [edge(one, centreOf(other)), edge(other, centreOf(one))];
+  return [findEdgePoint(one, centreOf(other)), findEdgePoint(other, centreOf(one))];
 }
 
 /**
@@ -116,7 +129,7 @@ function lineBetween(one, other) {
  *
  * @type {(model: Model, sender: Member, receiver: Member) => {rank: number, text: string, tone: string} | null}
  */
-function messageOf(model, sender, receiver) {
+function chooseMessage(model, sender, receiver) {
   if (sender.state !== 'running' || !sender.reaches) return null;
   const hasVoted = sender.vote === receiver.name && sender.term === receiver.term;
   if (hasVoted && (receiver.role === 'candidate' || (model.isJustElected && receiver.role === 'leader')))
@@ -129,31 +142,37 @@ function messageOf(model, sender, receiver) {
 function drawLink(canvas, model, [one, other], points) {
   const key = `etcd/link/${one.name}/${other.name}`;
   canvas.route(`${one.name}/etcd`, `${other.name}/etcd`, points);
-  const [forth, back] = [messageOf(model, one, other), messageOf(model, other, one)];
-  const isBack = back && (!forth || back.rank < forth.rank);
-  const message = isBack ? back : forth;
-  const [sender, receiver] = isBack ? [other, one] : [one, other];
+  const [outgoing, incoming] = [chooseMessage(model, one, other), chooseMessage(model, other, one)];
+  const isIncoming = incoming && (!outgoing || incoming.rank < outgoing.rank);
+  const message = isIncoming ? incoming : outgoing;
+  const [sender, receiver] = isIncoming ? [other, one] : [one, other];
   const act = `depth:messages:components/${sender.name}/etcd`;
   if (!message) {
     const isOpen = [one, other].every((member) => model.status.connected.includes(member.name));
     if (model.members.length <= 3) drawArrow(canvas, key, points, { end: 'none', dashed: !isOpen, act });
     return;
   }
-  const path = isBack ? points.toReversed() : points;
+  const path = isIncoming ? points.toReversed() : points;
   const { tone, text } = message;
   const length = Math.hypot(path[1][0] - path[0][0], path[1][1] - path[0][1]);
   const arrives = sender.reaches?.includes(receiver.name) ?? false;
-  const drawn = arrives ? path : [path[0], pointAlong(path, 1 - 11 / length)];
+  const visiblePath = arrives ? path : [path[0], pointAlong(path, 1 - 11 / length)];
   const flows = arrives && sender.role === 'leader';
-  drawArrow(canvas, key, drawn, { tone, act, flows, dashed: !arrives, end: arrives ? 'head' : 'cross' });
+  drawArrow(canvas, key, visiblePath, {
+    tone,
+    act,
+    flows,
+    dashed: !arrives,
+    end: arrives ? 'head' : 'cross',
+  });
   const width = widthOf(text, { size: 12, bold: true }) + 16;
-  const isLevel = Math.abs(path[0][1] - path[1][1]) < 1;
-  if (model.members.length > 3 || length < (isLevel ? width + 4 : 70)) return;
-  const [x, y] = pointAlong(path, isLevel || arrives ? 0.5 : 0.38);
+  const isHorizontal = Math.abs(path[0][1] - path[1][1]) < 1;
+  if (model.members.length > 3 || length < (isHorizontal ? width + 4 : 70)) return;
+  const [x, y] = pointAlong(path, isHorizontal || arrives ? 0.5 : 0.38);
   drawChip(
     canvas,
     `${key}/label`,
-    [x - width / 2, y - (isLevel ? CHIP_HEIGHT + 13 : CHIP_HEIGHT / 2)],
+    [x - width / 2, y - (isHorizontal ? CHIP_HEIGHT + 13 : CHIP_HEIGHT / 2)],
     text,
     {
       tone,

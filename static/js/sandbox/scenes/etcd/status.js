@@ -5,8 +5,8 @@ import { inSeconds, joinLabel, tag } from '../../stage/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { SOFT } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
-import { bar, drawCard } from '../kit/shapes.js';
-import { inBytes, shortNames } from './model.js';
+import { drawMeter, drawCard } from '../kit/shapes.js';
+import { formatBytes, listShortNames } from './model.js';
 
 /** @import { ObjectSummary } from '../../connection/protocol.js' */
 /** @import { OpenBox } from '../kit/boxes.js' */
@@ -27,7 +27,7 @@ const PAD = 14;
  * @param {Model} model
  * @param {boolean} hasServer Whether a client reaches an API server that reaches etcd.
  */
-export function verdictOf({ status, quorum, isJustElected }, hasServer) {
+export function describeWritability({ status, quorum, isJustElected }, hasServer) {
   const refused = { tone: 'fail', icon: Ban, title: t('API servers cannot write') };
   if (status.connected.length < quorum) return { ...refused, why: t('etcd has no majority') };
   if (!status.leader)
@@ -46,14 +46,17 @@ export function drawMajority(canvas, model, place) {
   if (!model.isKnown) return 0;
   const { members, quorum, status } = model;
   const { width } = place;
-  const verdict = verdictOf(model, rowOf(canvas.input.projection, 'metrics', 'shop')?.writable !== false);
+  const verdict = describeWritability(
+    model,
+    rowOf(canvas.input.projection, 'metrics', 'shop')?.writable !== false,
+  );
   const count = status.connected.length;
   const title = t('{count} of {all} etcd members', { count, all: members.length });
-  const needed = t('connected; a majority is {quorum}', { quorum });
+  const quorumText = t('connected; a majority is {quorum}', { quorum });
   const options = {
     tone: verdict.tone,
     reference: 'leader/etcd',
-    label: joinLabel(verdict.title, verdict.why, `${title} ${needed}`),
+    label: joinLabel(verdict.title, verdict.why, `${title} ${quorumText}`),
   };
   const step = members.length > 3 ? 18 : 26;
   const seats = members.map((_, index) => {
@@ -71,7 +74,7 @@ export function drawMajority(canvas, model, place) {
     canvas.text(46, 22, verdict.title, { size: 15, bold: true, color: 'tone', width: width - 54 }),
     canvas.text(46, 41, verdict.why, { size: 12, width: width - 54 }),
     canvas.text(PAD, 78, title, { size: 15, bold: true }),
-    canvas.text(PAD, 98, needed, SOFT),
+    canvas.text(PAD, 98, quorumText, SOFT),
     seats,
   ]);
   canvas.describe(`${options.label}.`);
@@ -84,7 +87,7 @@ export function drawDatabase(canvas, { members, status }, place) {
   if (!quota) return 0;
   const { width } = place;
   const size = Math.max(...members.map((member) => member.size ?? 0));
-  const used = t('{size} of a quota of {quota}', { size: inBytes(size), quota: inBytes(quota) });
+  const usageText = t('{size} of a quota of {quota}', { size: formatBytes(size), quota: formatBytes(quota) });
   const revision = status.revision ? t('last change: revision {revision}', status) : '';
   const tone = size >= quota * 0.9 ? 'fail' : 'etcd';
   drawCard(canvas, 'etcd/database', { ...place, height: 78 }, { tone }, () => [
@@ -96,10 +99,10 @@ export function drawDatabase(canvas, { members, status }, place) {
         anchor: 'end',
         width: width - 122,
       }),
-    bar({ x: PAD, y: 37, width: width - 2 * PAD, height: 8 }, Math.max(size / quota, 0.02)),
-    canvas.text(PAD, 61, used, SOFT),
+    drawMeter({ x: PAD, y: 37, width: width - 2 * PAD, height: 8 }, Math.max(size / quota, 0.02)),
+    canvas.text(PAD, 61, usageText, SOFT),
   ]);
-  canvas.describe(`${joinLabel(t('Database'), used, revision)}.`);
+  canvas.describe(`${joinLabel(t('Database'), usageText, revision)}.`);
   return 78;
 }
 
@@ -108,8 +111,8 @@ export function drawSnapshot(canvas, { snapshot }, place) {
   if (!snapshot) return 0;
   const { width } = place;
   /** @param {ObjectSummary} summary */
-  const wordingsOf = ({ kind, name, count }) =>
-    shortNames(name).flatMap((short) =>
+  const listWordings = ({ kind, name, count }) =>
+    listShortNames(name).flatMap((short) =>
       count > 1
         ? [
             t('{kind} {name} and {count} more', { kind, name: short, count: count - 1 }),
@@ -120,9 +123,12 @@ export function drawSnapshot(canvas, { snapshot }, place) {
   const differences = [
     snapshot.deleted && {
       title: t('Gone from etcd, still in the snapshot'),
-      what: wordingsOf(snapshot.deleted),
+      what: listWordings(snapshot.deleted),
     },
-    snapshot.created && { title: t('In etcd, but not in the snapshot'), what: wordingsOf(snapshot.created) },
+    snapshot.created && {
+      title: t('In etcd, but not in the snapshot'),
+      what: listWordings(snapshot.created),
+    },
   ].filter((difference) => difference !== null);
   const parts = differences.length
     ? differences

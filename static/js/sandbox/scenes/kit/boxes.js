@@ -19,11 +19,11 @@ export const centreOf = (box) => [box.x + box.width / 2, box.y + box.height / 2]
 export const clamp = (value, min, max) => Math.max(min, Math.min(value, max));
 
 /** @type {(box: Box, across: number, down?: number) => Box} */
-export const inset = (box, across, down = across) => ({
-  x: box.x + across,
-  y: box.y + down,
-  width: box.width - 2 * across,
-  height: box.height - 2 * down,
+export const inset = (box, dx, dy = dx) => ({
+  x: box.x + dx,
+  y: box.y + dy,
+  width: box.width - 2 * dx,
+  height: box.height - 2 * dy,
 });
 
 /** @type {(one: Box, other: Box) => boolean} */
@@ -44,7 +44,7 @@ export const edgesOf = (box) => [
  * @param {Box[]} boxes
  * @returns {Box}
  */
-export function around(boxes) {
+export function computeBoundingBox(boxes) {
   const x = Math.min(...boxes.map((box) => box.x));
   const y = Math.min(...boxes.map((box) => box.y));
   return { x, y, width: Math.max(...boxes.map(rightOf)) - x, height: Math.max(...boxes.map(bottomOf)) - y };
@@ -75,7 +75,7 @@ export function grid(area, count, { columns = count, height, gap = 12 }) {
  * @param {number} count
  * @param {number} minWidth
  */
-export function columnsFor(width, count, minWidth, gap = 12) {
+export function countColumns(width, count, minWidth, gap = 12) {
   const maxColumns = Math.max(Math.floor((width + gap) / (minWidth + gap)), 1);
   return Math.max(Math.ceil(count / Math.ceil(count / maxColumns)) || 1, 1);
 }
@@ -126,14 +126,14 @@ export function curve(from, to) {
  * The point at a fraction of a path's length.
  *
  * @param {Point[]} points
- * @param {number} part From 0 to 1.
+ * @param {number} fraction From 0 to 1.
  * @returns {Point}
  */
-export function pointAlong(points, part) {
+export function pointAlong(points, fraction) {
   const lengths = points
     .slice(1)
     .map(([x, y], index) => Math.hypot(x - points[index][0], y - points[index][1]));
-  let rest = part * lengths.reduce((sum, length) => sum + length, 0);
+  let rest = fraction * lengths.reduce((sum, length) => sum + length, 0);
   for (const [index, length] of lengths.entries()) {
     if (length && rest <= length)
       return points[index].map((value, axis) => value + ((points[index + 1][axis] - value) * rest) / length);

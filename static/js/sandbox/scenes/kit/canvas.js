@@ -90,8 +90,8 @@ export function wrapText(text, style) {
   /** @type {string[]} */
   const lines = [];
   for (const word of words) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length && fits(longer, style)) lines[lines.length - 1] = longer;
+    const extendedLine = `${lines.at(-1)} ${word}`;
+    if (lines.length && fits(extendedLine, style)) lines[lines.length - 1] = extendedLine;
     else lines.push(word);
   }
   return lines;
@@ -139,7 +139,7 @@ export class Canvas {
   shape(key, box, options, content) {
     const { layer = 'front', reference, act, radius = 10 } = options;
     const references = reference ? [reference, ...(options.aliases ?? [])] : (options.aliases ?? []);
-    const marks = this.#marksOf(references);
+    const marks = this.#computeMarks(references);
     const isButton = Boolean(reference || act);
     const { width, height } = box;
     this.#origin = [box.x, box.y];
@@ -185,7 +185,7 @@ export class Canvas {
   }
 
   /** @param {string[]} references */
-  #marksOf(references) {
+  #computeMarks(references) {
     const { selected, highlighted, named = [], picks, isAsked } = this.input.viewer;
     /** @param {(string | null | undefined)[]} patterns */
     const matchesAny = (patterns) =>

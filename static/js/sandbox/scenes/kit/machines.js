@@ -1,7 +1,7 @@
 /** Machines and the components that run on them. */
 import { CircleOff, Crown, Power, Server, Snowflake, Unplug, ZapOff } from 'lucide';
 import { t } from '../../i18n.js';
-import { absenceOf, componentState, machineState } from '../../stage/states.js';
+import { describeStoppedComponent, componentState, machineState } from '../../stage/states.js';
 import { classes, joinLabel, tag } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { rightOf } from './boxes.js';
@@ -145,7 +145,7 @@ export function drawComponent(canvas, address, box, options = {}) {
   const hasPower = machineRow(projection, host).power;
   const isBroken = !on || Boolean(row?.frozen);
   const { name, icon: ownIcon } = COMPONENTS[program];
-  const absence = row && !on && hasPower ? absenceOf(projection, row) : null;
+  const absence = row && !on && hasPower ? describeStoppedComponent(projection, row) : null;
   const givenDetail = canvas.input.viewer.isAsked ? '' : (options.detail ?? '');
   const version = canvas.input.tables?.versions?.[address]?.version;
   const runningDetail = version && options.detailColor !== 'wait' ? [version, ''] : givenDetail;

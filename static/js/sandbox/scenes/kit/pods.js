@@ -32,8 +32,8 @@ export const POD_HEIGHT_WITH_STATE = 62;
 const POD_HEIGHT_SMALL = 26;
 const GAP = 6;
 // In microseconds.
-const NEW_FOR = 3e6;
-const REPLACEMENT_FOR = 120e6;
+const NEW_POD_DURATION = 3e6;
+const REPLACEMENT_LABEL_DURATION = 120e6;
 
 /** @type {Record<string, {icon: IconNode, tone?: string, color: TextColor}>} */
 const LOOKS = {
@@ -93,9 +93,9 @@ export function drawPod(canvas, key, box, options = {}) {
   const isRollingOut =
     row.hue !== row.shape ||
     rowsOf(projection, 'pods').some(([, other]) => other.app === row.app && other.version !== row.version);
-  const remarks = state === 'ready' ? remarksOn(row, now) : [];
-  const stateText = options.detail ?? [...remarks, ...statusWordings(word)].filter(Boolean);
-  const isNew = now - row.created < NEW_FOR;
+  const remarks = state === 'ready' ? listRemarks(row, now) : [];
+  const stateText = options.detail ?? [...remarks, ...listStatusWordings(word)].filter(Boolean);
+  const isNew = now - row.created < NEW_POD_DURATION;
   const shapeOptions = {
     motion: 'pod',
     ...options,
@@ -161,13 +161,13 @@ export function drawPod(canvas, key, box, options = {}) {
  *
  * @type {(row: PodRow, now: number) => string[]}
  */
-function remarksOn({ restarts, replaces, created }, now) {
+function listRemarks({ restarts, replaces, created }, now) {
   if (restarts) return [restarts === 1 ? t('1 restart') : t('{count} restarts', { count: restarts })];
-  return replaces && now - created < REPLACEMENT_FOR ? [t('replacement'), t('new')] : [];
+  return replaces && now - created < REPLACEMENT_LABEL_DURATION ? [t('replacement'), t('new')] : [];
 }
 
 /** @param {string} word A status of kubectl. */
-const statusWordings = (word) => [
+const listStatusWordings = (word) => [
   word,
   word.replace(/^(CrashLoop|ImagePull)BackOff$/, '$1'),
   word.split(/(?=[A-Z])|,| in /)[0].replace(/^ends$/, t('ending')),
@@ -178,11 +178,11 @@ const statusWordings = (word) => [
  *
  * @param {PodEntry[]} pods
  */
-export const longestName = (pods) =>
+export const measureLongestName = (pods) =>
   Math.max(0, ...pods.map(([, row]) => widthOf(row.app, { size: 12, bold: true })));
 
 /** @type {(width: number, podWidth: number) => number} */
-const columnsIn = (width, podWidth) => Math.max(Math.floor((width + GAP) / (podWidth + GAP)), 1);
+const countPodColumns = (width, podWidth) => Math.max(Math.floor((width + GAP) / (podWidth + GAP)), 1);
 
 /**
  * The px that `drawPodGrid` needs to draw these pods without grouping them.
@@ -190,8 +190,9 @@ const columnsIn = (width, podWidth) => Math.max(Math.floor((width + GAP) / (podW
  * @param {PodEntry[]} pods
  * @param {number} width
  */
-export const leastHeightOf = (pods, width) =>
-  Math.ceil(pods.length / columnsIn(width, Math.max(60, longestName(pods) + 28))) * (POD_HEIGHT_SMALL + GAP) -
+export const measureMinGridHeight = (pods, width) =>
+  Math.ceil(pods.length / countPodColumns(width, Math.max(60, measureLongestName(pods) + 28))) *
+    (POD_HEIGHT_SMALL + GAP) -
   GAP;
 
 /**
@@ -207,22 +208,22 @@ export const leastHeightOf = (pods, width) =>
  */
 export function drawPodGrid(canvas, name, pods, box, { isDimmed = () => false, prefix = '' } = {}) {
   const { projection, now } = canvas.input;
-  const longest = longestName(pods);
+  const longest = measureLongestName(pods);
   /** @param {number} height */
-  const rowsIn = (height) => Math.floor((box.height + GAP) / (height + GAP));
+  const countRows = (height) => Math.floor((box.height + GAP) / (height + GAP));
   const sizes = [
-    { columns: columnsIn(box.width, Math.max(88, longest + 33)), height: POD_HEIGHT_WITH_STATE },
-    { columns: columnsIn(box.width, Math.max(66, longest + 33)), height: POD_HEIGHT },
-    { columns: columnsIn(box.width, Math.max(60, longest + 28)), height: POD_HEIGHT_SMALL },
+    { columns: countPodColumns(box.width, Math.max(88, longest + 33)), height: POD_HEIGHT_WITH_STATE },
+    { columns: countPodColumns(box.width, Math.max(66, longest + 33)), height: POD_HEIGHT },
+    { columns: countPodColumns(box.width, Math.max(60, longest + 28)), height: POD_HEIGHT_SMALL },
   ];
   if (sizes[0].columns === 1 && sizes[1].columns > 1) sizes.shift(); // two side by side look better
-  const size = sizes.find(({ columns, height }) => pods.length <= columns * rowsIn(height));
+  const size = sizes.find(({ columns, height }) => pods.length <= columns * countRows(height));
   const groups = size ? pods.map((entry) => [entry]) : groupPods(projection, now, pods);
   const { columns, height } = size ?? {
-    columns: columnsIn(box.width, longest + 54),
+    columns: countPodColumns(box.width, longest + 54),
     height: POD_HEIGHT_SMALL,
   };
-  const capacity = Math.max(columns * rowsIn(height), 1);
+  const capacity = Math.max(columns * countRows(height), 1);
   if (groups.length > capacity) groups.splice(capacity - 1, Infinity, groups.slice(capacity - 1).flat());
   const cells = grid(box, groups.length, { columns, height, gap: GAP });
   groups.forEach((group, index) => {
@@ -272,8 +273,8 @@ export function drawPodGroup(canvas, key, pods, box, { dimmed = false, isOnly = 
     ([, other]) => other.app !== row.app || podState(projection, now, other).state !== state,
   );
   const count = pods.length;
-  const mixed = isOnly ? t('{count} pods', { count }) : t('{count} more', { count });
-  const names = isMixed ? [mixed, `+${count}`] : [`${count} × ${row.app}`, t('{count} pods', { count })];
+  const mixedLabel = isOnly ? t('{count} pods', { count }) : t('{count} more', { count });
+  const names = isMixed ? [mixedLabel, `+${count}`] : [`${count} × ${row.app}`, t('{count} pods', { count })];
   const options = {
     tone: isMixed ? 'plain' : (LOOKS[state].tone ?? `app${row.hue ?? row.shape}`),
     reference: `pods/${first}`,

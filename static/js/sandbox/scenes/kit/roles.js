@@ -7,7 +7,7 @@
  *
  * @param {Pick<Input, 'tables'>} scene
  */
-export function playedIn({ tables }) {
+export function findLearnerProgram({ tables }) {
   const role = tables?.role?.now;
   return role && role.round > 0 && role.state !== 'over' ? role.program : '';
 }

@@ -135,10 +135,10 @@ export const drawHeading = (canvas, key, point, text) =>
  * A bar that is partly filled, for the `content` of a shape.
  *
  * @param {Box} box
- * @param {number} part From 0 to 1.
+ * @param {number} fraction From 0 to 1.
  * @param {string} [tone]
  */
-export const bar = ({ x, y, width, height }, part, tone) =>
+export const drawMeter = ({ x, y, width, height }, fraction, tone) =>
   tag(
     'g',
     { class: classes('meter', tone && `tone-${tone}`) },
@@ -147,7 +147,7 @@ export const bar = ({ x, y, width, height }, part, tone) =>
       class: 'level',
       x,
       y,
-      width: Math.round(clamp(part, 0, 1) * width),
+      width: Math.round(clamp(fraction, 0, 1) * width),
       height,
       rx: height / 2,
     }),

@@ -22,29 +22,29 @@ export const isRemembered = (path) =>
  * @param {PathRow} path
  * @returns {Hop[]}
  */
-export function hopsOf(path) {
+export function buildHops(path) {
   const { fault, name, node, ip } = path;
   /** @type {Hop[]} */
   const hops = [];
   /** @type {(kind: string, tone: string, title: string, ...detail: string[]) => void} */
-  const add = (kind, tone, title, ...detail) => hops.push({ kind, tone, title, detail });
+  const addHop = (kind, tone, title, ...detail) => hops.push({ kind, tone, title, detail });
   const host = path.rule.find(([address]) => address === ip)?.[2];
   if (path.balancer === '') {
-    add('entry', 'wait', t('No load balancer'), 'EXTERNAL-IP <pending>', '<pending>');
+    addHop('entry', 'wait', t('No load balancer'), 'EXTERNAL-IP <pending>', '<pending>');
     return hops;
   }
-  if (path.balancer && path.client) add('entry', 'plain', t('Load balancer to proxy'), path.balancer);
+  if (path.balancer && path.client) addHop('entry', 'plain', t('Load balancer to proxy'), path.balancer);
   else if (path.balancer)
-    add('entry', 'plain', t('Load balancer to node'), `${path.balancer} → ${node}`, node);
+    addHop('entry', 'plain', t('Load balancer to node'), `${path.balancer} → ${node}`, node);
   else if (!path.client && path.node_port)
-    add('entry', 'plain', t('Load balancer to node'), `${node}:${path.node_port}`);
-  if (fault === 'no_entry') add('end', 'fail', t('No answer'), t('from {node}', { node }));
-  else if (fault === 'no_dns') add('name', 'fail', t('No DNS server answers'), `${name} → ?`);
-  else if (fault === 'no_name') add('name', 'fail', t('No such name'), `${name} → NXDOMAIN`, 'NXDOMAIN');
+    addHop('entry', 'plain', t('Load balancer to node'), `${node}:${path.node_port}`);
+  if (fault === 'no_entry') addHop('end', 'fail', t('No answer'), t('from {node}', { node }));
+  else if (fault === 'no_dns') addHop('name', 'fail', t('No DNS server answers'), `${name} → ?`);
+  else if (fault === 'no_name') addHop('name', 'fail', t('No such name'), `${name} → NXDOMAIN`, 'NXDOMAIN');
   if (hops.at(-1)?.tone === 'fail') return hops;
   const address = path.cluster_ip || ip;
   if (path.ingress)
-    add(
+    addHop(
       'ingress',
       'plain',
       path.route ? t('Gateway route') : t('Ingress rule'),
@@ -52,14 +52,14 @@ export function hopsOf(path) {
       `→ ${nameOf(path.service)}`,
     );
   if (isRemembered(path))
-    add('name', 'wait', t('Remembered address'), `${name} → ${address}`, `→ ${address}`);
-  else if (name) add('name', 'api-server', t('Name to address'), `${name} → ${address}`, `→ ${address}`);
-  if (fault === 'no_endpoint') add('rule', 'fail', t('Connection refused'), t('no ready endpoint'));
-  else if (!ip) add('rule', 'fail', t('No rule leads to a pod'), t('on {node}', { node }));
+    addHop('name', 'wait', t('Remembered address'), `${name} → ${address}`, `→ ${address}`);
+  else if (name) addHop('name', 'api-server', t('Name to address'), `${name} → ${address}`, `→ ${address}`);
+  if (fault === 'no_endpoint') addHop('rule', 'fail', t('Connection refused'), t('no ready endpoint'));
+  else if (!ip) addHop('rule', 'fail', t('No rule leads to a pod'), t('on {node}', { node }));
   if (!ip) return hops;
-  if (path.service) add('rule', 'kube-proxy', t('Rule chooses a pod'), `→ ${ip}:${path.target_port}`, ip);
+  if (path.service) addHop('rule', 'kube-proxy', t('Rule chooses a pod'), `→ ${ip}:${path.target_port}`, ip);
   if (fault !== 'policy' && host !== node)
-    add('route', 'runtime', t('Route to its node'), ip.replace(/\d+$/, '0/24'));
+    addHop('route', 'runtime', t('Route to its node'), ip.replace(/\d+$/, '0/24'));
   /** @type {Record<string, string[]>} */
   const endings = {
     policy: [t('NetworkPolicy drops it'), nameOf(path.policies[0] ?? '')],
@@ -68,11 +68,11 @@ export function hopsOf(path) {
     refused: [t('Connection refused'), t('nothing listens')],
     no_answer: [t('No answer'), t('the request fails')],
   };
-  if (fault) add('end', 'fail', endings[fault][0], endings[fault][1]);
-  else if (path.balancer && path.seen_as) add('end', 'ok', t('Client that the pod sees'), path.seen_as);
+  if (fault) addHop('end', 'fail', endings[fault][0], endings[fault][1]);
+  else if (path.balancer && path.seen_as) addHop('end', 'ok', t('Client that the pod sees'), path.seen_as);
   else if (path.status)
-    add('end', path.status < 400 ? 'ok' : 'wait', t('The pod answers'), `HTTP ${path.status}`);
-  else add('end', 'ok', t('A ready pod'), t('gets the request'));
+    addHop('end', path.status < 400 ? 'ok' : 'wait', t('The pod answers'), `HTTP ${path.status}`);
+  else addHop('end', 'ok', t('A ready pod'), t('gets the request'));
   return hops;
 }
 
@@ -82,7 +82,7 @@ export function hopsOf(path) {
  * @param {PathRow} path
  * @param {string} instant
  */
-export function titleOf(path, instant) {
+export function describePath(path, instant) {
   const target = path.name || nameOf(path.service) || path.ip;
   if (path.origin === 'typed')
     return [t('Your request to {target}, at {instant}', { target, instant }), t('Your request')];

@@ -14,7 +14,7 @@ import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { POD_HEIGHT, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawArrow, drawMarker, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
 import { drawPolicy, drawUnreached, POLICY_HEIGHT } from './blocked.js';
-import { hopsOf, isRemembered, titleOf } from './hops.js';
+import { buildHops, isRemembered, describePath } from './hops.js';
 import {
   drawClient,
   drawDns,
@@ -57,10 +57,10 @@ export function draw(input) {
     canvas.describe(text);
     return canvas.finish(area.y + 30);
   }
-  const title = titleOf(path, formatInstant(path.at));
+  const title = describePath(path, formatInstant(path.at));
   canvas.label('network/title', [area.x, area.y + 12], title, titleStyle);
   canvas.describe(`${title[0]}.`);
-  const hops = hopsOf(path);
+  const hops = buildHops(path);
   /** @type {HopNumber} */
   const hopNumber = (kind) => hops.findIndex((hop) => hop.kind === kind) + 1;
   const top = drawHops(canvas, hops, area.y + 30) + 16;
@@ -72,12 +72,12 @@ export function draw(input) {
   const gap = path.is_egress ? 12 : 44; // an arrow needs room, unless egress is denied
   const right = { x: rightOf(area) - width, y: isNarrow ? bottomOf(source.box) + gap : top, width };
   /** @param {OpenBox} place */
-  const lookUp = (place) => bottomOf(drawLookup(canvas, path, place, source, hopNumber));
+  const drawLookupAt = (place) => bottomOf(drawLookup(canvas, path, place, source, hopNumber));
   const stopsAtDns = ['no_dns', 'no_name'].includes(path.fault);
-  if (path.name && (!isNarrow || stopsAtDns)) right.y = lookUp(right) + 12;
+  if (path.name && (!isNarrow || stopsAtDns)) right.y = drawLookupAt(right) + 12;
   else if (!isNarrow) right.y = source.box.y;
   let bottom = drawTargets(canvas, path, right, source, hopNumber);
-  if (path.name && isNarrow && !stopsAtDns) bottom = lookUp({ ...right, y: bottom + 12 });
+  if (path.name && isNarrow && !stopsAtDns) bottom = drawLookupAt({ ...right, y: bottom + 12 });
   if (path.service) {
     const slice = drawSlice(canvas, path, { ...left, y: isNarrow ? bottom + 12 : bottomOf(source.box) + 34 });
     if (!isNarrow) drawWatch(canvas, path, slice, source.proxy);
@@ -99,8 +99,8 @@ export function draw(input) {
 function drawSource(canvas, path, place, hopNumber) {
   const { node } = path;
   const isFromOutside = hopNumber('entry') > 0;
-  const local = path.rule.filter(([, , host]) => host === node);
-  const localEndpoint = local.find(([ip]) => ip === path.ip) ?? local[0];
+  const localEndpoints = path.rule.filter(([, , host]) => host === node);
+  const localEndpoint = localEndpoints.find(([ip]) => ip === path.ip) ?? localEndpoints[0];
   const hasRules = Boolean(path.service) && path.fault !== 'no_entry';
   const podsHeight = path.client || localEndpoint ? POD_HEIGHT + (hasRules ? 26 : 10) : 0;
   const rulesHeight = hasRules ? heightOfRules(path) + 8 : 0;
@@ -122,8 +122,8 @@ function drawSource(canvas, path, place, hopNumber) {
   if (isFromOutside) {
     const isPending = path.balancer === '';
     const balancer = { ...place, height: 36 };
-    const usual = path.balancer ? t('sends to any node') : t('sends visitors to each node in turn');
-    const nodes = path.is_local && !path.client ? t('only to nodes with a pod') : usual;
+    const defaultDetail = path.balancer ? t('sends to any node') : t('sends visitors to each node in turn');
+    const nodes = path.is_local && !path.client ? t('only to nodes with a pod') : defaultDetail;
     const detail = isPending
       ? t('does not exist')
       : path.balancer
@@ -172,7 +172,12 @@ function drawSource(canvas, path, place, hopNumber) {
     const corner = rightOf(box) + (canvas.isPhone ? 4 : 14);
     const points = [[x, y], [corner, y], [corner, target.y + 24], port(target, 'right').point];
     if (!path.is_egress)
-      drawArrow(canvas, `network/to/${localEndpoint[0]}`, points, lookOf(path, localEndpoint[0], 0));
+      drawArrow(
+        canvas,
+        `network/to/${localEndpoint[0]}`,
+        points,
+        chooseArrowStyle(path, localEndpoint[0], 0),
+      );
   }
   const chosen = rows[path.ip];
   if (chosen && hopNumber('rule'))
@@ -203,7 +208,7 @@ function drawSource(canvas, path, place, hopNumber) {
  *
  * @type {(path: PathRow, ip: string, number: number) => ArrowOptions}
  */
-function lookOf(path, ip, number) {
+function chooseArrowStyle(path, ip, number) {
   if (ip !== path.ip || path.balancer === '') return {};
   if (path.fault) return { ...LOST_MESSAGE, number };
   return { tone: 'kube-proxy', number, flows: path.origin === 'typed' };
@@ -219,7 +224,7 @@ function drawLookup(canvas, path, place, source, hopNumber) {
   const isBeside = box.x > source.box.x;
   const [x, y] = port(source.client, 'right', 0.5).point;
   const lane = source.client.y - 5;
-  const beside = source.hasLocalEndpoint
+  const sidewaysPoints = source.hasLocalEndpoint
     ? [
         [x, y],
         [x + 16, y],
@@ -230,7 +235,7 @@ function drawLookup(canvas, path, place, source, hopNumber) {
         [x, y],
         [box.x, y],
       ];
-  const points = isBeside ? beside : [port(source.box, 'bottom').point, port(box, 'top').point];
+  const points = isBeside ? sidewaysPoints : [port(source.box, 'bottom').point, port(box, 'top').point];
   const isLost = path.fault === 'no_dns';
   const isSent = !isRemembered(path) && !(isLost && path.is_egress);
   if (isSent && (isBeside || isLost || !path.service))
@@ -257,10 +262,10 @@ function drawTargets(canvas, path, place, source, hopNumber) {
     y += POLICY_HEIGHT + 12;
   }
   const { projection } = canvas.input;
-  const remote = path.rule.filter(
+  const remoteEndpoints = path.rule.filter(
     ([ip, , host]) => source.rows[ip] && host !== path.node && rowOf(projection, 'machines', host),
   );
-  const chosenFirst = remote.toSorted(
+  const chosenFirst = remoteEndpoints.toSorted(
     (one, other) => Number(other[0] === path.ip) - Number(one[0] === path.ip),
   );
   const capacity = isBeside
@@ -287,7 +292,7 @@ function drawTargets(canvas, path, place, source, hopNumber) {
         canvas,
         `network/to/${first[0]}`,
         points,
-        lookOf(path, first[0], isBeside ? hopNumber('route') : 0),
+        chooseArrowStyle(path, first[0], isBeside ? hopNumber('route') : 0),
       );
     y += TARGET_HEIGHT + 12;
   }

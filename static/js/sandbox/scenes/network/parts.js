@@ -16,9 +16,9 @@ import { nameOf } from './hops.js';
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Hop } from './hops.js' */
 
-const ROW = 36; // px from one rule to the next
-const LINE = 19;
-const DNS_PODS = 'kube-system/coredns-';
+const ROW_HEIGHT = 36; // px from one rule to the next
+const LINE_HEIGHT = 19;
+const DNS_POD_PREFIX = 'kube-system/coredns-';
 
 /**
  * The numbered hops, side by side or in rows. Returns where they end.
@@ -54,7 +54,7 @@ export function drawHops(canvas, hops, y) {
 
 /** @type {(path: PathRow) => number} */
 export const heightOfRules = (path) =>
-  44 + ROW * Math.max(path.rule.length, 1) + (path.rule_size > path.rule.length ? LINE : 0);
+  44 + ROW_HEIGHT * Math.max(path.rule.length, 1) + (path.rule_size > path.rule.length ? LINE_HEIGHT : 0);
 
 /**
  * The rule of the Service in the kernel. Returns the box of each address.
@@ -86,7 +86,12 @@ export function drawRules(canvas, path, box) {
   /** @type {Record<string, Box>} */
   const boxes = {};
   path.rule.forEach(([ip, , host, isListed], index) => {
-    const row = { x: box.x + 10, y: box.y + 38 + index * ROW, width: box.width - 20, height: ROW - 5 };
+    const row = {
+      x: box.x + 10,
+      y: box.y + 38 + index * ROW_HEIGHT,
+      width: box.width - 20,
+      height: ROW_HEIGHT - 5,
+    };
     boxes[ip] = row;
     const isOutdated = !isListed && path.is_stale;
     const look = {
@@ -157,7 +162,7 @@ function drawMissingPod(canvas, ip, key, box) {
 export function drawSlice(canvas, path, place) {
   const cells = grid({ x: 12, y: 56, width: place.width - 24 }, path.ready.length, {
     columns: Math.max(Math.floor(place.width / 118), 1),
-    height: LINE,
+    height: LINE_HEIGHT,
     gap: 0,
   });
   const box = { ...place, height: (cells.length ? bottomOf(cells[cells.length - 1]) : 54) + 10 };
@@ -214,8 +219,8 @@ export function drawSlice(canvas, path, place) {
  * @param {OpenBox} place
  */
 export function drawDns(canvas, path, place) {
-  const tried = path.fault === 'no_dns' ? [] : path.tried;
-  const pods = rowsOf(canvas.input.projection, 'pods').filter(([key]) => key.startsWith(DNS_PODS));
+  const triedNames = path.fault === 'no_dns' ? [] : path.tried;
+  const pods = rowsOf(canvas.input.projection, 'pods').filter(([key]) => key.startsWith(DNS_POD_PREFIX));
   const servers = pods
     .sort(([, one], [, other]) => Number(other.ready) - Number(one.ready))
     .slice(0, 2)
@@ -223,14 +228,15 @@ export function drawDns(canvas, path, place) {
   const isDown = path.has_dns_pods && !pods.some(([, row]) => row.ready);
   const box = {
     ...place,
-    height: 44 + (servers.length ? POD_HEIGHT_WITH_STATE + 8 : isDown ? 26 : 0) + tried.length * LINE,
+    height:
+      44 + (servers.length ? POD_HEIGHT_WITH_STATE + 8 : isDown ? 26 : 0) + triedNames.length * LINE_HEIGHT,
   };
   const isUnreached = path.fault === 'no_dns' && path.is_egress;
-  const top = box.height - tried.length * LINE;
+  const top = box.height - triedNames.length * LINE_HEIGHT;
   const options = {
     tone: isDown ? 'fail' : 'api-server',
     className: 'outlined',
-    aliases: isDown ? [`pods/${DNS_PODS}*`] : [],
+    aliases: isDown ? [`pods/${DNS_POD_PREFIX}*`] : [],
   };
   drawCard(canvas, 'network/dns', box, { ...options, layer: 'back' }, () => [
     icon(Globe, 12, 11, 17),
@@ -245,9 +251,9 @@ export function drawDns(canvas, path, place) {
     isDown &&
       !servers.length &&
       canvas.text(12, 48, t('No DNS server is ready'), { bold: true, color: 'fail' }),
-    ...tried.map((name, index) => {
-      const exists = path.fault !== 'no_name' && index === tried.length - 1;
-      const y = top + index * LINE;
+    ...triedNames.map((name, index) => {
+      const exists = path.fault !== 'no_name' && index === triedNames.length - 1;
+      const y = top + index * LINE_HEIGHT;
       return tag(
         'g',
         { class: exists ? 'tone-ok' : 'tone-fail' },
@@ -264,7 +270,7 @@ export function drawDns(canvas, path, place) {
   canvas.describe(
     isDown && t('No DNS server is ready'),
     isUnreached && t('Cluster DNS: not reached.'),
-    tried.length > 0 && t('Names tried: {names}.', { names: tried.join(', ') }),
+    triedNames.length > 0 && t('Names tried: {names}.', { names: triedNames.join(', ') }),
   );
   return box;
 }

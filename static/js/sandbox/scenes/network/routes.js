@@ -15,8 +15,8 @@ import { drawArrow, drawCard, drawChip, drawTile, LOST_MESSAGE } from '../kit/sh
 const ONE_COLUMN_BELOW = 740; // px of width
 const PODS_SHOWN = 4;
 const POD_PITCH = POD_HEIGHT_WITH_STATE + 6;
-const TILE = 46;
-const HEIGHT = MACHINE_HEADER + 26 + PODS_SHOWN * POD_PITCH + 2 * TILE + 24;
+const TILE_HEIGHT = 46;
+const NODE_HEIGHT = MACHINE_HEADER + 26 + PODS_SHOWN * POD_PITCH + 2 * TILE_HEIGHT + 24;
 
 /**
  * One line of a routing table.
@@ -59,14 +59,14 @@ function drawNode(canvas, [name, own], [otherName, other], box, isMirrored) {
     const cells = grid({ ...room, y }, 2, { height: POD_HEIGHT_WITH_STATE, gap: 28 });
     const [place, route] = isMirrored ? cells.toReversed() : cells;
     drawPod(canvas, key, place, ready ? { detail: t('ready') } : {});
-    drawRoute(canvas, `routes/${key}`, { ...route, y: y + 8, height: TILE }, [
+    drawRoute(canvas, `routes/${key}`, { ...route, y: y + 8, height: TILE_HEIGHT }, [
       ip,
       t('through its veth pair'),
     ]);
     const ends = [port(cells[0], 'right').point, port(cells[1], 'left').point];
     drawArrow(canvas, `routes/veth/${key}`, ends, { tone: 'runtime', end: 'none' });
   });
-  const route = { ...room, y: bottomOf(room) - 2 * TILE - 8, height: TILE };
+  const route = { ...room, y: bottomOf(room) - 2 * TILE_HEIGHT - 8, height: TILE_HEIGHT };
   const nextHop = own.has_route
     ? t('via {address} ({node})', { address: other.address, node: otherName })
     : t('no route to the pods of {node}', { node: otherName });
@@ -78,7 +78,7 @@ function drawNode(canvas, [name, own], [otherName, other], box, isMirrored) {
   drawTile(
     canvas,
     `routes/${name}/agent`,
-    { ...route, y: bottomOf(room) - TILE },
+    { ...route, y: bottomOf(room) - TILE_HEIGHT },
     own.has_agent
       ? { icon: Cable, tone: 'plain', title: 'kindnet', detail }
       : { icon: CircleOff, tone: 'wait', className: 'dashed', title: 'kindnet', detail },
@@ -101,7 +101,7 @@ export function drawRoutes(canvas, routes) {
   });
   const boxes = grid({ ...area, y: area.y + 34 }, 2, {
     columns: isNarrow ? 1 : 2,
-    height: HEIGHT,
+    height: NODE_HEIGHT,
     gap: isNarrow ? 50 : area.width * 0.14,
   });
   const remote = nodes.map((node, index) =>
@@ -122,12 +122,12 @@ export function drawRoutes(canvas, routes) {
     if (hasRoute && !isCut) drawArrow(canvas, key, [from, to], { tone: 'kube-proxy', flows: true });
     else drawArrow(canvas, key, [from, middle], LOST_MESSAGE);
   });
-  const back = t('Path of a request');
-  const options = { icon: ArrowLeft, act: 'scene:network:', label: back };
-  const button = drawChip(canvas, 'routes/back', [area.x, bottomOf(boxes[1]) + 12], back, options);
-  const failing = 100 - (rowOf(input.projection, 'metrics', 'shop')?.success ?? 100);
-  if (failing > 0) {
-    const text = t('{failing} % of recent requests failed', { failing });
+  const backLabel = t('Path of a request');
+  const options = { icon: ArrowLeft, act: 'scene:network:', label: backLabel };
+  const button = drawChip(canvas, 'routes/back', [area.x, bottomOf(boxes[1]) + 12], backLabel, options);
+  const failedPercent = 100 - (rowOf(input.projection, 'metrics', 'shop')?.success ?? 100);
+  if (failedPercent > 0) {
+    const text = t('{failing} % of recent requests failed', { failing: failedPercent });
     drawChip(canvas, 'routes/failing', [area.x + button.width + 8, button.y], text, { tone: 'fail' });
     canvas.describe(`${text}.`);
   }

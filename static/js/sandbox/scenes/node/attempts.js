@@ -2,7 +2,7 @@
 import { t } from '../../i18n.js';
 import { clamp } from '../kit/boxes.js';
 import { SOFT, TONED, wrapText } from '../kit/canvas.js';
-import { block, formatDuration, resultBadge, toned } from './marks.js';
+import { drawBlock, formatDuration, drawResultBadge, withTone } from './marks.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, Parts, Wordings } from '../kit/canvas.js' */
@@ -19,47 +19,53 @@ import { block, formatDuration, resultBadge, toned } from './marks.js';
  */
 
 /** @param {Attempt} attempt */
-const pauseOf = ({ end, next }) => (end === null || next === null ? null : next - end);
+const measureBackoff = ({ end, next }) => (end === null || next === null ? null : next - end);
 
 /** @type {(canvas: Canvas, box: Box, attempts: Attempt[], now: number) => Parts} */
-function attemptRows(canvas, box, attempts, now) {
+function drawAttemptRows(canvas, box, attempts, now) {
   const shown = attempts.slice(-Math.max(Math.floor((box.height - 20) / 24), 1));
   const step = Math.min((box.height - 20) / shown.length, 38);
   const isNarrow = box.width < 420;
   const left = box.x + (isNarrow ? 140 : 220);
   const room = box.x + box.width - left - 74;
-  const longest = Math.max(40e6, ...shown.map((attempt) => pauseOf(attempt) ?? 0));
+  const longest = Math.max(40e6, ...shown.map((attempt) => measureBackoff(attempt) ?? 0));
   const rows = shown.map((attempt, index) => {
     const y = box.y + 20 + step * (index + 0.5);
-    const pause = pauseOf(attempt);
-    const width = (room * (pause ?? 0)) / longest;
-    const wordsAt = box.x + (isNarrow ? 46 : 88);
+    const backoff = measureBackoff(attempt);
+    const width = (room * (backoff ?? 0)) / longest;
+    const textX = box.x + (isNarrow ? 46 : 88);
     return [
-      resultBadge(box.x + 9, y, attempt.passed),
+      drawResultBadge(box.x + 9, y, attempt.passed),
       canvas.text(box.x + 26, y, isNarrow ? String(attempt.number) : attempt.title, { bold: true }),
-      canvas.text(wordsAt, y, attempt.words, {
+      canvas.text(textX, y, attempt.words, {
         ...SOFT,
-        width: (pause === null ? box.width : left) - wordsAt - 4,
+        width: (backoff === null ? box.width : left) - textX - 4,
       }),
-      pause !== null &&
-        toned(
+      backoff !== null &&
+        withTone(
           'wait',
-          block(left, y - 8, width, 16),
-          block(left, y - 8, width * clamp((now - (attempt.end ?? now)) / (pause || 1), 0, 1), 16, 'level'),
-          canvas.text(left + width + 8, y, pause < 1.5e6 ? t('none') : formatDuration(pause), TONED),
+          drawBlock(left, y - 8, width, 16),
+          drawBlock(
+            left,
+            y - 8,
+            width * clamp((now - (attempt.end ?? now)) / (backoff || 1), 0, 1),
+            16,
+            'level',
+          ),
+          canvas.text(left + width + 8, y, backoff < 1.5e6 ? t('none') : formatDuration(backoff), TONED),
         ),
     ];
   });
   const title = [t('back-off before the next attempt'), t('back-off')];
   return [
-    shown.some((attempt) => pauseOf(attempt) !== null) &&
+    shown.some((attempt) => measureBackoff(attempt) !== null) &&
       canvas.text(left, box.y + 8, title, { ...SOFT, width: room + 74 }),
     rows,
   ];
 }
 
 /** @type {Panel} */
-export function restartsPanel(canvas, box, { container, now }) {
+export function drawRestartsPanel(canvas, box, { container, now }) {
   const attempts = container.runs.map(({ attempt, start, end, code }, index) => {
     const time = formatDuration((end ?? now) - (start ?? 0));
     const exit = t('exit code {code}', { code });
@@ -77,11 +83,11 @@ export function restartsPanel(canvas, box, { container, now }) {
       next: container.runs[index + 1]?.start ?? container.retry,
     };
   });
-  return attemptRows(canvas, box, attempts, now);
+  return drawAttemptRows(canvas, box, attempts, now);
 }
 
 /** @type {Panel} */
-export function pullPanel(canvas, box, { container, now }) {
+export function drawPullPanel(canvas, box, { container, now }) {
   const { pulls, failed_pulls: count, retry } = container;
   const attempts = pulls.map((end, index) => {
     const number = count - pulls.length + index + 1;
@@ -93,6 +99,6 @@ export function pullPanel(canvas, box, { container, now }) {
   const top = 17 * lines.length + 8;
   return [
     lines.map((text, index) => canvas.text(box.x, box.y + 8 + 17 * index, text, style)),
-    attemptRows(canvas, { ...box, y: box.y + top, height: box.height - top }, attempts, now),
+    drawAttemptRows(canvas, { ...box, y: box.y + top, height: box.height - top }, attempts, now),
   ];
 }

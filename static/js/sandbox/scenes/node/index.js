@@ -10,17 +10,17 @@ import { drawArrow, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
 import { drawMachineMemory, drawOtherPods, drawOtherWorkers } from './neighbours.js';
 import { drawOutside, isLate } from './outside.js';
 import { drawOpenedPod, rowsHeight } from './pod.js';
-import { activityOf } from './programs.js';
+import { describeActivity } from './programs.js';
 import { buildSubject, hasPod } from './subject.js';
 
 /** @import { Input } from '../index.js' */
 /** @import { Box, Point } from '../kit/boxes.js' */
 /** @import { Activity, Actor } from './programs.js' */
 /** @import { Subject } from './subject.js' */
-/** @typedef {ReturnType<typeof wideLayout | typeof narrowLayout>} Layout */
+/** @typedef {ReturnType<typeof computeWideLayout | typeof computeNarrowLayout>} Layout */
 
-const TILE = 56; // px of height
-const FOOT = 82; // px for the other pods, and for the memory
+const TILE_HEIGHT = 56; // px of height
+const FOOTER_HEIGHT = 82; // px for the other pods, and for the memory
 const GUTTER = 76; // px between the programs and the pod, for an arrow with its label
 const WIDE_FROM = 720; // px
 
@@ -30,26 +30,26 @@ const WIDE_FROM = 720; // px
  * @param {Canvas} canvas
  * @param {Subject} subject
  */
-function wideLayout({ area }, subject) {
+function computeWideLayout({ area }, subject) {
   const width = clamp(Math.round(area.width * 0.26), 200, 280);
   const x = area.x + 18;
-  const top = area.y + TILE + 34;
+  const top = area.y + TILE_HEIGHT + 34;
   const y = top + 46;
   const minPodHeight = 272 + rowsHeight(subject);
-  const bottom = Math.max(Math.min(bottomOf(area), 860), y + minPodHeight + FOOT + 30);
-  const foot = bottom - FOOT - 14;
+  const bottom = Math.max(Math.min(bottomOf(area), 860), y + minPodHeight + FOOTER_HEIGHT + 30);
+  const footerY = bottom - FOOTER_HEIGHT - 14;
   const right = { x: x + width + GUTTER, width: area.width - width - GUTTER - 36 };
-  const height = Math.max(foot - y - 100, minPodHeight);
-  const step = (height - rowsHeight(subject) - 64 - TILE) / 2;
+  const height = Math.max(footerY - y - 100, minPodHeight);
+  const step = (height - rowsHeight(subject) - 64 - TILE_HEIGHT) / 2;
   /** @param {number} index */
-  const program = (index) => ({ x, y: y + (index && 44) + step * index, width, height: TILE });
+  const program = (index) => ({ x, y: y + (index && 44) + step * index, width, height: TILE_HEIGHT });
   return {
-    api: { x, y: area.y, width, height: TILE },
+    api: { x, y: area.y, width, height: TILE_HEIGHT },
     outside: {
       x: right.x,
       y: area.y,
       width: Math.min(right.width, isLate(subject) ? 600 : 320),
-      height: TILE,
+      height: TILE_HEIGHT,
     },
     host: { ...area, y: top, height: bottom - top },
     kubelet: program(0),
@@ -57,8 +57,8 @@ function wideLayout({ area }, subject) {
     kernel: program(2),
     proxy: { x, y: bottomOf(program(2)) + 18, width, height: 34 },
     pod: { ...right, y, height },
-    memory: { x, y: foot, width, height: FOOT },
-    pods: { ...right, y: foot, height: FOOT },
+    memory: { x, y: footerY, width, height: FOOTER_HEIGHT },
+    pods: { ...right, y: footerY, height: FOOTER_HEIGHT },
   };
 }
 
@@ -68,24 +68,24 @@ function wideLayout({ area }, subject) {
  * @param {Canvas} canvas
  * @param {Subject} subject
  */
-function narrowLayout({ area }, subject) {
+function computeNarrowLayout({ area }, subject) {
   const hasOutside = isLate(subject) || subject.topic === 'pull';
-  const top = area.y + 60 + (hasOutside ? TILE + 6 : 0);
+  const top = area.y + 60 + (hasOutside ? TILE_HEIGHT + 6 : 0);
   const column = { x: area.x + 8, width: area.width - 16 };
   const [kubelet, runtime] = grid({ ...column, y: top + 40 }, 2, { height: 46, gap: 18 });
   const pod = { ...column, y: top + 94, height: 262 + rowsHeight(subject) };
-  const foot = bottomOf(pod) + 100;
+  const footerY = bottomOf(pod) + 100;
   return {
     api: { ...area, y: top - 60, height: 36 },
-    outside: hasOutside ? { ...area, height: TILE } : null,
-    host: { ...area, y: top, height: foot + 2 * FOOT + 10 - top },
+    outside: hasOutside ? { ...area, height: TILE_HEIGHT } : null,
+    host: { ...area, y: top, height: footerY + 2 * FOOTER_HEIGHT + 10 - top },
     kubelet,
     runtime,
     kernel: { ...column, y: bottomOf(pod) + 8, height: 36 },
     proxy: { ...column, y: bottomOf(pod) + 50, height: 34 },
     pod,
-    memory: { ...column, y: foot, height: FOOT },
-    pods: { ...column, y: foot + FOOT, height: FOOT },
+    memory: { ...column, y: footerY, height: FOOTER_HEIGHT },
+    pods: { ...column, y: footerY + FOOTER_HEIGHT, height: FOOTER_HEIGHT },
   };
 }
 
@@ -95,8 +95,8 @@ export function draw(input) {
   const subject = buildSubject(input);
   if (!subject.machine) return canvas.finish(0);
   const isWide = input.width >= WIDE_FROM;
-  const layout = isWide ? wideLayout(canvas, subject) : narrowLayout(canvas, subject);
-  const activity = activityOf(subject);
+  const layout = isWide ? computeWideLayout(canvas, subject) : computeNarrowLayout(canvas, subject);
+  const activity = describeActivity(subject);
   drawMachine(canvas, subject.machine, layout.host, { note: isWide ? undefined : '' });
   const left = 50 + widthOf(subject.machine, { size: 15, bold: true });
   const header = {
@@ -134,11 +134,11 @@ function drawPrograms(canvas, layout, subject, activity) {
     const aliases = servers.map((address) => `components/${address}`);
     drawComponent(canvas, server, layout.api, { detail: activity.api, aliases });
   }
-  const waits = Boolean(container?.retry);
+  const isBackingOff = Boolean(container?.retry);
   drawComponent(canvas, `${name}/kubelet`, layout.kubelet, {
     detail: activity.kubelet,
-    detailColor: waits ? 'wait' : 'soft',
-    active: waits || actor === 'kubelet',
+    detailColor: isBackingOff ? 'wait' : 'soft',
+    active: isBackingOff || actor === 'kubelet',
   });
   drawComponent(canvas, `${name}/runtime`, layout.runtime, {
     detail: activity.runtime,
@@ -170,20 +170,26 @@ function drawConnections(canvas, layout, subject, isWide) {
   const { api, kubelet, runtime, kernel, host } = layout;
   const name = subject.machine;
   /** @type {(key: string, points: Point[], tone: string, works: boolean, words: string) => void} */
-  const drawLink = (key, points, tone, works, words) => {
+  const drawLink = (key, points, tone, isWorking, words) => {
     const [[x, y], [toX, toY]] = points;
     const middle = [(x + toX) / 2, (y + toY) / 2];
-    if (works) drawArrow(canvas, key, points, { tone });
+    if (isWorking) drawArrow(canvas, key, points, { tone });
     else drawArrow(canvas, key, [points[0], middle], LOST_MESSAGE);
     if (words)
-      canvas.label(`${key}/label`, [x + 16, middle[1]], words, { ...TONED, tone: works ? tone : 'fail' });
+      canvas.label(`${key}/label`, [x + 16, middle[1]], words, { ...TONED, tone: isWorking ? tone : 'fail' });
   };
   const [x] = centreOf(kubelet);
-  const up = [
+  const reportPath = [
     [x, host.y],
     [x, bottomOf(api)],
   ];
-  drawLink('reports', up, 'kubelet', subject.isHeard, subject.isHeard ? t('reports') : t('no reports'));
+  drawLink(
+    'reports',
+    reportPath,
+    'kubelet',
+    subject.isHeard,
+    subject.isHeard ? t('reports') : t('no reports'),
+  );
   const cri = isWide
     ? [port(kubelet, 'bottom').point, port(runtime, 'top').point]
     : [port(kubelet, 'right').point, port(runtime, 'left').point];
@@ -193,7 +199,8 @@ function drawConnections(canvas, layout, subject, isWide) {
     drawArrow(canvas, 'system calls', [port(runtime, 'bottom').point, port(kernel, 'top').point], {
       tone: subject.hasRuntime ? 'runtime' : undefined,
     });
-  for (const server of subject.servers) canvas.route(`${name}/kubelet`, server, [[x, kubelet.y], up[1]]);
+  for (const server of subject.servers)
+    canvas.route(`${name}/kubelet`, server, [[x, kubelet.y], reportPath[1]]);
   canvas.route(`${name}/kubelet`, `${name}/runtime`, cri);
 }
 

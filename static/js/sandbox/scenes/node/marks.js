@@ -1,6 +1,6 @@
 /** Small parts for the `content` of a shape, and the formatting of amounts. */
 import { Check, X } from 'lucide';
-import { decimal, t } from '../../i18n.js';
+import { formatDecimal, t } from '../../i18n.js';
 import { inMinutes, tag } from '../../stage/tag.js';
 import { flattenParts } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
@@ -20,14 +20,14 @@ import { icon } from '../kit/icons.js';
  * @param {string} tone
  * @param {...Parts} parts
  */
-export const toned = (tone, ...parts) => tag('g', { class: `tone-${tone}` }, flattenParts(parts));
+export const withTone = (tone, ...parts) => tag('g', { class: `tone-${tone}` }, flattenParts(parts));
 
 /** @type {(x: number, y: number, width: number, height: number, className?: string) => Tree} */
-export const block = (x, y, width, height, className = 'plot-block') =>
+export const drawBlock = (x, y, width, height, className = 'plot-block') =>
   tag('rect', { class: className, x, y, width: Math.max(width, 2), height, rx: Math.min(5, height / 2) });
 
 /** @type {(x1: number, y1: number, x2: number, y2: number, className?: string) => Tree} */
-export const line = (x1, y1, x2, y2, className = 'plot-axis') =>
+export const drawLine = (x1, y1, x2, y2, className = 'plot-axis') =>
   tag('line', { class: className, x1, y1, x2, y2 });
 
 /**
@@ -35,8 +35,8 @@ export const line = (x1, y1, x2, y2, className = 'plot-axis') =>
  *
  * @type {(x: number, y: number, hasPassed: boolean, radius?: number) => Tree}
  */
-export const resultBadge = (x, y, hasPassed, radius = 9) =>
-  toned(
+export const drawResultBadge = (x, y, hasPassed, radius = 9) =>
+  withTone(
     hasPassed ? 'ok' : 'fail',
     tag('circle', { class: 'badge', cx: x, cy: y, r: radius }),
     icon(hasPassed ? Check : X, x - radius * 0.7, y - radius * 0.7, radius * 1.4, 'on-badge'),
@@ -49,8 +49,8 @@ export const resultBadge = (x, y, hasPassed, radius = 9) =>
  */
 export const formatDuration = (length) =>
   length < 1.95e6 && length >= 0.05e6
-    ? t('{seconds} s', { seconds: decimal(length / 1e6, 1) })
+    ? t('{seconds} s', { seconds: formatDecimal(length / 1e6, 1) })
     : inMinutes(Math.max(Math.round(length / 1e6), 0));
 
 /** @param {number} size In MiB. */
-export const formatMemory = (size) => (size >= 1024 ? `${decimal(size / 1024, 1)} Gi` : `${size} Mi`);
+export const formatMemory = (size) => (size >= 1024 ? `${formatDecimal(size / 1024, 1)} Gi` : `${size} Mi`);

@@ -3,9 +3,9 @@ import { ChevronRight } from 'lucide';
 import { t } from '../../i18n.js';
 import { SOFT, TONED, widthOf } from '../kit/canvas.js';
 import { grid } from '../kit/boxes.js';
-import { drawPod, longestName, podsOn } from '../kit/pods.js';
+import { drawPod, measureLongestName, podsOn } from '../kit/pods.js';
 import { drawChip, drawHeading } from '../kit/shapes.js';
-import { block, formatMemory, toned } from './marks.js';
+import { drawBlock, formatMemory, withTone } from './marks.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
@@ -23,13 +23,13 @@ export function drawMachineMemory(canvas, box, { memory, tone }) {
   const rest = widthFor(memory.system + memory.others);
   drawHeading(canvas, 'memory/title', [box.x, box.y + 6], t('Memory of this node'));
   canvas.shape('memory', { ...box, y: box.y + 20, height: 46 }, {}, () => [
-    block(0, 0, box.width, 24, 'track'),
-    toned('plain', block(0, 0, rest, 24)),
+    drawBlock(0, 0, box.width, 24, 'track'),
+    withTone('plain', drawBlock(0, 0, rest, 24)),
     memory.pod > 0 &&
-      toned(tone, block(rest + 1, 0, Math.min(widthFor(memory.pod), box.width - rest), 24, 'level')),
+      withTone(tone, drawBlock(rest + 1, 0, Math.min(widthFor(memory.pod), box.width - rest), 24, 'level')),
     canvas.text(0, 38, words, SOFT),
     memory.pod > 0 &&
-      toned(
+      withTone(
         tone,
         canvas.text(box.width, 38, t('pod {size}', { size: formatMemory(memory.pod) }), {
           ...TONED,
@@ -51,7 +51,7 @@ export function drawOtherPods(canvas, box, { machine, key, host }) {
   const keys = pods.map(([name]) => name);
   const others = keys.filter((name) => name !== key);
   if (!others.length) return;
-  const podWidth = Math.max(longestName(pods.filter(([name]) => name !== key)) + 40, 112);
+  const podWidth = Math.max(measureLongestName(pods.filter(([name]) => name !== key)) + 40, 112);
   const columns = Math.max(Math.floor((box.width + 6) / podWidth), 1);
   const namedIndex = others.findIndex((name) => canvas.input.viewer.named?.includes(`pods/${name}`));
   const first = namedIndex >= 0 ? namedIndex : Math.max(keys.indexOf(key), 0);
@@ -76,14 +76,17 @@ export function drawOtherPods(canvas, box, { machine, key, host }) {
 export function drawOtherWorkers(canvas, box, { workers, machine, host }) {
   if (canvas.input.viewer.isRecording) return;
   const others = workers.filter((name) => name !== machine);
-  const lead = widthOf(t('Switch to'), SOFT) + 26;
-  const allFit = others.reduce((sum, name) => sum + widthOf(name, TONED) + 22, lead) <= box.width;
+  const prefixWidth = widthOf(t('Switch to'), SOFT) + 26;
+  const allFit = others.reduce((sum, name) => sum + widthOf(name, TONED) + 22, prefixWidth) <= box.width;
   const next = workers[(workers.indexOf(machine) + 1) % workers.length];
-  let x = box.x + (allFit ? lead : 0);
+  let x = box.x + (allFit ? prefixWidth : 0);
   if (allFit && others.length)
-    canvas.shape('open', { ...box, width: lead - 8 }, { className: host.power ? '' : 'unpowered' }, () => [
-      canvas.text(lead - 8, 11, t('Switch to'), { ...SOFT, anchor: 'end' }),
-    ]);
+    canvas.shape(
+      'open',
+      { ...box, width: prefixWidth - 8 },
+      { className: host.power ? '' : 'unpowered' },
+      () => [canvas.text(prefixWidth - 8, 11, t('Switch to'), { ...SOFT, anchor: 'end' })],
+    );
   for (const name of allFit || !others.length ? others : [next]) {
     const options = {
       act: `scene:node:machines/${name}`,

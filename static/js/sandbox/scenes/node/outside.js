@@ -2,18 +2,19 @@
 import { CloudOff } from 'lucide';
 import { t } from '../../i18n.js';
 import { SOFT, TONED } from '../kit/canvas.js';
-import { bar, drawCard, drawTile } from '../kit/shapes.js';
+import { drawMeter, drawCard, drawTile } from '../kit/shapes.js';
 import { formatDuration } from './marks.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Container, Subject } from './subject.js' */
 
-const LATE = 12e6; // µs; a kubelet renews its Lease every 10 s
+const HEARTBEAT_LATE_AFTER = 12e6; // µs; a kubelet renews its Lease every 10 s
 
 /** @param {Subject} subject */
 export const isLate = ({ node, now, isHeard }) =>
-  node !== undefined && (!isHeard || node.ready !== 'True' || now - (node.renewed ?? now) > LATE);
+  node !== undefined &&
+  (!isHeard || node.ready !== 'True' || now - (node.renewed ?? now) > HEARTBEAT_LATE_AFTER);
 
 /** @type {(canvas: Canvas, box: Box, subject: Subject) => void} */
 export function drawOutside(canvas, box, subject) {
@@ -27,12 +28,12 @@ function drawLease(canvas, box, subject) {
   const { node, now, silence, machine } = subject;
   if (!node) return;
   const age = Math.max(now - (node.renewed ?? now), 0);
-  const tone = node.ready !== 'True' ? 'fail' : age > LATE ? 'wait' : 'kubelet';
+  const tone = node.ready !== 'True' ? 'fail' : age > HEARTBEAT_LATE_AFTER ? 'wait' : 'kubelet';
   const state = t('Node: Ready={state}', { state: node.ready });
-  const heard = node.renewed
+  const heartbeatText = node.renewed
     ? t('last heartbeat {time} ago', { time: formatDuration(age) })
     : t('no heartbeat yet');
-  const label = `${state}, ${heard}`;
+  const label = `${state}, ${heartbeatText}`;
   const options = {
     tone,
     reference: `nodes/${machine}`,
@@ -41,8 +42,8 @@ function drawLease(canvas, box, subject) {
   };
   drawCard(canvas, `lease/${machine}`, box, options, () => [
     canvas.text(12, 15, state, { ...TONED, size: 13 }),
-    bar({ x: 12, y: 27, width: box.width - 24, height: 7 }, age / silence),
-    canvas.text(12, 46, heard, SOFT),
+    drawMeter({ x: 12, y: 27, width: box.width - 24, height: 7 }, age / silence),
+    canvas.text(12, 46, heartbeatText, SOFT),
     canvas.text(box.width - 12, 15, t('Unknown after {time}', { time: formatDuration(silence) }), {
       ...SOFT,
       anchor: 'end',

@@ -6,11 +6,11 @@ import { bottomOf } from '../kit/boxes.js';
 import { fitText, SOFT, TONED, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawCard } from '../kit/shapes.js';
-import { pullPanel, restartsPanel } from './attempts.js';
-import { probesPanel } from './probes.js';
-import { cpuPanel, gauges, GAUGES_HEIGHT, memoryPanel } from './resources.js';
-import { settingsPanel } from './settings.js';
-import { shutdownPanel, startPanel, statusPanel, unattendedPanel } from './steps.js';
+import { drawPullPanel, drawRestartsPanel } from './attempts.js';
+import { drawProbesPanel } from './probes.js';
+import { drawCpuPanel, drawGauges, GAUGES_HEIGHT, drawMemoryPanel } from './resources.js';
+import { drawSettingsPanel } from './settings.js';
+import { drawShutdownPanel, drawStartPanel, drawStatusPanel, drawUnattendedPanel } from './steps.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, Wordings } from '../kit/canvas.js' */
@@ -19,18 +19,18 @@ import { shutdownPanel, startPanel, statusPanel, unattendedPanel } from './steps
 
 /** @type {Record<string, Panel>} The panel of the main container, by topic. */
 const PANELS = {
-  cpu: cpuPanel,
-  memory: memoryPanel,
-  probes: probesPanel,
-  pull: pullPanel,
-  restarts: restartsPanel,
-  settings: settingsPanel,
-  shutdown: shutdownPanel,
-  start: startPanel,
-  status: statusPanel,
-  unattended: unattendedPanel,
+  cpu: drawCpuPanel,
+  memory: drawMemoryPanel,
+  probes: drawProbesPanel,
+  pull: drawPullPanel,
+  restarts: drawRestartsPanel,
+  settings: drawSettingsPanel,
+  shutdown: drawShutdownPanel,
+  start: drawStartPanel,
+  status: drawStatusPanel,
+  unattended: drawUnattendedPanel,
 };
-const ROW = 32; // px for each of the other containers, and for the sandbox
+const ROW_HEIGHT = 32; // px for each of the other containers, and for the sandbox
 const ROWS_MAX = 3;
 
 /**
@@ -39,7 +39,7 @@ const ROWS_MAX = 3;
  * @param {Subject} subject
  */
 export const rowsHeight = ({ containers }) =>
-  ROW * (Math.min(Math.max(containers.length - 1, 0), ROWS_MAX) + 1);
+  ROW_HEIGHT * (Math.min(Math.max(containers.length - 1, 0), ROWS_MAX) + 1);
 
 /**
  * The height that a panel needs. The gauges are only drawn below it if they fit.
@@ -63,7 +63,7 @@ function minPanelHeight({ topic, container, settings: rows }) {
  *
  * @type {(container: Container, hasPower: boolean) => [word: string, tone: string]}
  */
-function stateOf({ state, reason, code, ready, role, retry }, hasPower) {
+function describeContainerState({ state, reason, code, ready, role, retry }, hasPower) {
   if (!hasPower) return [t('stopped'), 'plain'];
   if (state === 'running')
     return ready || role === 'init' ? [t('running'), 'ok'] : [t('running, not ready'), 'wait'];
@@ -112,7 +112,7 @@ export function drawOpenedPod(canvas, box, subject) {
     width: box.width - 2 * pad,
     height: box.height - 42 - rowsHeight(subject) - pad,
   };
-  const [word, tone] = stateOf(container, host.power);
+  const [word, tone] = describeContainerState(container, host.power);
   const className = classes('inside-pod', !host.power && 'unpowered');
   const hasFooter = usage && mainBox.height - 48 - GAUGES_HEIGHT >= minPanelHeight(subject);
   const frame = container.state === 'waiting' ? 'dashed' : tone !== 'ok' && 'outlined';
@@ -149,12 +149,12 @@ export function drawOpenedPod(canvas, box, subject) {
           ),
         canvas.text(mainBox.width - 14, 19, word, { ...TONED, anchor: 'end' }),
         PANELS[topic](canvas, body, subject),
-        hasFooter && gauges(canvas, { ...body, y: bottomOf(body) }, subject),
+        hasFooter && drawGauges(canvas, { ...body, y: bottomOf(body) }, subject),
       ];
     },
   );
-  rowsBelow(subject).forEach(({ title, words, tone: rowTone, isMissing }, index) => {
-    const place = { ...mainBox, y: bottomOf(mainBox) + 6 + ROW * index, height: ROW - 6 };
+  buildLowerRows(subject).forEach(({ title, words, tone: rowTone, isMissing }, index) => {
+    const place = { ...mainBox, y: bottomOf(mainBox) + 6 + ROW_HEIGHT * index, height: ROW_HEIGHT - 6 };
     const shape = { tone: rowTone, radius: 8, className: classes(className, isMissing && 'dashed') };
     const style = { size: 12, bold: true, width: place.width / 2 };
     drawCard(canvas, `row/${key}/${index}`, place, shape, () => [
@@ -170,7 +170,7 @@ export function drawOpenedPod(canvas, box, subject) {
   canvas.describe(
     `${label}, ${note}.`,
     ...subject.containers.map(
-      (listed) => `${t('container {name}', listed)}: ${stateOf(listed, host.power)[0]}.`,
+      (listed) => `${t('container {name}', listed)}: ${describeContainerState(listed, host.power)[0]}.`,
     ),
     container.message,
     ...subject.settings.filter((row) => row.stale).map((row) => t('{name} has an outdated value.', row)),
@@ -183,11 +183,11 @@ export function drawOpenedPod(canvas, box, subject) {
  *
  * @type {(subject: PodSubject) => {title: Wordings, words: Wordings, tone: string, isMissing: boolean}[]}
  */
-function rowsBelow({ containers, container, pod, host }) {
+function buildLowerRows({ containers, container, pod, host }) {
   const others = containers.filter((other) => other !== container);
   const shown = others.length > ROWS_MAX ? others.slice(0, ROWS_MAX - 1) : others;
   const rows = shown.map((other) => {
-    const [words, tone] = stateOf(other, host.power);
+    const [words, tone] = describeContainerState(other, host.power);
     const title = [`${other.role === 'main' ? t('container') : other.role} ${other.name}`, other.name];
     return { title, words, tone, isMissing: other.state === 'waiting' };
   });
@@ -195,11 +195,11 @@ function rowsBelow({ containers, container, pod, host }) {
     const title = [t('{count} more', { count: others.length - shown.length })];
     rows.push({ title, words: '', tone: 'plain', isMissing: false });
   }
-  const holds = t('pause container, address {ip}', pod);
+  const sandboxText = t('pause container, address {ip}', pod);
   const volumes = t('volumes: {names}', { names: pod.volumes.map((volume) => volume.name).join(', ') });
   const words = [
-    ...(pod.volumes.length ? [`${holds} · ${volumes}`, `${pod.ip} · ${volumes}`] : []),
-    holds,
+    ...(pod.volumes.length ? [`${sandboxText} · ${volumes}`, `${pod.ip} · ${volumes}`] : []),
+    sandboxText,
     pod.ip,
   ];
   return [

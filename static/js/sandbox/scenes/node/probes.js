@@ -1,13 +1,13 @@
 /** The instances of a container and the results of its probes, on one time axis. */
 import { t } from '../../i18n.js';
 import { SOFT, TONED, wrapText } from '../kit/canvas.js';
-import { block, formatDuration, line, resultBadge, toned } from './marks.js';
+import { drawBlock, formatDuration, drawLine, drawResultBadge, withTone } from './marks.js';
 
 /** @import { ContainerRun, ProbeHistory } from '../../connection/protocol.js' */
 /** @import { TextStyle } from '../kit/canvas.js' */
 /** @import { Panel } from './marks.js' */
 
-const LINE = 16;
+const LINE_HEIGHT = 16;
 const SPACING = 26; // px between two results of the most frequent probe
 
 /**
@@ -19,7 +19,7 @@ const SPACING = 26; // px between two results of the most frequent probe
  * @param {number} since
  * @param {number} now
  */
-export function resultsOf({ kind, period, changes }, runs, since, now) {
+export function listProbeResults({ kind, period, changes }, runs, since, now) {
   return changes.flatMap(([attempt, at, passed], index) => {
     const run = runs.find((candidate) => candidate.attempt === attempt);
     const next = changes[index + 1];
@@ -34,7 +34,7 @@ export function resultsOf({ kind, period, changes }, runs, since, now) {
 }
 
 /** @type {Panel} */
-export function probesPanel(canvas, box, { container, now, tone }) {
+export function drawProbesPanel(canvas, box, { container, now, tone }) {
   const { runs } = container;
   const labelWidth = box.width < 420 ? 84 : 156;
   const [left, width] = [box.x + labelWidth, box.width - labelWidth - 12];
@@ -45,18 +45,18 @@ export function probesPanel(canvas, box, { container, now, tone }) {
   /** @type {TextStyle} */
   const failureStyle = { size: 12, mono: true, color: 'fail', width: box.width };
   const lines = container.probe_failure ? wrapText(container.probe_failure, failureStyle) : [];
-  const message = box.height - 24 - lines.length * LINE >= 36 * container.probes.length ? lines : [];
-  const step = Math.min((box.height - 24 - message.length * LINE) / container.probes.length, 72);
+  const message = box.height - 24 - lines.length * LINE_HEIGHT >= 36 * container.probes.length ? lines : [];
+  const step = Math.min((box.height - 24 - message.length * LINE_HEIGHT) / container.probes.length, 72);
   const bottom = box.y + 24 + step * container.probes.length;
   const bars = runs
     .filter((run) => (run.end ?? now) >= since)
     .map(({ start, end, cause }) => {
       const [from, to] = [xOf(start ?? since), xOf(end ?? now)];
       const words = end === null ? t('running') : cause === 'probe' ? t('killed') : t('exited');
-      return toned(
+      return withTone(
         end === null ? tone : 'fail',
-        end !== null && line(to, box.y, to, bottom, 'plot-line threshold'),
-        block(from, box.y, to - from, 22),
+        end !== null && drawLine(to, box.y, to, bottom, 'plot-line threshold'),
+        drawBlock(from, box.y, to - from, 22),
         to - from > 58 && canvas.text(to - 7, box.y + 11, words, { ...TONED, anchor: 'end' }),
       );
     });
@@ -71,8 +71,10 @@ export function probesPanel(canvas, box, { container, now, tone }) {
     return [
       canvas.text(box.x, y - 8, [t('{kind} probe', probe), probe.kind], { ...room, bold: true }),
       canvas.text(box.x, y + 8, rule, { ...room, ...SOFT }),
-      line(left, y, left + width, y),
-      resultsOf(probe, runs, since, now).map(({ at, passed }) => resultBadge(xOf(at), y, passed, 11)),
+      drawLine(left, y, left + width, y),
+      listProbeResults(probe, runs, since, now).map(({ at, passed }) =>
+        drawResultBadge(xOf(at), y, passed, 11),
+      ),
     ];
   });
   const axis = [t('container, last {time}', { time: formatDuration(span) }), t('container')];
@@ -80,6 +82,6 @@ export function probesPanel(canvas, box, { container, now, tone }) {
     canvas.text(box.x, box.y + 11, axis, { ...SOFT, width: labelWidth - 4 }),
     bars,
     lanes,
-    ...message.map((text, index) => canvas.text(box.x, bottom + 6 + index * LINE, text, failureStyle)),
+    ...message.map((text, index) => canvas.text(box.x, bottom + 6 + index * LINE_HEIGHT, text, failureStyle)),
   ];
 }

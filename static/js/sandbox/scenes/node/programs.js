@@ -22,7 +22,7 @@ import { hasPod } from './subject.js';
  * @param {Subject} subject
  * @returns {Activity}
  */
-export function activityOf(subject) {
+export function describeActivity(subject) {
   const { topic, shutdown, settings, node, now, hasRuntime, isReady } = subject;
   /** @type {Activity} */
   const activity = {
@@ -44,10 +44,13 @@ export function activityOf(subject) {
     storedStatus,
   ];
   if (topic === 'status' || topic === 'unattended') return activity;
-  const ended = container.runs.findLast((run) => run.end !== null);
+  const lastEndedRun = container.runs.findLast((run) => run.end !== null);
   const isDown = container.state === 'exited';
-  if (ended && isDown)
-    activity.runtime = [t('container exited: code {code}', ended), t('exit code {code}', ended)];
+  if (lastEndedRun && isDown)
+    activity.runtime = [
+      t('container exited: code {code}', lastEndedRun),
+      t('exit code {code}', lastEndedRun),
+    ];
   if (topic === 'pull') activity.runtime = [t('cannot pull the image'), t('pull failed')];
   else if (container.state === 'pulling') activity.runtime = [t('pulls the image')];
   if (topic === 'memory' && container.memory.limit)
@@ -62,10 +65,10 @@ export function activityOf(subject) {
   }
   if (settings.some((row) => row.stale && row.due !== null))
     activity.kubelet = [t('will update the files'), t('updates files')];
-  if (ended?.cause === 'memory' && (isDown || now - (ended.end ?? now) < 5e6)) {
+  if (lastEndedRun?.cause === 'memory' && (isDown || now - (lastEndedRun.end ?? now) < 5e6)) {
     activity.kernel = [t('killed it: out of memory'), t('out of memory')];
     setActor('kernel', t('kills'), 'fail');
-  } else if (ended?.cause === 'probe' && isDown) {
+  } else if (lastEndedRun?.cause === 'probe' && isDown) {
     activity.kubelet = [t('killed it: the probe failed'), t('killed it')];
     setActor('kubelet', t('kills'), 'fail');
   }
@@ -79,7 +82,8 @@ export function activityOf(subject) {
   }
   if (shutdown && shutdown.begun !== null) {
     activity.kubelet = [t('stops the pod')];
-    if (shutdown.signalled !== null) setActor('runtime', ended?.cause === 'grace' ? 'SIGKILL' : 'SIGTERM');
+    if (shutdown.signalled !== null)
+      setActor('runtime', lastEndedRun?.cause === 'grace' ? 'SIGKILL' : 'SIGTERM');
     else if (shutdown.hook) setActor('kubelet', 'preStop');
   }
   if (!hasRuntime) activity.kubelet = [t('gets no answer from the runtime'), t('no answer')];

@@ -3,15 +3,15 @@ import { t } from '../../i18n.js';
 import { tag } from '../../stage/tag.js';
 import { pathOf } from '../kit/boxes.js';
 import { SOFT, TONED } from '../kit/canvas.js';
-import { bar } from '../kit/shapes.js';
-import { block, formatDuration, formatMemory, line, resultBadge, toned } from './marks.js';
+import { drawMeter } from '../kit/shapes.js';
+import { drawBlock, formatDuration, formatMemory, drawLine, drawResultBadge, withTone } from './marks.js';
 
 /** @import { Panel } from './marks.js' */
 
-const PERIOD = 100; // ms; the kernel grants CPU time for each of them
+const CFS_PERIOD = 100; // ms; the kernel grants CPU time for each of them
 
 /** @type {Panel} */
-export function memoryPanel(canvas, box, { container, samples, usage, now, tone }) {
+export function drawMemoryPanel(canvas, box, { container, samples, usage, now, tone }) {
   const { request, limit } = container.memory;
   const runs = container.runs.flatMap(({ start, ...run }) => (start === null ? [] : [{ ...run, start }]));
   const since = Math.min(Math.max(runs[0]?.start ?? now, now - 120e6), runs.at(-1)?.end ?? now);
@@ -39,24 +39,24 @@ export function memoryPanel(canvas, box, { container, samples, usage, now, tone 
       ];
       const floor = [xOf(end ?? now), bottom];
       return {
-        shape: toned(
+        shape: withTone(
           tone,
           tag('path', { class: 'plot-area', d: pathOf([...points, floor]) }),
           tag('path', { class: 'plot-line', d: pathOf(end === null ? points : [...points, floor]) }),
         ),
-        kill: cause === 'memory' && resultBadge(floor[0], yOf(last), false, 10),
+        kill: cause === 'memory' && drawResultBadge(floor[0], yOf(last), false, 10),
       };
     });
   /** @param {number} size */
-  const threshold = (size) => line(box.x, yOf(size), right, yOf(size), 'plot-line threshold');
+  const drawThreshold = (size) => drawLine(box.x, yOf(size), right, yOf(size), 'plot-line threshold');
   const isCrowded = yOf(request) - top < 20 || box.width < 420; // the label would touch a line
   const limitWords = t('limit {size}', { size: formatMemory(limit) });
   const requestWords = t('request {size}', { size: formatMemory(request) });
   return [
     curves.map((curve) => curve?.shape),
-    line(box.x, bottom, right, bottom),
-    limit > 0 && toned('fail', threshold(limit), canvas.text(box.x, top - 16, limitWords, TONED)),
-    request > 0 && request !== limit && toned('plain', threshold(request)),
+    drawLine(box.x, bottom, right, bottom),
+    limit > 0 && withTone('fail', drawThreshold(limit), canvas.text(box.x, top - 16, limitWords, TONED)),
+    request > 0 && request !== limit && withTone('plain', drawThreshold(request)),
     request > 0 &&
       canvas.text(isCrowded ? right : box.x + 4, isCrowded ? top - 16 : yOf(request) - 10, requestWords, {
         ...SOFT,
@@ -74,31 +74,33 @@ export function memoryPanel(canvas, box, { container, samples, usage, now, tone 
 }
 
 /** @type {Panel} */
-export function cpuPanel(canvas, box, { container, usage, tone }) {
+export function drawCpuPanel(canvas, box, { container, usage, tone }) {
   if (!usage) return [];
   const budget = Math.max(container.cpu.limit / 10, 1); // ms in each period
-  const needs = usage.needs / 1000 || Infinity;
-  const count = Math.min(Math.max(Math.ceil(needs / budget), 2), box.width < 420 ? 3 : 4);
+  const neededMs = usage.needs / 1000 || Infinity;
+  const count = Math.min(Math.max(Math.ceil(neededMs / budget), 2), box.width < 420 ? 3 : 4);
   const width = box.width / count;
   const top = box.y + 46;
   const height = Math.min(box.height - 90, 64);
   const periods = Array.from({ length: count }, (_, index) => {
     const x = box.x + index * width;
-    const works = (width * Math.max(Math.min(needs - index * budget, budget, PERIOD), 0)) / PERIOD;
-    const waits = needs > (index + 1) * budget && budget < PERIOD;
+    const runningWidth =
+      (width * Math.max(Math.min(neededMs - index * budget, budget, CFS_PERIOD), 0)) / CFS_PERIOD;
+    const isThrottled = neededMs > (index + 1) * budget && budget < CFS_PERIOD;
     const style = { ...TONED, anchor: /** @type {const} */ ('middle') };
     return [
-      toned(tone, block(x, top, works, height, 'level')),
-      waits &&
-        toned(
+      withTone(tone, drawBlock(x, top, runningWidth, height, 'level')),
+      isThrottled &&
+        withTone(
           'wait',
-          block(x + works + 2, top, width - works - 4, height),
-          width - works > 62 && canvas.text(x + (width + works) / 2, top + height / 2, t('throttled'), style),
+          drawBlock(x + runningWidth + 2, top, width - runningWidth - 4, height),
+          width - runningWidth > 62 &&
+            canvas.text(x + (width + runningWidth) / 2, top + height / 2, t('throttled'), style),
         ),
-      canvas.text(x, top + height + 12, `${index * PERIOD} ms`, SOFT),
+      canvas.text(x, top + height + 12, `${index * CFS_PERIOD} ms`, SOFT),
     ];
   });
-  const values = { limit: container.cpu.limit, budget, needs, percent: usage.throttled };
+  const values = { limit: container.cpu.limit, budget, needs: neededMs, percent: usage.throttled };
   const room = { width: box.width };
   const rule = [
     t('A limit of {limit}m allows {budget} ms of CPU time in each 100 ms.', values),
@@ -123,25 +125,28 @@ export const GAUGES_HEIGHT = 50;
  *
  * @type {Panel}
  */
-export function gauges(canvas, box, { container, usage, tone }) {
+export function drawGauges(canvas, box, { container, usage, tone }) {
   if (!usage) return [];
   const width = box.width / 2 - 10;
   /** @param {number} amount */
-  const millicores = (amount) => `${amount}m`;
+  const formatMillicores = (amount) => `${amount}m`;
   return [
     { name: t('memory'), used: usage.memory, unit: formatMemory, ...container.memory },
-    { name: 'CPU', used: usage.cpu, unit: millicores, ...container.cpu },
+    { name: 'CPU', used: usage.cpu, unit: formatMillicores, ...container.cpu },
   ].map(({ name, used, unit, request, limit }, index) => {
     const x = box.x + index * (width + 20);
     const scaleMax = limit || 1.5 * Math.max(request, used);
-    const asked = request ? t('request {size}', { size: unit(request) }) : t('no request');
-    const allowed = limit ? t('limit {size}', { size: unit(limit) }) : t('no limit');
+    const requestText = request ? t('request {size}', { size: unit(request) }) : t('no request');
+    const limitText = limit ? t('limit {size}', { size: unit(limit) }) : t('no limit');
     const mark = x + (width * request) / scaleMax;
     return [
       canvas.text(x, box.y + 10, `${name} ${unit(used)}`, { size: 12, bold: true }),
-      bar({ x, y: box.y + 21, width, height: 8 }, request || limit ? used / scaleMax : 0, tone),
-      request > 0 && line(mark, box.y + 18, mark, box.y + 32),
-      canvas.text(x, box.y + 41, [`${asked}, ${allowed}`, limit ? allowed : asked], { ...SOFT, width }),
+      drawMeter({ x, y: box.y + 21, width, height: 8 }, request || limit ? used / scaleMax : 0, tone),
+      request > 0 && drawLine(mark, box.y + 18, mark, box.y + 32),
+      canvas.text(x, box.y + 41, [`${requestText}, ${limitText}`, limit ? limitText : requestText], {
+        ...SOFT,
+        width,
+      }),
     ];
   });
 }

@@ -3,13 +3,13 @@ import { ArrowRight, X } from 'lucide';
 import { t } from '../../i18n.js';
 import { SOFT, TONED } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
-import { block, formatDuration, toned } from './marks.js';
+import { drawBlock, formatDuration, withTone } from './marks.js';
 
 /** @import { SettingRow } from '../../connection/protocol.js' */
 /** @import { Panel } from './marks.js' */
 
 /** @type {(row: SettingRow, now: number) => string[]} */
-function noteOn({ via, stale, due }, now) {
+function describeFreshness({ via, stale, due }, now) {
   if (via !== 'file')
     return stale ? [t('outdated: read only at the start'), t('outdated')] : [t('read at the start')];
   if (!stale) return [t('up to date')];
@@ -17,7 +17,7 @@ function noteOn({ via, stale, due }, now) {
 }
 
 /** @type {Panel} */
-export function settingsPanel(canvas, box, { settings, now }) {
+export function drawSettingsPanel(canvas, box, { settings, now }) {
   const rows = settings.slice(0, Math.max(Math.floor(box.height / 54), 1));
   const step = Math.min(box.height / rows.length, 90);
   const height = Math.min(step - 20, 50);
@@ -30,22 +30,22 @@ export function settingsPanel(canvas, box, { settings, now }) {
     const [upper, lower] = [top + height * 0.29, top + height * 0.72];
     /** @param {string | null} text */
     const formatValue = (text) => (row.kind === 'Secret' ? '••••••' : (text ?? t('removed')));
-    const use = row.via === 'variable' ? t('variable {name}', row) : t('file {name}', row);
+    const usageLabel = row.via === 'variable' ? t('variable {name}', row) : t('file {name}', row);
     return [
       canvas.text(box.x, top - 10, [`${row.kind} ${row.source}`, row.kind], { ...SOFT, width: width + 24 }),
-      canvas.text(right, top - 10, [use, row.name, row.key], { ...SOFT, width: rest }),
-      toned(
+      canvas.text(right, top - 10, [usageLabel, row.name, row.key], { ...SOFT, width: rest }),
+      withTone(
         'api-server',
-        block(box.x, top, width, height),
+        drawBlock(box.x, top, width, height),
         canvas.text(box.x + 9, upper, formatValue(row.stored), { ...valueStyle, width: width - 16 }),
         canvas.text(box.x + 9, lower, t('key {key}', row), { ...SOFT, width: width - 16 }),
       ),
-      toned(
+      withTone(
         row.stale ? 'wait' : 'ok',
         icon(row.stale && row.due === null ? X : ArrowRight, right - 25, top + height / 2 - 9, 18),
-        block(right, top, rest, height),
+        drawBlock(right, top, rest, height),
         canvas.text(right + 9, upper, formatValue(row.has), { ...valueStyle, width: rest - 16 }),
-        canvas.text(right + 9, lower, noteOn(row, now), { ...TONED, width: rest - 16 }),
+        canvas.text(right + 9, lower, describeFreshness(row, now), { ...TONED, width: rest - 16 }),
       ),
     ];
   });

@@ -3,7 +3,7 @@ import { Circle, LoaderCircle, Minus } from 'lucide';
 import { t } from '../../i18n.js';
 import { SOFT, TONED, wrapText } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
-import { block, formatDuration, line, resultBadge, toned } from './marks.js';
+import { drawBlock, formatDuration, drawLine, drawResultBadge, withTone } from './marks.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, Parts, TextStyle, Wordings } from '../kit/canvas.js' */
@@ -15,17 +15,17 @@ import { block, formatDuration, line, resultBadge, toned } from './marks.js';
 const STEP_ICONS = { done: null, now: LoaderCircle, later: Circle, skipped: Minus };
 
 /** @type {(canvas: Canvas, box: Box, y: number, steps: Step[]) => Parts} */
-function stepRow(canvas, box, y, steps) {
+function drawStepRow(canvas, box, y, steps) {
   const width = box.width / steps.length;
   /** @type {TextStyle} */
   const middle = { anchor: 'middle', width };
   return steps.map(([title, note, state], index) => {
     const x = box.x + width * (index + 0.5);
     const shape = STEP_ICONS[state];
-    return toned(
+    return withTone(
       state === 'now' ? 'wait' : 'plain',
-      index > 0 && line(x - width + 16, y, x - 16, y),
-      shape ? icon(shape, x - 11, y - 11, 22) : resultBadge(x, y, true, 11),
+      index > 0 && drawLine(x - width + 16, y, x - 16, y),
+      shape ? icon(shape, x - 11, y - 11, 22) : drawResultBadge(x, y, true, 11),
       canvas.text(x, y + 24, title, {
         ...middle,
         size: 12,
@@ -38,7 +38,7 @@ function stepRow(canvas, box, y, steps) {
 }
 
 /** @type {Panel} */
-export function startPanel(canvas, box, { pod, container, hasKubelet, hasRuntime }) {
+export function drawStartPanel(canvas, box, { pod, container, hasKubelet, hasRuntime }) {
   const hasImage = pod.sandbox && container.reason.startsWith('Create');
   const done = [true, pod.accepted && pod.mounted, pod.sandbox, hasImage, false];
   const titles = [
@@ -63,7 +63,7 @@ export function startPanel(canvas, box, { pod, container, hasKubelet, hasRuntime
   const style = { bold: true, color: /** @type {const} */ ('wait'), width: box.width };
   const y = box.y + box.height / 2 - 44;
   return [
-    stepRow(canvas, box, y, steps),
+    drawStepRow(canvas, box, y, steps),
     wrapText(why, style)
       .slice(0, 3)
       .map((text, index) =>
@@ -73,7 +73,7 @@ export function startPanel(canvas, box, { pod, container, hasKubelet, hasRuntime
 }
 
 /** @type {Panel} */
-export function shutdownPanel(canvas, box, { shutdown: row, container, now, tone }) {
+export function drawShutdownPanel(canvas, box, { shutdown: row, container, now, tone }) {
   if (!row) return [];
   const { marked, begun, signalled, exited, hook, routed, unrouted } = row;
   const isKilled = container.runs.at(-1)?.cause === 'grace';
@@ -104,33 +104,34 @@ export function shutdownPanel(canvas, box, { shutdown: row, container, now, tone
   /** @type {(index: number, title: string) => Parts} */
   const lane = (index, title) => [
     canvas.text(box.x, yOf(index), title, { size: 12, bold: true }),
-    line(left, yOf(index), left + width, yOf(index)),
+    drawLine(left, yOf(index), left + width, yOf(index)),
   ];
   /** @type {(index: number, from: number, to: number, words: string[], color: string) => Parts} */
-  const stretch = (index, from, to, words, color) => {
+  const drawInterval = (index, from, to, words, color) => {
     const room = xOf(to) - xOf(from);
     const fitting = words.filter((text) => text.length * 7 + 10 < room);
-    return toned(
+    return withTone(
       color,
-      block(xOf(from), yOf(index) - 10, room, 20),
+      drawBlock(xOf(from), yOf(index) - 10, room, 20),
       canvas.text(xOf(from) + 6, yOf(index), fitting[0] ?? '', TONED),
     );
   };
   const lastFailure = xOf(row.failed.at(-1) ?? marked);
   const failures = t('{count} failed', { count: row.failures });
-  const holders = routed > 1 ? t('still send requests here, on {count} workers', { count: routed }) : '';
+  const staleRulesText =
+    routed > 1 ? t('still send requests here, on {count} workers', { count: routed }) : '';
   return [
-    stepRow(canvas, box, box.y + 11, steps),
+    drawStepRow(canvas, box, box.y + 11, steps),
     lane(0, t('container')),
-    container.runs.length > 0 && stretch(0, marked, signalled ?? exited ?? now, [t('still runs')], tone),
-    signalled !== null && stretch(0, signalled, exited ?? now, [t('stopping')], 'wait'),
+    container.runs.length > 0 && drawInterval(0, marked, signalled ?? exited ?? now, [t('still runs')], tone),
+    signalled !== null && drawInterval(0, signalled, exited ?? now, [t('stopping')], 'wait'),
     (routed > 0 || unrouted !== null) && [
       lane(1, t('rules')),
-      stretch(
+      drawInterval(
         1,
         marked,
         unrouted ?? now,
-        [holders || t('still send requests here'), t('old rules')],
+        [staleRulesText || t('still send requests here'), t('old rules')],
         'kube-proxy',
       ),
       lane(2, t('requests')),
@@ -140,13 +141,13 @@ export function shutdownPanel(canvas, box, { shutdown: row, container, now, tone
         row.failures ? failures : t('none failed'),
         { size: 12, bold: true, color: row.failures ? 'fail' : 'ok', anchor: row.failures ? 'end' : 'start' },
       ),
-      row.failed.map((at) => resultBadge(xOf(at), yOf(2), false)),
+      row.failed.map((at) => drawResultBadge(xOf(at), yOf(2), false)),
     ],
   ];
 }
 
 /** @type {Panel} */
-export function unattendedPanel(canvas, box) {
+export function drawUnattendedPanel(canvas, box) {
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   const middle = { anchor: /** @type {const} */ ('middle'), width: box.width };
   const words = [
@@ -154,14 +155,14 @@ export function unattendedPanel(canvas, box) {
     t('Nobody reports on it.'),
   ];
   return [
-    resultBadge(x, y - 30, true, 16),
+    drawResultBadge(x, y - 30, true, 16),
     canvas.text(x, y + 6, t('The container still runs.'), { ...middle, size: 16, bold: true }),
     canvas.text(x, y + 28, words, { ...middle, color: 'soft' }),
   ];
 }
 
 /** @type {Panel} */
-export function statusPanel(canvas, box, { pod, host }) {
+export function drawStatusPanel(canvas, box, { pod, host }) {
   /** @type {[name: string, value: string, offset: number][]} */
   const columns = [
     ['READY', `${pod.ready}/${pod.total}`, 0],

@@ -50,12 +50,12 @@ export function buildSubject({ projection, tables, focus, now }) {
   const row = rowOf(projection, 'pods', key);
   const host = machineRow(projection, machine);
   /** @param {string} address */
-  const works = (address) => {
+  const isWorking = (address) => {
     const program = rowOf(projection, 'components', address);
     return !program || (componentState(projection, now, program).on && !program.frozen);
   };
   const servers = machinesOf(projection, 'control-plane').map((name) => `${name}/api-server`);
-  const hasKubelet = works(`${machine}/kubelet`);
+  const hasKubelet = isWorking(`${machine}/kubelet`);
   return {
     now,
     machine,
@@ -63,10 +63,10 @@ export function buildSubject({ projection, tables, focus, now }) {
     host,
     node: rowOf(projection, 'nodes', machine),
     servers,
-    server: servers.find(works) ?? servers[0],
+    server: servers.find(isWorking) ?? servers[0],
     hasKubelet,
-    hasRuntime: works(`${machine}/runtime`),
-    isHeard: hasKubelet && host.cable && servers.some(works),
+    hasRuntime: isWorking(`${machine}/runtime`),
+    isHeard: hasKubelet && host.cable && servers.some(isWorking),
     silence: subjectRow?.silence ?? 50e6,
     hasRows: Boolean(subjectRow),
     key,
@@ -75,7 +75,8 @@ export function buildSubject({ projection, tables, focus, now }) {
     tone: row ? `app${row.hue ?? row.shape}` : 'plain',
     containers,
     container,
-    topic: container && host.power ? topicOf(subjectRow?.topic ?? 'status', container, hasKubelet) : 'status',
+    topic:
+      container && host.power ? chooseTopic(subjectRow?.topic ?? 'status', container, hasKubelet) : 'status',
     usage: tables?.usage?.container,
     memory: tables?.usage?.machine,
     samples: Object.values(tables?.samples ?? {}).sort((one, other) => one.at - other.at),
@@ -91,7 +92,7 @@ export function buildSubject({ projection, tables, focus, now }) {
  * @param {Container} container
  * @param {boolean} hasKubelet
  */
-const topicOf = (topic, container, hasKubelet) =>
+const chooseTopic = (topic, container, hasKubelet) =>
   !hasKubelet && container.state === 'running' && topic !== 'status' ? 'unattended' : topic;
 
 /**

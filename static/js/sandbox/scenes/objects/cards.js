@@ -24,7 +24,7 @@ import { drawPod } from '../kit/pods.js';
 import { byName } from '../kit/references.js';
 import { drawCard } from '../kit/shapes.js';
 import { countMissing, countReady, isActive, podsBelow } from './model.js';
-import { countsOf, linesOf } from './words.js';
+import { describeCounts, buildLines } from './words.js';
 
 /** @import { IconNode } from 'lucide' */
 /** @import { Box, Point } from '../kit/boxes.js' */
@@ -44,8 +44,8 @@ import { countsOf, linesOf } from './words.js';
  */
 
 const PAD = 12; // px
-const LINE = 18;
-const COUNTS = 30;
+const LINE_HEIGHT = 18;
+const COUNTS_HEIGHT = 30;
 const WRAPPED_MAX = 4; // lines
 const STACKED_BELOW = 210; // px of width; then all names stand below their kinds, so that cards look alike
 const PIPS_MAX = 8;
@@ -92,8 +92,8 @@ export function measureCard(canvas, item, width, lines) {
   const nameLeft = PAD + 30 + widthOf(kind);
   const nameRight = nameLeft + widthOf(item.name, nameStyle);
   const isStacked = item.name !== '' && (nameRight > width - PAD || width < STACKED_BELOW);
-  const counts = lines ? null : countsOf(item, canvas.input.now);
-  const rows = (lines ?? linesOf(item, canvas.input)).flatMap((line) => {
+  const counts = lines ? null : describeCounts(item, canvas.input.now);
+  const rows = (lines ?? buildLines(item, canvas.input)).flatMap((line) => {
     /** @type {Line} */
     const style = { size: 12, color: 'soft', ...line, width: room };
     if (!line.wraps) return [style];
@@ -103,7 +103,7 @@ export function measureCard(canvas, item, width, lines) {
     return parts.map((text) => ({ ...style, text }));
   });
   const header = isStacked ? 52 : 34;
-  const height = header + (counts ? COUNTS : 0) + rows.length * LINE + 8;
+  const height = header + (counts ? COUNTS_HEIGHT : 0) + rows.length * LINE_HEIGHT + 8;
   return { item, kind, width, height, header, isStacked, nameLeft, nameRight, nameStyle, counts, rows };
 }
 
@@ -152,9 +152,9 @@ export function drawObjectCard(canvas, measured, [x, y], options = {}) {
         { class: `tone-${toneOf(newest) ?? 'plain'}` },
         canvas.text(width - PAD, 20, version, imageStyle),
       ),
-    counts && countLine(canvas, item, counts, width, header + 14),
+    counts && drawCountLine(canvas, item, counts, width, header + 14),
     ...rows.map((row, index) =>
-      canvas.text(PAD, header + (counts ? COUNTS : 0) + 8 + index * LINE, row.text, row),
+      canvas.text(PAD, header + (counts ? COUNTS_HEIGHT : 0) + 8 + index * LINE_HEIGHT, row.text, row),
     ),
   ]);
   return box;
@@ -165,17 +165,17 @@ export function drawObjectCard(canvas, measured, [x, y], options = {}) {
  *
  * @type {(canvas: Canvas, item: Item, counts: Counts, width: number, y: number) => Parts}
  */
-function countLine(canvas, item, { wants, was, has, color }, width, y) {
+function drawCountLine(canvas, item, { wants, was, has, color }, width, y) {
   const large = { size: width < 220 ? 14 : 17, bold: true };
   /** @type {TextStyle} */
   const hasStyle = { size: 13, bold: color !== 'soft', color, anchor: 'end' };
   const right = width - PAD - widthOf(has, hasStyle) - 8;
-  const wasLeft = PAD + widthOf(wants, large) + 8;
-  const showsWas = was && wasLeft + widthOf(was) <= right;
+  const previousCountX = PAD + widthOf(wants, large) + 8;
+  const showsPreviousCount = was && previousCountX + widthOf(was) <= right;
   const pods = podsBelow(item).filter(isActive);
   const wanted = item.wants ?? 0;
   const count = item.kind === 'Job' || item.children.length || wanted > PIPS_MAX ? 0 : wanted;
-  const fits = wasLeft + (showsWas ? widthOf(was) : 0) + count * 19 <= right;
+  const fits = previousCountX + (showsPreviousCount ? widthOf(was) : 0) + count * 19 <= right;
   const pips = Array.from({ length: fits ? count : 0 }, (_, index) =>
     tag('rect', {
       class: index < countReady(pods) ? `pip full tone-${toneOf(item)}` : 'pip tone-wait',
@@ -188,7 +188,7 @@ function countLine(canvas, item, { wants, was, has, color }, width, y) {
   );
   return [
     canvas.text(PAD, y, wants, { ...large, width: right - PAD }),
-    showsWas && canvas.text(wasLeft, y + 1, was, { color: 'soft' }),
+    showsPreviousCount && canvas.text(previousCountX, y + 1, was, { color: 'soft' }),
     ...pips,
     canvas.text(width - PAD, y + 1, has, hasStyle),
   ];
@@ -199,7 +199,7 @@ function countLine(canvas, item, { wants, was, has, color }, width, y) {
  *
  * @type {(item: Item, claims?: Item[]) => Slot[]}
  */
-export function slotsOf(item, claims = []) {
+export function buildSlots(item, claims = []) {
   const pods = podsBelow(item);
   if (item.kind === 'DaemonSet') pods.sort((a, b) => byName(a.target ?? a.row.node, b.target ?? b.row.node));
   const missing = Math.min(countMissing(item), 24);
@@ -228,9 +228,13 @@ export function drawSlot(canvas, slot, box, key, aliases = []) {
   if (slot.pod) {
     const { status, row } = slot.pod;
     // The rows can be older than the projection, whose status is sufficient for a pod that starts or runs.
-    const isNews = status && !/^(Running|Pending|ContainerCreating)$/.test(status) && !row.ready;
+    const isNotableStatus = status && !/^(Running|Pending|ContainerCreating)$/.test(status) && !row.ready;
     const detail =
-      row.deleting !== null ? 'Terminating' : isNews ? [status, status.replace(/BackOff$/, '')] : undefined;
+      row.deleting !== null
+        ? 'Terminating'
+        : isNotableStatus
+          ? [status, status.replace(/BackOff$/, '')]
+          : undefined;
     return drawPod(canvas, slot.pod.key, box, { asStored: true, detail });
   }
   const isMissing = slot.empty === 'missing';

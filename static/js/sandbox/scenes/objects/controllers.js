@@ -7,7 +7,7 @@ import { rowsOf } from '../../state/projection.js';
 import { grid, rightOf } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { drawComponent } from '../kit/machines.js';
-import { playedIn } from '../kit/roles.js';
+import { findLearnerProgram } from '../kit/roles.js';
 import { drawCard, drawTile } from '../kit/shapes.js';
 
 /** @import { ComponentRow, PlanRow } from '../../connection/protocol.js' */
@@ -25,7 +25,7 @@ import { drawCard, drawTile } from '../kit/shapes.js';
  */
 
 export const CONTROLLER_HEIGHT = 46; // px
-const RECENT = 20e6; // microseconds for which a plan is shown
+const RECENT_DURATION = 20e6; // microseconds for which a plan is shown
 const KINDS = [
   'Deployment',
   'ReplicaSet',
@@ -46,9 +46,9 @@ export function findManager({ projection, now }) {
   const replicas = rowsOf(projection, 'components').filter(([, row]) => row.program === 'controller-manager');
   if (!replicas.length) return null;
   /** @param {[string, ComponentRow]} replica */
-  const runs = ([, row]) => componentState(projection, now, row).on && !row.frozen;
-  const leader = replicas.find((replica) => runs(replica) && replica[1].leads);
-  const [address] = leader ?? replicas.find(runs) ?? replicas[0];
+  const isRunning = ([, row]) => componentState(projection, now, row).on && !row.frozen;
+  const leader = replicas.find((replica) => isRunning(replica) && replica[1].leads);
+  const [address] = leader ?? replicas.find(isRunning) ?? replicas[0];
   const off = rowsOf(projection, 'switches')
     .filter(([, row]) => row.process === 'controller-manager')
     .map(([, row]) => row.part);
@@ -60,7 +60,7 @@ export function findManager({ projection, now }) {
  *
  * @param {PlanRow['steps']} steps
  */
-function stepWords(steps) {
+function describePlan(steps) {
   const [count, verb, resource] = steps.find((step) => step[2] === 'pods') ?? steps[0];
   if (verb === 'empty') return [t('deletes the content')];
   const singular = resource.replace(/s$/, '');
@@ -88,18 +88,18 @@ export function drawControllers(canvas, manager, items, top) {
     const plan = Object.values(tables?.controllers ?? {})
       .filter(
         (candidate) =>
-          candidate.controller === name && keys.has(candidate.key) && now - candidate.at < RECENT,
+          candidate.controller === name && keys.has(candidate.key) && now - candidate.at < RECENT_DURATION,
       )
       .sort((a, b) => b.at - a.at)[0];
     const isOff = manager.off.includes(name);
-    const runs = manager.works && !isOff;
+    const isRunning = manager.works && !isOff;
     const kind = KINDS.find((known) => known.toLowerCase() === name) ?? name;
     const title = [t('{kind} controller', { kind }), kind];
     let activity = [t('watches')];
     if (isOff) activity = [t('switched off')];
-    else if (!runs) activity = [t('does not run')];
-    else if (plan) activity = stepWords(plan.steps);
-    else if (name === 'replicaset' && playedIn(canvas.input) === 'controller-manager')
+    else if (!isRunning) activity = [t('does not run')];
+    else if (plan) activity = describePlan(plan.steps);
+    else if (name === 'replicaset' && findLearnerProgram(canvas.input) === 'controller-manager')
       activity = [t('you decide for it')];
     canvas.describe(`${title[0]}: ${activity[0]}.`);
     const cell = cells[index + 1];
@@ -109,12 +109,16 @@ export function drawControllers(canvas, manager, items, top) {
       `controllers/${name}`,
       { ...cell, width: cell.width - (mayAct ? 28 : 0) },
       {
-        icon: runs ? RefreshCw : CircleOff,
+        icon: isRunning ? RefreshCw : CircleOff,
         title,
         detail: activity,
-        detailColor: runs ? 'soft' : 'fail',
-        tone: runs ? 'controller-manager' : 'fail',
-        className: classes('loop', !runs && 'dashed', runs && plan && now - plan.at < 2e6 && 'active'),
+        detailColor: isRunning ? 'soft' : 'fail',
+        tone: isRunning ? 'controller-manager' : 'fail',
+        className: classes(
+          'loop',
+          !isRunning && 'dashed',
+          isRunning && plan && now - plan.at < 2e6 && 'active',
+        ),
       },
     );
     if (mayAct) drawSwitch(canvas, name, title[0], isOff, cell);

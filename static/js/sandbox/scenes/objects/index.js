@@ -8,7 +8,7 @@ import { icon } from '../kit/icons.js';
 import { drawArrow, drawChip, drawHeading } from '../kit/shapes.js';
 import { CONTROLLER_HEIGHT, drawControllers, findManager } from './controllers.js';
 import { drawMachines, measureMachines } from './machines.js';
-import { buildModel, chooseSubject, podsBelow, relatedTo } from './model.js';
+import { buildModel, chooseSubject, podsBelow, findRelatedObjects } from './model.js';
 import { drawOverview } from './overview.js';
 import { drawTree } from './tree.js';
 
@@ -16,8 +16,8 @@ import { drawTree } from './tree.js';
 /** @import { TextStyle } from '../kit/canvas.js' */
 /** @import { Item } from './model.js' */
 
-const HEADING = 30; // px
-const DIVIDER = 42; // from the stored objects to the machines
+const HEADING_HEIGHT = 30; // px
+const DIVIDER_HEIGHT = 42; // from the stored objects to the machines
 
 /** @param {Input} input */
 export function draw(input) {
@@ -25,19 +25,19 @@ export function draw(input) {
   const { area } = canvas;
   const model = buildModel(input);
   const { root, namespaces, absent } = chooseSubject(model, input.focus);
-  const ending = model.items.filter((item) => item.kind === 'Namespace' && item.deleting);
+  const terminatingNamespaces = model.items.filter((item) => item.kind === 'Namespace' && item.deleting);
   const roots = root ? [root] : model.roots.filter((item) => namespaces?.includes(item.namespace) ?? true);
-  const related = roots.flatMap((item) => relatedTo(model, item));
+  const related = roots.flatMap((item) => findRelatedObjects(model, item));
   const shownPods = root || namespaces ? roots.flatMap(podsBelow) : null;
   const machines = measureMachines(canvas, shownPods, root ? related : []);
 
   let top = area.y;
   const manager = findManager(input);
-  const room = input.height - area.x / 2 - machines.height - DIVIDER;
+  const room = input.height - area.x / 2 - machines.height - DIVIDER_HEIGHT;
   const isNamed = input.viewer.named?.some((pattern) => pattern.endsWith('/controller-manager'));
   // On a phone, omit the controllers to save space, unless one is down or the caption names them.
   if (manager && (!canvas.isPhone || !manager.works || manager.off.length || isNamed)) {
-    const items = [...roots, ...roots.flatMap((item) => item.children), ...related, ...ending];
+    const items = [...roots, ...roots.flatMap((item) => item.children), ...related, ...terminatingNamespaces];
     drawControllers(canvas, manager, items, top);
     top += CONTROLLER_HEIGHT + 10;
   }
@@ -53,12 +53,12 @@ export function draw(input) {
       className: 'dashed',
       width: area.width - 240,
     });
-  top += HEADING;
+  top += HEADING_HEIGHT;
   const bottom = root
     ? drawTree(canvas, model, root, top, room - top)
     : drawOverview(canvas, model, namespaces, top, room - top);
 
-  const machinesTop = Math.max(bottom, room) + DIVIDER;
+  const machinesTop = Math.max(bottom, room) + DIVIDER_HEIGHT;
   drawArrow(
     canvas,
     'divider',
@@ -82,7 +82,7 @@ function drawTargets(canvas, root, bottom) {
     const [from, to] = [canvas.places[`pods/${key}`], canvas.places[`machines/${target}`]];
     if (!from || !to || bottom - bottomOf(from) > 24) continue;
     // It ends at the divider, so that it does not cross the heading.
-    const end = { point: [centreOf(to)[0], to.y - DIVIDER + 12], direction: [0, -1] };
+    const end = { point: [centreOf(to)[0], to.y - DIVIDER_HEIGHT + 12], direction: [0, -1] };
     const points = curve({ point: [centreOf(from)[0], bottom + 2], direction: [0, 1] }, end);
     drawArrow(canvas, `target/${key}`, points, {
       tone: row.node ? `app${row.hue}` : 'wait',
@@ -110,9 +110,9 @@ function drawStoreHeading(canvas, y, isFocused, namespace) {
     canvas.text(22, 11, text, style),
   ]);
   if (!isFocused) return;
-  const back = canvas.isPhone ? t('All') : t('All workloads');
-  const x = rightOf(area) - widthOf(back, style) - 32;
-  drawChip(canvas, 'back', [x, y], back, {
+  const backLabel = canvas.isPhone ? t('All') : t('All workloads');
+  const x = rightOf(area) - widthOf(backLabel, style) - 32;
+  drawChip(canvas, 'back', [x, y], backLabel, {
     icon: ArrowLeft,
     act: 'scene:objects:',
     label: t('All workloads'),

@@ -2,9 +2,9 @@
 import { Ban, HardDrive } from 'lucide';
 import { t } from '../../i18n.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
-import { columnsFor, grid } from '../kit/boxes.js';
+import { countColumns, grid } from '../kit/boxes.js';
 import { drawMachine, hostsOf, MACHINE_HEADER, MACHINE_PADDING } from '../kit/machines.js';
-import { drawPod, drawPodGrid, longestName, podsOn } from '../kit/pods.js';
+import { drawPod, drawPodGrid, measureLongestName, podsOn } from '../kit/pods.js';
 import { CHIP_HEIGHT, drawChip } from '../kit/shapes.js';
 
 /** @import { Projection } from '../../state/projection.js' */
@@ -12,16 +12,16 @@ import { CHIP_HEIGHT, drawChip } from '../kit/shapes.js';
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
 /** @import { Item, Pod } from './model.js' */
 
-const ROW = 32; // px for a row of small pods
-const LINE = 17;
-const CHIP = CHIP_HEIGHT + 4;
+const ROW_HEIGHT = 32; // px for a row of small pods
+const LINE_HEIGHT = 17;
+const CHIP_STEP = CHIP_HEIGHT + 4;
 
 /**
  * @param {Projection} projection
  * @param {string} name
  * @param {Item[]} claims
  */
-function chipsOf(projection, name, claims) {
+function listChips(projection, name, claims) {
   const node = rowOf(projection, 'nodes', name);
   const taints = (node?.taints ?? [])
     .filter((taint) => taint.endsWith(':NoExecute'))
@@ -45,25 +45,25 @@ function chipsOf(projection, name, claims) {
 export function measureMachines(canvas, focusedPods, claims) {
   const { projection } = canvas.input;
   const maxPods = Math.max(0, ...hostsOf(projection).map((name) => podsOn(projection, name).length));
-  const isLong = longestName(rowsOf(projection, 'pods')) > 56;
-  const allHeight = maxPods > (isLong ? 2 : 4) ? 3 * ROW : 68;
+  const isLong = measureLongestName(rowsOf(projection, 'pods')) > 56;
+  const allHeight = maxPods > (isLong ? 2 : 4) ? 3 * ROW_HEIGHT : 68;
   const byKey = new Map(focusedPods?.map((pod) => [pod.key, pod]));
   const hosts = hostsOf(projection).map((name) => {
     const unfinished = podsOn(projection, name).filter(([, row]) => !/^(Succeeded|Failed)$/.test(row.phase));
     const shown = unfinished.filter(([key]) => !focusedPods || byKey.has(key));
     const readers = shown.flatMap(([key]) => byKey.get(key) ?? []);
-    const chips = chipsOf(projection, name, claims);
+    const chips = listChips(projection, name, claims);
     const lines = readers.reduce((sum, pod) => sum + pod.reads.length, 0);
     const showsReads = lines > 0 && shown.length <= 2;
     const shownHeight = showsReads
-      ? shown.length * ROW + lines * LINE + 4
+      ? shown.length * ROW_HEIGHT + lines * LINE_HEIGHT + 4
       : !focusedPods
         ? allHeight
         : shown.length
           ? 54
           : 0;
     const others = unfinished.filter((entry) => !shown.includes(entry));
-    const height = shownHeight + (others.length ? ROW : 0) + chips.length * CHIP;
+    const height = shownHeight + (others.length ? ROW_HEIGHT : 0) + chips.length * CHIP_STEP;
     return {
       name,
       shown,
@@ -74,7 +74,7 @@ export function measureMachines(canvas, focusedPods, claims) {
       readers: showsReads ? readers : null,
     };
   });
-  const columns = columnsFor(canvas.area.width, hosts.length, 140);
+  const columns = countColumns(canvas.area.width, hosts.length, 140);
   const hostHeight = Math.max(54, ...hosts.map((host) => host.height)) + MACHINE_HEADER + MACHINE_PADDING - 6;
   return { hosts, columns, hostHeight, height: Math.ceil(hosts.length / columns) * (hostHeight + 12) - 12 };
 }
@@ -94,15 +94,15 @@ export function drawMachines(canvas, { hosts, columns, hostHeight }, top) {
     let y = room.y + shownHeight;
     for (const { words, ...look } of chips) {
       drawChip(canvas, `mark/${name}/${words[0]}`, [room.x, y], words, { ...look, width: room.width });
-      y += CHIP;
+      y += CHIP_STEP;
     }
     if (others.length) {
-      const height = Math.max(room.y + room.height - y, ROW - 6);
+      const height = Math.max(room.y + room.height - y, ROW_HEIGHT - 6);
       drawPodGrid(
         canvas,
         `${name}/rest`,
         others,
-        { ...room, y, height: Math.min(height, 2 * ROW - 6) },
+        { ...room, y, height: Math.min(height, 2 * ROW_HEIGHT - 6) },
         { isDimmed: () => true },
       );
     }
@@ -122,8 +122,8 @@ export function drawMachines(canvas, { hosts, columns, hostHeight }, top) {
 function drawReaders(canvas, readers, room) {
   let { y } = room;
   for (const { key, reads, row } of readers) {
-    drawPod(canvas, key, { ...room, y, height: ROW - 6 }, { key: `runs/pods/${key}` });
-    y += ROW;
+    drawPod(canvas, key, { ...room, y, height: ROW_HEIGHT - 6 }, { key: `runs/pods/${key}` });
+    y += ROW_HEIGHT;
     for (const read of row.stopped ? [] : reads) {
       const setting = read.how === 'file' ? `${read.name}: ${read.value}` : `${read.name}=${read.value}`;
       const how = read.how === 'file' ? t('file') : t('env');
@@ -137,7 +137,7 @@ function drawReaders(canvas, readers, room) {
         style,
       );
       canvas.describe(`${key}: ${how} ${marked}.`);
-      y += LINE;
+      y += LINE_HEIGHT;
     }
   }
 }

@@ -60,7 +60,7 @@ export function countMissing(item) {
  *
  * @param {Projection} projection
  */
-function projectedObjects(projection) {
+function listProjectedObjects(projection) {
   /** @type {Record<string, KnownFields>} */
   const objects = {};
   for (const [rowKey, { kind, desired }] of rowsOf(projection, 'workloads')) {
@@ -87,7 +87,7 @@ export function buildModel({ projection, tables }) {
     return item;
   };
   // The projection is newer than the rows, so it may have objects that they lack.
-  for (const objects of [tables?.objects ?? {}, projectedObjects(projection)])
+  for (const objects of [tables?.objects ?? {}, listProjectedObjects(projection)])
     for (const [reference, row] of Object.entries(objects)) findOrAdd(reference, row);
   for (const [key, row] of rowsOf(projection, 'pods').sort(([, a], [, b]) => a.born - b.born)) {
     const [namespace, name] = key.split('/');
@@ -118,7 +118,7 @@ export function buildModel({ projection, tables }) {
  *
  * @type {(model: Model, root: Item) => Item[]}
  */
-export function relatedTo(model, root) {
+export function findRelatedObjects(model, root) {
   const pods = podsBelow(root);
   const references = new Set([root.reference, ...pods.map((pod) => `pods/${pod.key}`)]);
   const used = new Set(pods.flatMap((pod) => pod.uses));
@@ -150,10 +150,14 @@ export function chooseSubject(model, focus) {
   const isInFocus = (item) =>
     matchesReference(pattern, 'reference' in item ? item.reference : `pods/${item.key}`);
   const roots = model.roots.filter((root) => [root, ...root.children, ...podsBelow(root)].some(isInFocus));
-  if (!roots.length) roots.push(...model.roots.filter((root) => relatedTo(model, root).some(isInFocus)));
+  if (!roots.length)
+    roots.push(...model.roots.filter((root) => findRelatedObjects(model, root).some(isInFocus)));
   // Find the workload of a deleted pod by the prefix of the pod's name.
-  const former = model.roots.filter((root) => pattern.startsWith(`pods/${root.namespace}/${root.name}-`));
-  if (roots.length === 1 || (!roots.length && former.length)) return { root: roots[0] ?? former.at(-1) };
+  const formerOwners = model.roots.filter((root) =>
+    pattern.startsWith(`pods/${root.namespace}/${root.name}-`),
+  );
+  if (roots.length === 1 || (!roots.length && formerOwners.length))
+    return { root: roots[0] ?? formerOwners.at(-1) };
 
   const focused = roots.length ? roots : model.items.filter(isInFocus);
   const names = focused

@@ -6,16 +6,16 @@ import { clamp, grid } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { drawPodGrid } from '../kit/pods.js';
 import { drawCard } from '../kit/shapes.js';
-import { drawObjectCard, drawSlot, measureCard, slotsOf } from './cards.js';
-import { countReady, isCustom, podEntriesBelow, podsBelow, relatedTo } from './model.js';
+import { drawObjectCard, drawSlot, measureCard, buildSlots } from './cards.js';
+import { countReady, isCustom, podEntriesBelow, podsBelow, findRelatedObjects } from './model.js';
 import {
-  countsOf,
-  deletionLines,
-  diskWords,
-  endpointCount,
+  describeCounts,
+  buildDeletionLines,
+  describeDisk,
+  formatEndpointCount,
   endpointsOf,
-  linesOf,
-  refusalLines,
+  buildLines,
+  buildRefusalLines,
 } from './words.js';
 
 /** @import { Box } from '../kit/boxes.js' */
@@ -28,7 +28,7 @@ import {
 /** @typedef {{measured: MeasuredCard, isRoot: boolean, x: number, y: number, height: number}} PlacedCard */
 
 const GAP = 8; // px
-const HEADER = 32;
+const HEADER_HEIGHT = 32;
 const CARDS_MAX = 40; // of one namespace
 const POD_HEIGHTS = [62, 48, 26];
 
@@ -37,7 +37,7 @@ const POD_HEIGHTS = [62, 48, 26];
  *
  * @type {(model: Model, names?: string[]) => Group[]}
  */
-function groupsOf(model, names) {
+function groupByNamespace(model, names) {
   /** @param {Item} item */
   const isShown = (item) =>
     item.kind !== 'Namespace' &&
@@ -47,8 +47,11 @@ function groupsOf(model, names) {
       (item.targets?.length === 0 && item.selector) ||
       /^(ResourceQuota|PodDisruptionBudget|.*WebhookConfiguration)$/.test(item.kind));
   const items = model.items.filter(isShown);
-  const ending = model.items.filter((item) => item.kind === 'Namespace' && item.deleting);
-  const allNames = new Set([...items.map((item) => item.namespace), ...ending.map((item) => item.name)]);
+  const terminatingNamespaces = model.items.filter((item) => item.kind === 'Namespace' && item.deleting);
+  const allNames = new Set([
+    ...items.map((item) => item.namespace),
+    ...terminatingNamespaces.map((item) => item.name),
+  ]);
   return (names ?? [...allNames]).map((name) => ({
     name,
     namespace: model.byReference.get(`object/namespaces/${name}`),
@@ -61,32 +64,32 @@ function groupsOf(model, names) {
  *
  * @type {(canvas: Canvas, model: Model, root: Item) => Line[]}
  */
-function summaryOf({ input }, model, root) {
-  const counts = countsOf(root, input.now);
-  if (!counts) return linesOf(root, input);
+function buildSummary({ input }, model, root) {
+  const counts = describeCounts(root, input.now);
+  if (!counts) return buildLines(root, input);
   const ready = countReady(podsBelow(root));
-  const service = relatedTo(model, root).find((item) => item.kind === 'Service');
+  const service = findRelatedObjects(model, root).find((item) => item.kind === 'Service');
   const endpoints = service && endpointsOf(input.projection, `${root.namespace}/${service.name}`).ready;
   const count = t('{ready} of {count} ready', { ready, count: root.wants });
   const line =
     root.kind === 'Job'
       ? { text: [`${counts.wants} · ${counts.has}`, counts.has], color: counts.color }
       : {
-          text: endpoints ? [`${count} · Service: ${endpointCount(endpoints.length)}`, count] : count,
+          text: endpoints ? [`${count} · Service: ${formatEndpointCount(endpoints.length)}`, count] : count,
           color: counts.color,
           bold: ready < (root.wants ?? 0),
         };
   const { refusal } = [root, ...root.children].find((item) => item.refusal) ?? root;
   const refused = { refusal: refusal?.split(/,|": /)[0].replace('"', '') };
-  const claims = relatedTo(model, root).filter((item) => item.kind === 'PersistentVolumeClaim');
+  const claims = findRelatedObjects(model, root).filter((item) => item.kind === 'PersistentVolumeClaim');
   const disks = claims.slice(0, 2).map((claim) => ({
     text: [
-      `${t('claim {name}', claim)} · ${claim.disk ? diskWords(claim.disk)[0] : claim.phase}`,
+      `${t('claim {name}', claim)} · ${claim.disk ? describeDisk(claim.disk)[0] : claim.phase}`,
       t('claim {name}', claim),
       claim.name,
     ],
   }));
-  return [line, ...disks, ...refusalLines(refused), ...deletionLines(root, input.now)];
+  return [line, ...disks, ...buildRefusalLines(refused), ...buildDeletionLines(root, input.now)];
 }
 
 /**
@@ -110,7 +113,7 @@ function arrange(canvas, model, groups, columns, podHeight, top) {
       x: area.x + column * pitch,
       y,
       width: span * pitch - GAP,
-      height: HEADER + (group.items.length ? 0 : 32),
+      height: HEADER_HEIGHT + (group.items.length ? 0 : 32),
     };
     const cells = grid({ x: box.x + GAP, y, width: box.width - 2 * GAP }, span, { height: 0, gap: GAP });
     /** @type {PlacedCard[]} */
@@ -122,7 +125,7 @@ function arrange(canvas, model, groups, columns, podHeight, top) {
           canvas,
           item,
           cells[0].width,
-          isRoot ? summaryOf(canvas, model, item) : undefined,
+          isRoot ? buildSummary(canvas, model, item) : undefined,
         );
         const height = measured.height + (isRoot ? podHeight + GAP : 0);
         return { measured, isRoot, x: cells[index].x, y: y + box.height, height };
@@ -144,31 +147,31 @@ function arrange(canvas, model, groups, columns, podHeight, top) {
  * @type {(canvas: Canvas, model: Model, names: string[] | undefined, top: number, height: number) => number}
  */
 export function drawOverview(canvas, model, names, top, height) {
-  const groups = groupsOf(model, names);
+  const groups = groupByNamespace(model, names);
   const count = groups.reduce((sum, group) => sum + Math.max(group.items.length, 1), 0);
   /** @param {number} minWidth */
-  const columnsOf = (minWidth) => Math.max(Math.floor(canvas.area.width / minWidth), 1);
+  const countFittingColumns = (minWidth) => Math.max(Math.floor(canvas.area.width / minWidth), 1);
   const [[firstColumns, firstHeight], ...smaller] = [
-    [count <= 2 ? Math.min(columnsOf(290), 2) : columnsOf(290), POD_HEIGHTS[0]],
-    [columnsOf(290), POD_HEIGHTS[1]],
-    [columnsOf(290), POD_HEIGHTS[2]],
-    ...(count > 6 ? [220, 180] : []).map((minWidth) => [columnsOf(minWidth), POD_HEIGHTS[2]]),
+    [count <= 2 ? Math.min(countFittingColumns(290), 2) : countFittingColumns(290), POD_HEIGHTS[0]],
+    [countFittingColumns(290), POD_HEIGHTS[1]],
+    [countFittingColumns(290), POD_HEIGHTS[2]],
+    ...(count > 6 ? [220, 180] : []).map((minWidth) => [countFittingColumns(minWidth), POD_HEIGHTS[2]]),
   ];
-  let chosen = arrange(canvas, model, groups, firstColumns, firstHeight, top);
+  let layout = arrange(canvas, model, groups, firstColumns, firstHeight, top);
   for (const [columns, podHeight] of smaller) {
-    if (chosen.bottom <= top + height) break;
+    if (layout.bottom <= top + height) break;
     const next = arrange(canvas, model, groups, columns, podHeight, top);
-    if (next.bottom < chosen.bottom) chosen = next;
+    if (next.bottom < layout.bottom) layout = next;
   }
   // If there are few cards, move them down so that the free space is not all below them.
-  const offset = Math.floor(clamp((top + height - chosen.bottom) / 3, 0, 60));
+  const offset = Math.floor(clamp((top + height - layout.bottom) / 3, 0, 60));
   if (offset && !canvas.isPhone)
-    chosen = arrange(canvas, model, groups, chosen.columns, chosen.podHeight, top + offset);
-  for (const frame of chosen.frames) {
+    layout = arrange(canvas, model, groups, layout.columns, layout.podHeight, top + offset);
+  for (const frame of layout.frames) {
     drawFrame(canvas, frame);
-    for (const placed of frame.cards) drawPlacedCard(canvas, placed, chosen.podHeight);
+    for (const placed of frame.cards) drawPlacedCard(canvas, placed, layout.podHeight);
   }
-  if (groups.length) return chosen.bottom;
+  if (groups.length) return layout.bottom;
   canvas.label('empty', [canvas.area.x, top + 14], t('No workloads yet.'), { color: 'soft' });
   return top + 30;
 }
@@ -203,7 +206,7 @@ function drawPlacedCard(canvas, { measured, isRoot, x, y, height }, podHeight) {
   }
   drawObjectCard(canvas, measured, [x, y], { height, layer: 'back', act: `scene:objects:${item.reference}` });
   const room = { x: x + GAP, y: y + height - GAP - podHeight, width: width - 2 * GAP, height: podHeight };
-  const slots = slotsOf(item);
+  const slots = buildSlots(item);
   const longest = Math.max(0, ...slots.map(({ pod }) => pod?.row.app.length ?? 0));
   /** @param {number} minWidth */
   const countFitting = (minWidth) => Math.floor((room.width + 6) / (minWidth + 6));

@@ -2,13 +2,13 @@
 import { Boxes, Users } from 'lucide';
 import { t } from '../../i18n.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
-import { bottomOf, centreOf, clamp, columnsFor, curve, grid, inset, port, rightOf } from '../kit/boxes.js';
+import { bottomOf, centreOf, clamp, countColumns, curve, grid, inset, port, rightOf } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { drawPodGrid, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawArrow, drawCard } from '../kit/shapes.js';
-import { drawObjectCard, drawSlot, measureCard, slotsOf } from './cards.js';
-import { podEntriesBelow, podsBelow, relatedTo } from './model.js';
-import { endpointsOf, linesOf } from './words.js';
+import { drawObjectCard, drawSlot, measureCard, buildSlots } from './cards.js';
+import { podEntriesBelow, podsBelow, findRelatedObjects } from './model.js';
+import { endpointsOf, buildLines } from './words.js';
 
 /** @import { Box, Port } from '../kit/boxes.js' */
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
@@ -21,7 +21,7 @@ import { endpointsOf, linesOf } from './words.js';
 const GAP = 12; // px
 const SLOT_MIN = 80;
 const CROWD_HEIGHT = 104; // of the frame around pods that do not fit into a row
-const NOTE = 20;
+const NOTE_HEIGHT = 20;
 const CALLER_WIDTH = 130;
 /**
  * Service of the sample shop → its hop in the table `traffic`.
@@ -31,14 +31,14 @@ const CALLER_WIDTH = 130;
 const HOPS = { 'shop/web': 'users>web', 'shop/api': 'web>api', 'shop/db': 'api>db' };
 
 /** @param {MeasuredCard[]} cards */
-const tallest = (cards) => Math.max(0, ...cards.map((measured) => measured.height));
+const measureTallest = (cards) => Math.max(0, ...cards.map((measured) => measured.height));
 
 /**
  * A row of boxes with the given widths, centred in an area.
  *
  * @type {(area: Box, y: number, widths: number[], height: number, gap: number) => Box[]}
  */
-function centred(area, y, widths, height, gap) {
+function centreBoxes(area, y, widths, height, gap) {
   let x = area.x + (area.width - widths.reduce((sum, width) => sum + width + gap, -gap)) / 2;
   return widths.map((width) => {
     x += width + gap;
@@ -51,7 +51,7 @@ function centred(area, y, widths, height, gap) {
  *
  * @type {(root: Item, most: number) => Item[]}
  */
-function ownersOf(root, limit) {
+function chooseOwners(root, limit) {
   /** @param {Item} item */
   const rank = (item) => Number(item.pods.length > 0 || (item.kind === 'ReplicaSet' && Boolean(item.wants)));
   const chosen = root.children.toSorted((a, b) => rank(a) - rank(b)).slice(-limit);
@@ -63,7 +63,7 @@ function ownersOf(root, limit) {
  *
  * @type {(owner: Item, slots: Slot[], index: number) => string[] | null}
  */
-function noteOf(owner, slots, index) {
+function describeSlot(owner, slots, index) {
   const { pod } = slots[index];
   if (owner.kind === 'DaemonSet')
     return pod?.target ? [t('for {node}', { node: pod.target }), pod.target] : null;
@@ -80,18 +80,18 @@ function noteOf(owner, slots, index) {
  */
 export function drawTree(canvas, model, root, top, height) {
   const { area, isPhone } = canvas;
-  const related = relatedTo(model, root);
+  const related = findRelatedObjects(model, root);
   const quotas = model.items.filter(
     (item) => item.kind === 'ResourceQuota' && item.namespace === root.namespace,
   );
   const claims = related.filter((item) => item.kind === 'PersistentVolumeClaim');
-  const children = ownersOf(root, area.width < 860 ? 2 : 3);
+  const children = chooseOwners(root, area.width < 860 ? 2 : 3);
   const owners = children.length ? children : [root];
-  const slots = owners.map((owner) => slotsOf(owner, root.claims?.length ? claims : []));
+  const slots = owners.map((owner) => buildSlots(owner, root.claims?.length ? claims : []));
   const columnGap = isPhone ? 8 : 28;
   const weights = slots.map((row) => clamp(row.length, 3, isPhone || owners.length > 2 ? 3 : 5));
   const unit = (area.width - columnGap * (owners.length - 1)) / weights.reduce((a, b) => a + b);
-  const columns = centred(
+  const columns = centreBoxes(
     area,
     0,
     weights.map((weight) => weight * unit),
@@ -102,21 +102,21 @@ export function drawTree(canvas, model, root, top, height) {
   const isCrowded = pitches.map((pitch) => pitch < SLOT_MIN + 6);
 
   // The claims of a StatefulSet take up the whole row below their pods.
-  const paired = pitches[0] >= 118 ? slots[0].flatMap((slot) => slot.claim ?? []) : [];
+  const pairedClaims = pitches[0] >= 118 ? slots[0].flatMap((slot) => slot.claim ?? []) : [];
   // Otherwise that row has what the pods use, or else their Services, so that the lines do not cross.
   const hasUses = related.some((item) => !item.targets);
   /** @param {Item} item */
   const isLinked = (item) => (hasUses ? !item.targets : item.kind === 'Service');
-  const linked = paired.length ? paired : related.filter(isLinked).slice(0, isPhone ? 2 : 3);
+  const linked = pairedClaims.length ? pairedClaims : related.filter(isLinked).slice(0, isPhone ? 2 : 3);
   const others = [...quotas, ...related.filter((item) => !linked.includes(item))];
   const rootWidth = isPhone ? area.width : 340;
   const sideWidth = Math.min((area.width - rootWidth) / 2 - 24, 290);
   const sideCards = others
     .splice(0, sideWidth >= 220 ? 2 : 0)
     .map((item) => measureCard(canvas, item, sideWidth));
-  const pitchMax = paired.length ? 226 : 144;
-  const callerHop = !paired.length && linked.length === 1 ? hopOf(canvas, linked[0]) : '';
-  const linkedWidth = paired.length
+  const pitchMax = pairedClaims.length ? 226 : 144;
+  const callerHop = !pairedClaims.length && linked.length === 1 ? findTrafficHop(canvas, linked[0]) : '';
+  const linkedWidth = pairedClaims.length
     ? Math.min(pitches[0], pitchMax) - 8
     : Math.min((area.width + GAP - (callerHop ? CALLER_WIDTH : 0)) / linked.length - GAP, 290);
 
@@ -126,24 +126,27 @@ export function drawTree(canvas, model, root, top, height) {
   );
   /** @param {Item} item */
   const isUnused = (item) =>
-    paired.length > 0 && !root.pods.some((pod) => pod.name.split('-').at(-1) === item.name.split('-').at(-1));
+    pairedClaims.length > 0 &&
+    !root.pods.some((pod) => pod.name.split('-').at(-1) === item.name.split('-').at(-1));
   /** @type {Line} */
-  const kept = { text: [t('kept, without a pod'), t('kept')], color: 'ok', bold: true };
+  const retainedClaimLine = { text: [t('kept, without a pod'), t('kept')], color: 'ok', bold: true };
   const linkedCards = linked.map((item) =>
     measureCard(
       canvas,
       item,
       linkedWidth,
-      isUnused(item) ? [...linesOf(item, canvas.input), kept] : undefined,
+      isUnused(item) ? [...buildLines(item, canvas.input), retainedClaimLine] : undefined,
     ),
   );
   const hasNotes = owners.some((owner) => /^(DaemonSet|Job)$/.test(owner.kind));
-  const podsHeight = isCrowded.includes(true) ? CROWD_HEIGHT : POD_HEIGHT_WITH_STATE + (hasNotes ? NOTE : 0);
+  const podsHeight = isCrowded.includes(true)
+    ? CROWD_HEIGHT
+    : POD_HEIGHT_WITH_STATE + (hasNotes ? NOTE_HEIGHT : 0);
   const levels = [
-    tallest([rootCard, ...sideCards]),
-    tallest(childCards),
+    measureTallest([rootCard, ...sideCards]),
+    measureTallest(childCards),
     podsHeight,
-    tallest(linkedCards),
+    measureTallest(linkedCards),
   ].filter(Boolean);
   const spare = height - levels.reduce((a, b) => a + b) - (others.length ? 90 : 0);
   const gap = Math.floor(clamp(spare / (levels.length - 1), 24, 76));
@@ -168,21 +171,21 @@ export function drawTree(canvas, model, root, top, height) {
     drawArrow(canvas, `owns/${measured.item.reference}`, curve(from, port(box, 'top')), { end: 'none' });
     return box;
   });
-  if (childCards.length) y += tallest(childCards) + gap;
+  if (childCards.length) y += measureTallest(childCards) + gap;
   canvas.birthplace = centreOf(ownerBoxes.at(-1) ?? rootBox);
 
-  const placed = owners.flatMap((owner, index) => {
+  const placedSlots = owners.flatMap((owner, index) => {
     const column = { ...columns[index], y, height: podsHeight };
     const from = port(ownerBoxes[index] ?? rootBox, 'bottom');
     return isCrowded[index]
-      ? drawCrowd(canvas, owner, from, column)
+      ? drawGroupedPods(canvas, owner, from, column)
       : drawRow(canvas, owner, from, column, slots[index], Math.min(pitches[index], pitchMax));
   });
   y += podsHeight;
   if (linkedCards.length) {
     y += gap;
     const room = isPhone && callerHop ? { ...area, x: area.x + CALLER_WIDTH / 2 } : area;
-    const cells = centred(
+    const cells = centreBoxes(
       room,
       y,
       linkedCards.map(() => linkedWidth),
@@ -190,23 +193,25 @@ export function drawTree(canvas, model, root, top, height) {
       GAP,
     );
     linkedCards.forEach((measured, index) => {
-      const above = paired.length ? placed.find((slot) => slot.claim === measured.item) : undefined;
+      const above = pairedClaims.length
+        ? placedSlots.find((slot) => slot.claim === measured.item)
+        : undefined;
       const x = above ? centreOf(above.box)[0] - linkedWidth / 2 : cells[index].x;
       const box = drawObjectCard(canvas, measured, [x, y]);
-      if (measured.item.kind === 'Service') drawEndpoints(canvas, measured.item, box, placed);
-      else drawUses(canvas, measured.item, box, placed);
+      if (measured.item.kind === 'Service') drawEndpoints(canvas, measured.item, box, placedSlots);
+      else drawUses(canvas, measured.item, box, placedSlots);
       if (callerHop) drawCaller(canvas, callerHop, box);
     });
-    y += tallest(linkedCards);
+    y += measureTallest(linkedCards);
   }
-  const perRow = columnsFor(area.width, 4, 220);
+  const perRow = countColumns(area.width, 4, 220);
   for (let first = 0; first < Math.min(others.length, 8); first += perRow) {
     const cells = grid({ ...area, y: y + GAP }, perRow, { height: 0 });
     const cards = others
       .slice(first, first + perRow)
       .map((item) => measureCard(canvas, item, cells[0].width));
     cards.forEach((measured, index) => drawObjectCard(canvas, measured, [cells[index].x, cells[index].y]));
-    y += GAP + tallest(cards);
+    y += GAP + measureTallest(cards);
   }
   return y;
 }
@@ -224,11 +229,11 @@ export function drawTree(canvas, model, root, top, height) {
 function drawRow(canvas, owner, from, column, slots, pitch) {
   const { projection } = canvas.input;
   // An empty slot represents the deleted pods to which a Service still sends requests.
-  const gone = rowsOf(projection, 'services')
+  const staleEndpoints = rowsOf(projection, 'services')
     .flatMap(([key]) => endpointsOf(projection, key).stale)
     .map((key) => `pods/${key}`);
   const width = Math.min(pitch - 6, 132);
-  const boxes = centred(
+  const boxes = centreBoxes(
     column,
     column.y,
     slots.map(() => width),
@@ -238,14 +243,14 @@ function drawRow(canvas, owner, from, column, slots, pitch) {
   return slots.map((slot, index) => {
     const box = boxes[index];
     const key = slot.pod?.key ?? `${owner.reference}/${index}`;
-    drawSlot(canvas, slot, box, `vacant/${key}`, gone);
+    drawSlot(canvas, slot, box, `vacant/${key}`, staleEndpoints);
     if (slot.pod || slot.empty === 'missing')
       drawArrow(canvas, `owns/${key}`, curve(from, port(box, 'top')), { end: 'none', dashed: !slot.pod });
-    const note = noteOf(owner, slots, index);
+    const note = describeSlot(owner, slots, index);
     /** @type {TextStyle} */
     const style = { size: 12, color: 'soft', anchor: 'middle', width: pitch - 4 };
     if (note) canvas.label(`note/${key}`, [centreOf(box)[0], bottomOf(box) + 12], note, style);
-    return { ...slot, box: note ? { ...box, height: box.height + NOTE } : box };
+    return { ...slot, box: note ? { ...box, height: box.height + NOTE_HEIGHT } : box };
   });
 }
 
@@ -254,7 +259,7 @@ function drawRow(canvas, owner, from, column, slots, pitch) {
  *
  * @type {(canvas: Canvas, owner: Item, from: Port, box: Box) => PlacedSlot[]}
  */
-function drawCrowd(canvas, owner, from, box) {
+function drawGroupedPods(canvas, owner, from, box) {
   drawCard(canvas, `crowd/${owner.reference}`, box, { layer: 'back', className: 'group' });
   drawPodGrid(canvas, owner.reference, podEntriesBelow(owner), inset(box, 6));
   drawArrow(canvas, `owns/crowd/${owner.reference}`, curve(from, port(box, 'top')), { end: 'none' });
@@ -269,25 +274,25 @@ function drawCrowd(canvas, owner, from, box) {
 const firstInEachBox = (slots) => slots.filter((slot, index) => slots[index - 1]?.box !== slot.box);
 
 /** @type {(canvas: Canvas, service: Item, box: Box, placed: PlacedSlot[]) => void} */
-function drawEndpoints(canvas, service, box, placed) {
+function drawEndpoints(canvas, service, box, placedSlots) {
   const { ready, stale } = endpointsOf(canvas.input.projection, `${service.namespace}/${service.name}`);
-  const lost = placed.filter((slot) => !slot.pod).slice(0, stale.length);
+  const lost = placedSlots.filter((slot) => !slot.pod).slice(0, stale.length);
   const targets = firstInEachBox(
-    placed.filter((slot) => (slot.pod ? ready.includes(slot.pod.key) : lost.includes(slot))),
+    placedSlots.filter((slot) => (slot.pod ? ready.includes(slot.pod.key) : lost.includes(slot))),
   );
   targets.forEach(({ pod, box: target }, index) => {
     const points = curve(port(box, 'top', (index + 1) / (targets.length + 1)), port(target, 'bottom'));
     drawArrow(canvas, `endpoint/${service.reference}/${pod?.key ?? index}`, points, {
       tone: pod ? `app${pod.row.hue}` : 'fail',
       end: pod ? 'head' : 'cross',
-      flows: Boolean(hopOf(canvas, service)),
+      flows: Boolean(findTrafficHop(canvas, service)),
     });
   });
 }
 
 /** @type {(canvas: Canvas, item: Item, box: Box, placed: PlacedSlot[]) => void} */
-function drawUses(canvas, item, box, placed) {
-  for (const slot of firstInEachBox(placed.filter(({ pod }) => pod?.uses.includes(item.reference)))) {
+function drawUses(canvas, item, box, placedSlots) {
+  for (const slot of firstInEachBox(placedSlots.filter(({ pod }) => pod?.uses.includes(item.reference)))) {
     const points = curve(port(slot.box, 'bottom', 0.5), port(box, 'top'));
     drawArrow(canvas, `uses/${slot.pod?.key}/${item.reference}`, points, {
       end: 'none',
@@ -302,7 +307,7 @@ function drawUses(canvas, item, box, placed) {
  *
  * @type {(canvas: Canvas, item: Item) => string}
  */
-function hopOf(canvas, item) {
+function findTrafficHop(canvas, item) {
   const hop = item.kind === 'Service' && HOPS[`${item.namespace}/${item.name}`];
   return hop && rowOf(canvas.input.projection, 'traffic', hop) ? hop : '';
 }
@@ -313,15 +318,15 @@ function hopOf(canvas, item) {
  * @type {(canvas: Canvas, hop: string, service: Box) => void}
  */
 function drawCaller(canvas, hop, service) {
-  const failing = 100 - (rowOf(canvas.input.projection, 'metrics', 'shop')?.success ?? 100);
+  const failedPercent = 100 - (rowOf(canvas.input.projection, 'metrics', 'shop')?.success ?? 100);
   const name = hop.startsWith('users') ? t('visitors') : t('from {name}', { name: hop.split('>')[0] });
   const box = { x: service.x - CALLER_WIDTH, y: service.y + 2, width: 76, height: 60 };
-  const tone = failing ? 'fail' : 'plain';
+  const tone = failedPercent ? 'fail' : 'plain';
   canvas.shape('caller', box, { tone }, () => [
     icon(hop.startsWith('users') ? Users : Boxes, 28, 2, 20),
     canvas.text(38, 33, name, { size: 12, color: 'soft', anchor: 'middle' }),
-    failing > 0 &&
-      canvas.text(38, 50, t('{failing} % fail', { failing }), {
+    failedPercent > 0 &&
+      canvas.text(38, 50, t('{failing} % fail', { failing: failedPercent }), {
         size: 12,
         bold: true,
         color: 'fail',

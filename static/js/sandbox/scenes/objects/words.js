@@ -13,21 +13,21 @@ import { countReady, isActive, isCustom, podsBelow } from './model.js';
 /** @typedef {(item: Item, input: Input) => (Line | false | '' | null | undefined)[]} ListLines */
 /** @typedef {{wants: string, was?: string, has: string, color: TextColor}} Counts */
 
-const RECENT = 60e6; // how long a change counts as recent, in microseconds
+const RECENT_DURATION = 60e6; // how long a change counts as recent, in microseconds
 /** @type {Record<string, TextColor>} */
 const OUTCOME_COLORS = { Complete: 'ok', Failed: 'fail' };
 
 /** @type {(text: Wordings) => Line} */
-const alarm = (text) => ({ text, color: 'fail', bold: true });
+const alarmLine = (text) => ({ text, color: 'fail', bold: true });
 /** @type {(text: Wordings) => Line} */
-const strong = (text) => ({ text, color: 'ink', bold: true });
+const boldLine = (text) => ({ text, color: 'ink', bold: true });
 
 /**
  * The count of an owner: what it `wants`, what it wanted before, and what it `has`.
  *
  * @type {(item: Item, now: number) => Counts | null}
  */
-export function countsOf(item, now) {
+export function describeCounts(item, now) {
   const pods = podsBelow(item);
   if (item.wants === undefined) return null;
   if (item.kind === 'Job')
@@ -41,7 +41,8 @@ export function countsOf(item, now) {
   const wants = item.kind === 'DaemonSet' ? Math.max(item.wants, pods.filter(isActive).length) : item.wants;
   return {
     wants: t('wants {count}', { count: wants }),
-    was: item.was && now - item.was[1] < RECENT ? t('was {count}', { count: item.was[0] }) : undefined,
+    was:
+      item.was && now - item.was[1] < RECENT_DURATION ? t('was {count}', { count: item.was[0] }) : undefined,
     has: t('{count} ready', { count: ready }),
     color: ready < item.wants ? 'wait' : 'soft',
   };
@@ -58,14 +59,15 @@ export function endpointsOf(projection, key) {
 }
 
 /** @type {(count: number) => string} */
-export const endpointCount = (count) => (count === 1 ? t('1 endpoint') : t('{count} endpoints', { count }));
+export const formatEndpointCount = (count) =>
+  count === 1 ? t('1 endpoint') : t('{count} endpoints', { count });
 
 /**
  * Where the disk of a claim is, longest wording first.
  *
  * @param {ClaimDisk} disk
  */
-export function diskWords({ state, node }) {
+export function describeDisk({ state, node }) {
   const words = {
     '': t('has a volume'),
     local: t('disk on {node}', { node }),
@@ -78,14 +80,17 @@ export function diskWords({ state, node }) {
 }
 
 /** @type {ListLines} */
-function webhookLines(item, { projection }) {
+function buildWebhookLines(item, { projection }) {
   const count = endpointsOf(projection, item.service ?? '').ready.length;
-  const endpoints = [`${endpointCount(count)} · failurePolicy: ${item.policy}`, endpointCount(count)];
+  const endpoints = [
+    `${formatEndpointCount(count)} · failurePolicy: ${item.policy}`,
+    formatEndpointCount(count),
+  ];
   return [
     { text: t('must approve {requests}', { requests: item.checks }), wraps: true },
     item.selector && { text: t('in namespaces with {selector}', item), wraps: true },
     item.service && { text: t('calls Service {service}', item), wraps: true },
-    item.service && (count ? strong(endpoints) : alarm(endpoints)),
+    item.service && (count ? boldLine(endpoints) : alarmLine(endpoints)),
   ];
 }
 
@@ -94,12 +99,17 @@ const LINES = {
   Deployment: (item) => [
     item.limits &&
       item.children.length > 1 && { text: `maxSurge ${item.limits[0]} · maxUnavailable ${item.limits[1]}` },
-    item.stuck && alarm('ProgressDeadlineExceeded'),
+    item.stuck && alarmLine('ProgressDeadlineExceeded'),
   ],
   StatefulSet: (item, { now }) => {
-    const late = item.pods.find(({ row }) => row.deleting !== null && now - row.deleting > RECENT);
-    if (!late) return [];
-    const values = { name: late.name, minutes: Math.floor((now - (late.row.deleting ?? now)) / 60e6) };
+    const stuckPod = item.pods.find(
+      ({ row }) => row.deleting !== null && now - row.deleting > RECENT_DURATION,
+    );
+    if (!stuckPod) return [];
+    const values = {
+      name: stuckPod.name,
+      minutes: Math.floor((now - (stuckPod.row.deleting ?? now)) / 60e6),
+    };
     const text = t(
       '{name} has been Terminating for {minutes} min. It cannot be replaced until it is gone.',
       values,
@@ -108,36 +118,36 @@ const LINES = {
   },
   DaemonSet: () => [{ text: t('one pod for each eligible node') }],
   Job: ({ failed = 0, limit, outcome, reason = '' }) => [
-    failed > 0 && strong(t('{failed} failed · backoffLimit {limit}', { failed, limit })),
-    outcome === 'Failed' && alarm(reason),
+    failed > 0 && boldLine(t('{failed} failed · backoffLimit {limit}', { failed, limit })),
+    outcome === 'Failed' && alarmLine(reason),
   ],
-  CronJob: (item) => [item.schedule && { ...strong(item.schedule), mono: true }],
+  CronJob: (item) => [item.schedule && { ...boldLine(item.schedule), mono: true }],
   Service: (item, { projection }) => {
     const { ready, stale } = endpointsOf(projection, `${item.namespace}/${item.name}`);
-    const count = endpointCount(ready.length);
+    const count = formatEndpointCount(ready.length);
     const text = item.selector ? [`${count} · ${t('selects {selector}', item)}`, count] : count;
     return [
       ready.length || !item.selector ? { text } : { text, color: 'wait', bold: true },
       item.headless && { text: [t('headless: a DNS name for each pod'), t('headless')] },
-      stale.length > 0 && alarm(t('{count} still listed, but its pod is gone', { count: stale.length })),
+      stale.length > 0 && alarmLine(t('{count} still listed, but its pod is gone', { count: stale.length })),
     ];
   },
   PersistentVolumeClaim: (item) => [
     { text: `${item.phase} · ${item.size}`, color: item.phase === 'Bound' ? 'soft' : 'wait' },
-    item.disk && strong(diskWords(item.disk)),
+    item.disk && boldLine(describeDisk(item.disk)),
   ],
   ResourceQuota: ({ amounts = [] }) =>
     amounts.map(([name, used, hard]) => ({
-      ...strong(t('{name}: {used} of {hard} used', { name, used: used || '?', hard })),
+      ...boldLine(t('{name}: {used} of {hard} used', { name, used: used || '?', hard })),
       color: used === hard ? 'wait' : 'ink',
     })),
   PodDisruptionBudget: (item, { now }) => [
     { text: t('{rule} · {healthy} healthy', item) },
-    { ...strong(t('evictions allowed: {allowed}', item)), color: item.allowed ? 'ok' : 'wait' },
+    { ...boldLine(t('evictions allowed: {allowed}', item)), color: item.allowed ? 'ok' : 'wait' },
     !item.allowed &&
       item.evictions &&
-      now - item.evictions.at < RECENT / 6 && {
-        ...alarm(t('Eviction of {pod} refused', item.evictions)),
+      now - item.evictions.at < RECENT_DURATION / 6 && {
+        ...alarmLine(t('Eviction of {pod} refused', item.evictions)),
         wraps: true,
       },
   ],
@@ -146,29 +156,29 @@ const LINES = {
       ? { text: t('waits before it scales down'), color: 'wait', bold: true }
       : { text: t('{least} to {most} pods', { least: range?.[0], most: range?.[1] }) },
     usage && { text: t('{name}: {amount} per pod', usage) },
-    usage && strong(t('{percent} % of the request', usage)),
+    usage && boldLine(t('{percent} % of the request', usage)),
     usage && { text: t('target: {target} %', usage) },
   ],
-  ValidatingWebhookConfiguration: webhookLines,
-  MutatingWebhookConfiguration: webhookLines,
+  ValidatingWebhookConfiguration: buildWebhookLines,
+  MutatingWebhookConfiguration: buildWebhookLines,
 };
 
 /** @type {(item: Pick<Item, 'refusal'>) => Line[]} */
-export const refusalLines = ({ refusal }) =>
+export const buildRefusalLines = ({ refusal }) =>
   refusal
     ? [
-        alarm([t('The API server refuses its new pods:'), t('New pods are refused:')]),
+        alarmLine([t('The API server refuses its new pods:'), t('New pods are refused:')]),
         { text: refusal, color: 'fail', wraps: true },
       ]
     : [];
 
 /** @type {(item: Item, now: number) => Line[]} */
-export function deletionLines({ deleting, finalizers = [] }, now) {
+export function buildDeletionLines({ deleting, finalizers = [] }, now) {
   if (!deleting) return [];
   const seconds = Math.max(Math.floor((now - deleting) / 1e6), 0);
   return [
     { text: t('marked for deletion {seconds} s ago', { seconds }), color: 'wait', bold: true, wraps: true },
-    ...finalizers.map((name) => ({ ...alarm(t('waits for finalizer {name}', { name })), wraps: true })),
+    ...finalizers.map((name) => ({ ...alarmLine(t('waits for finalizer {name}', { name })), wraps: true })),
   ];
 }
 
@@ -177,13 +187,13 @@ export function deletionLines({ deleting, finalizers = [] }, now) {
  * @param {Input} input
  * @returns {Line[]}
  */
-export function linesOf(item, input) {
+export function buildLines(item, input) {
   const isBuiltIn = !isCustom(item);
   const finalizers = isBuiltIn || item.deleting ? [] : (item.finalizers ?? []);
   /** @type {ReturnType<ListLines>} */
   const lines = [
     ...((isBuiltIn && LINES[item.kind]?.(item, input)) || []),
-    ...(item.entries ?? []).map(([name, value]) => ({ ...strong(`${name}: ${value}`), mono: true })),
+    ...(item.entries ?? []).map(([name, value]) => ({ ...boldLine(`${name}: ${value}`), mono: true })),
     ...finalizers.map((name) => ({ text: t('finalizer {name}', { name }), wraps: true })),
     !isBuiltIn &&
       item.targets && {
@@ -191,8 +201,8 @@ export function linesOf(item, input) {
         wraps: true,
       },
     item.paused && { text: t('paused'), color: 'wait' },
-    ...refusalLines(item),
-    ...deletionLines(item, input.now),
+    ...buildRefusalLines(item),
+    ...buildDeletionLines(item, input.now),
   ];
   return lines.filter((line) => !!line);
 }

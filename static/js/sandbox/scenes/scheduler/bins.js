@@ -8,7 +8,7 @@ import { formatAmount } from './model.js';
 /** @import { Model, Node, Resource } from './model.js' */
 
 export const OVERFLOW = 30; // px beyond a bin, for a pod that does not fit
-const SINGLE_MAX = 12; // with more pods, those of one workload are one block
+const SINGLE_BLOCKS_MAX = 12; // with more pods, those of one workload are one block
 
 /**
  * The blocks of a bin, from its bottom: {start, size} in px, with the last one for a waiting pod.
@@ -18,11 +18,16 @@ const SINGLE_MAX = 12; // with more pods, those of one workload are one block
  * @param {Resource} resource
  * @param {number} length Of the bin, in px.
  */
-export function blocksOf({ requestsOf, subject, isDimmed, isManual, highlighted }, node, resource, length) {
+export function layOutBlocks(
+  { requestsOf, subject, isDimmed, isManual, highlighted },
+  node,
+  resource,
+  length,
+) {
   /** @type {Map<string, {key: string, app: string, amount: number, tone: string, isWaiting: boolean}>} */
   const groups = new Map();
   for (const [key, row] of node.pods) {
-    const name = node.pods.length > SINGLE_MAX ? row.app : key;
+    const name = node.pods.length > SINGLE_BLOCKS_MAX ? row.app : key;
     const amount = (groups.get(name)?.amount ?? 0) + requestsOf(key)[resource];
     const tone = isDimmed(key) ? 'plain' : `app${row.hue ?? row.shape}`;
     groups.set(name, { key: name, app: row.app, amount, tone, isWaiting: false });
@@ -55,9 +60,9 @@ export function blocksOf({ requestsOf, subject, isDimmed, isManual, highlighted 
 export function drawBin(canvas, model, node, resource, box) {
   const isUpright = box.height > 40;
   const length = isUpright ? box.height : box.width;
-  const blocks = blocksOf(model, node, resource, length);
+  const blocks = layOutBlocks(model, node, resource, length);
   /** @param {(typeof blocks)[number]} block */
-  const blockShape = ({ key, app, amount, tone, isWaiting, start, size }) => {
+  const drawBlock = ({ key, app, amount, tone, isWaiting, start, size }) => {
     const place = isUpright
       ? { x: 0, y: length - start - size, width: box.width, height: size }
       : { x: start, y: 0, width: size, height: box.height };
@@ -85,7 +90,7 @@ export function drawBin(canvas, model, node, resource, box) {
     { className: classes('bin', node.theme) },
     () => [
       tag('rect', { key: 'bin', class: 'room', width: box.width, height: box.height, rx: 5 }),
-      blocks.map(blockShape),
+      blocks.map(drawBlock),
       blocks.some((block) => block.tone === 'fail') && tag('path', { key: 'rim', class: 'rim', d: rim }),
     ],
   );

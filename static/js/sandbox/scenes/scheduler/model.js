@@ -1,10 +1,10 @@
 /** The data of the Scheduler scene, from the projection and the scene's own rows. */
-import { plain, t } from '../../i18n.js';
+import { formatNumber, t } from '../../i18n.js';
 import { rowOf } from '../../state/projection.js';
 import { machineRow, machinesOf } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
 import { byName, matchesReference } from '../kit/references.js';
-import { playedIn } from '../kit/roles.js';
+import { findLearnerProgram } from '../kit/roles.js';
 
 /** @import { DecisionRow, ResourcesRow } from '../../connection/protocol.js' */
 /** @import { Input } from '../index.js' */
@@ -16,7 +16,7 @@ import { playedIn } from '../kit/roles.js';
  * @typedef {'cpu' | 'memory'} Resource
  */
 
-const RECENT = 10e6; // how long a decision is shown unless its pod is the focus, in microseconds
+const RECENT_DURATION = 10e6; // how long a decision is shown unless its pod is the focus, in microseconds
 const NO_REQUESTS = { cpu: 0, memory: 0 };
 /** @type {DecisionRow} */
 const NO_DECISION = { at: null, node: '', unschedulable: false, nominated: '' };
@@ -35,12 +35,19 @@ export function buildModel(input) {
       const pods = podsOn(projection, name);
       const row = tables?.nodes?.[name];
       /** @param {Resource} resource */
-      const freeOf = (resource) =>
+      const computeFree = (resource) =>
         pods.reduce((free, [key]) => free - requestsOf(key)[resource], row?.[resource] ?? 0);
       const { zone, power } = machineRow(projection, name);
       // Shapes on a machine without power need the colours of the dark theme.
       const theme = power ? '' : 'unpowered';
-      return { name, zone, theme, pods, row, free: { cpu: freeOf('cpu'), memory: freeOf('memory') } };
+      return {
+        name,
+        zone,
+        theme,
+        pods,
+        row,
+        free: { cpu: computeFree('cpu'), memory: computeFree('memory') },
+      };
     })
     .sort((one, other) => byName(one.zone, other.zone));
   const waiting = podsOn(projection, '');
@@ -71,7 +78,7 @@ export function buildModel(input) {
  *
  * @param {Pick<Input, 'tables'>} input
  */
-export const isManual = (input) => playedIn(input) === 'scheduler';
+export const isManual = (input) => findLearnerProgram(input) === 'scheduler';
 
 /**
  * The pod that the caption or the focus names, or else one that waits, or else the one placed just now.
@@ -86,7 +93,7 @@ function chooseSubject({ tables, focus, viewer, now }, waiting) {
   const named = [...(viewer.named ?? []), viewer.selected, focus]
     .map((reference) => newestFirst.find((key) => reference === `pods/${key}`))
     .find(Boolean);
-  const recent = newestFirst.find((key) => now - (decisions[key].at || -Infinity) < RECENT);
+  const recent = newestFirst.find((key) => now - (decisions[key].at || -Infinity) < RECENT_DURATION);
   if (!named && isManual({ tables })) return recent ?? '';
   return named ?? waiting.find(([key]) => key in decisions)?.[0] ?? recent ?? '';
 }
@@ -97,13 +104,15 @@ function chooseSubject({ tables, focus, viewer, now }, waiting) {
  * @type {(resource: Resource, amount: number) => string}
  */
 export function formatAmount(resource, amount) {
-  if (resource === 'cpu') return plain(amount / 1000);
+  if (resource === 'cpu') return formatNumber(amount / 1000);
   const mebibytes = amount / MEBIBYTE;
-  return mebibytes < 1024 ? `${Math.round(mebibytes)} Mi` : `${plain(Math.round(mebibytes / 102.4) / 10)} Gi`;
+  return mebibytes < 1024
+    ? `${Math.round(mebibytes)} Mi`
+    : `${formatNumber(Math.round(mebibytes / 102.4) / 10)} Gi`;
 }
 
 /** @type {(amount: number) => string} */
-export const inCpus = (amount) =>
+export const formatCpus = (amount) =>
   amount === 1000 ? t('1 CPU') : t('{count} CPUs', { count: formatAmount('cpu', amount) });
 
 /**
@@ -111,8 +120,8 @@ export const inCpus = (amount) =>
  *
  * @param {ResourcesRow} requests
  */
-export function requestWords({ cpu, memory }) {
-  const parts = [cpu && inCpus(cpu), memory && formatAmount('memory', memory)].filter(Boolean);
+export function describeRequests({ cpu, memory }) {
+  const parts = [cpu && formatCpus(cpu), memory && formatAmount('memory', memory)].filter(Boolean);
   if (!parts.length) return [t('no requests')];
   return [t('requests {amounts}', { amounts: parts.join(', ') }), parts.join(', ')];
 }

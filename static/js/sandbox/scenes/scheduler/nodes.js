@@ -2,14 +2,14 @@
 import { Ban, Check, Tag } from 'lucide';
 import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
-import { around, bottomOf, clamp, columnsFor, grid, rightOf } from '../kit/boxes.js';
+import { computeBoundingBox, bottomOf, clamp, countColumns, grid, rightOf } from '../kit/boxes.js';
 import { SOFT } from '../kit/canvas.js';
 import { drawMachine } from '../kit/machines.js';
 import { drawPodGrid } from '../kit/pods.js';
 import { CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
 import { drawBin, OVERFLOW } from './bins.js';
 import { formatAmount } from './model.js';
-import { drawVerdict, verdictOf } from './verdicts.js';
+import { drawVerdict, buildVerdict } from './verdicts.js';
 
 /** @import { Box, OpenBox } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
@@ -24,7 +24,7 @@ const VERDICT_HEIGHT = 64;
 const CHIP_STEP = CHIP_HEIGHT + 4;
 
 /** @param {string} zone */
-const zoneName = (zone) => t('Zone {zone}', { zone: zone.toUpperCase() });
+const formatZone = (zone) => t('Zone {zone}', { zone: zone.toUpperCase() });
 
 /**
  * Returns where the nodes end.
@@ -34,17 +34,17 @@ const zoneName = (zone) => t('Zone {zone}', { zone: zone.toUpperCase() });
 export function drawNodes(canvas, model, area) {
   const { nodes } = model;
   if (!nodes.length) return area.y;
-  const chipRows = Math.max(...nodes.map((node) => chipsOf(model, node).length));
+  const chipRows = Math.max(...nodes.map((node) => listChips(model, node).length));
   const hasZones = new Set(nodes.map((node) => node.zone)).size > 1;
-  const isUpright = !canvas.isPhone && columnsFor(area.width, nodes.length, UPRIGHT_WIDTH) === nodes.length;
+  const isUpright = !canvas.isPhone && countColumns(area.width, nodes.length, UPRIGHT_WIDTH) === nodes.length;
   for (const node of nodes) describeNode(canvas, model, node);
-  if (!isUpright) return drawFlat(canvas, model, area, hasZones);
+  if (!isUpright) return drawFlatNodes(canvas, model, area, hasZones);
   const top = area.y + (hasZones ? ZONE_HEIGHT : 0);
   const height = clamp(bottomOf(area) - top - VERDICT_HEIGHT - 8, 250 + chipRows * CHIP_STEP, 560);
   const width = Math.min(area.width, nodes.length * 480);
   const boxes = grid({ ...area, y: top, width }, nodes.length, { height });
   nodes.forEach((node, index) => {
-    const verdict = verdictOf(model, node);
+    const verdict = buildVerdict(model, node);
     const room = drawFrame(canvas, model, node, boxes[index]);
     drawUprightBins(canvas, model, node, { ...room, height: room.height - chipRows * CHIP_STEP });
     drawChips(canvas, model, node, { ...room, y: bottomOf(room) - chipRows * CHIP_STEP + 4 });
@@ -52,7 +52,7 @@ export function drawNodes(canvas, model, area) {
       drawVerdict(canvas, node, verdict, { ...boxes[index], y: top + height + 8, height: VERDICT_HEIGHT });
   });
   for (const zone of hasZones ? new Set(nodes.map((node) => node.zone)) : []) {
-    const span = around(boxes.filter((_, index) => nodes[index].zone === zone));
+    const span = computeBoundingBox(boxes.filter((_, index) => nodes[index].zone === zone));
     drawZone(canvas, model, zone, { ...span, y: area.y, height: ZONE_HEIGHT - 6 });
   }
   return top + height + 8 + VERDICT_HEIGHT;
@@ -85,9 +85,11 @@ function drawZone(canvas, { nodes, subject, isInFocus }, zone, box) {
     .filter((node) => node.zone === zone)
     .flatMap((node) => node.pods)
     .filter(([, row]) => row.app === app && !row.deleting).length;
-  const text = app ? `${zoneName(zone)} · ${t('pods of {app}: {count}', { app, count })}` : zoneName(zone);
+  const text = app
+    ? `${formatZone(zone)} · ${t('pods of {app}: {count}', { app, count })}`
+    : formatZone(zone);
   drawCard(canvas, `scheduler/zone/${zone}`, box, { className: 'zone-band', radius: 6 }, () => [
-    canvas.text(box.width / 2, box.height / 2, [text, zoneName(zone)], {
+    canvas.text(box.width / 2, box.height / 2, [text, formatZone(zone)], {
       size: 12,
       bold: true,
       anchor: 'middle',
@@ -124,19 +126,19 @@ function drawUprightBins(canvas, model, node, room) {
 }
 
 /** @type {(canvas: Canvas, model: Model, area: Box, hasZones: boolean) => number} */
-function drawFlat(canvas, model, area, hasZones) {
+function drawFlatNodes(canvas, model, area, hasZones) {
   const { nodes } = model;
-  const columns = columnsFor(area.width, nodes.length, 290);
+  const columns = countColumns(area.width, nodes.length, 290);
   let y = area.y;
   for (let first = 0; first < nodes.length; first += columns) {
     const row = nodes.slice(first, first + columns);
-    const chipsHeight = Math.max(...row.map((node) => chipsOf(model, node).length)) * CHIP_STEP;
-    const verdicts = row.map((node) => verdictOf(model, node));
+    const chipsHeight = Math.max(...row.map((node) => listChips(model, node).length)) * CHIP_STEP;
+    const verdicts = row.map((node) => buildVerdict(model, node));
     const podsHeight = row.some((node) => node.pods.length > 2) ? 58 : 26;
     const height = 100 + podsHeight + chipsHeight + (verdicts.some(Boolean) ? 52 : 0);
     grid({ ...area, y }, row.length, { columns, height }).forEach((box, index) => {
       const [node, verdict] = [row[index], verdicts[index]];
-      const room = drawFrame(canvas, model, node, box, hasZones ? zoneName(node.zone) : undefined);
+      const room = drawFrame(canvas, model, node, box, hasZones ? formatZone(node.zone) : undefined);
       if (node.row)
         RESOURCES.forEach((resource, line) =>
           drawFlatBin(canvas, model, node, resource, { ...room, y: room.y + line * 24 }),
@@ -173,7 +175,7 @@ function drawFlatBin(canvas, model, node, resource, { x, y, width }) {
  * @param {Model} model
  * @param {Node} node
  */
-function chipsOf({ subject }, { row }) {
+function listChips({ subject }, { row }) {
   const taints = (row?.taints ?? []).map((taint) => {
     const isTolerated = subject?.decision.tolerates?.includes(taint);
     const wordings = [t('taint {taint}', { taint }), taint, taint.replace(/:\w+$/, '')];
@@ -189,7 +191,7 @@ function chipsOf({ subject }, { row }) {
 
 /** @type {(canvas: Canvas, model: Model, node: Node, place: OpenBox) => void} */
 function drawChips(canvas, model, node, { x, y, width }) {
-  chipsOf(model, node).forEach(({ wordings, ...options }, index) =>
+  listChips(model, node).forEach(({ wordings, ...options }, index) =>
     drawChip(canvas, `scheduler/chip/${node.name}/${index}`, [x, y + index * CHIP_STEP], wordings, {
       ...options,
       width,
@@ -203,7 +205,7 @@ function describeNode(canvas, model, node) {
   if (!node.row) return;
   const [cpu, memory] = RESOURCES.map((resource) => formatAmount(resource, node.free[resource]));
   const room = t('{cpu} CPUs and {memory} are not requested', { cpu, memory });
-  const marks = chipsOf(model, node).map((mark) => mark.wordings[0]);
+  const marks = listChips(model, node).map((mark) => mark.wordings[0]);
   canvas.describe(
     `${node.name}: ${joinLabel(t('pods: {count}', { count: node.pods.length }), room, ...marks)}.`,
   );

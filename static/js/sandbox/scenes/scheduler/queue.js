@@ -9,7 +9,7 @@ import { icon } from '../kit/icons.js';
 import { drawComponent, drawMachine } from '../kit/machines.js';
 import { drawPod, drawPodGroup, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawCard, drawChip } from '../kit/shapes.js';
-import { isManual, requestWords } from './model.js';
+import { isManual, describeRequests } from './model.js';
 
 /** @import { ComponentRow } from '../../connection/protocol.js' */
 /** @import { Projection } from '../../state/projection.js' */
@@ -29,10 +29,10 @@ export const SUBJECT_HEIGHT = 84;
 export function findScheduler(projection) {
   const replicas = rowsOf(projection, 'components').filter(([, row]) => row.program === 'scheduler');
   /** @param {ComponentRow} row */
-  const runs = (row) => row.running && rowOf(projection, 'machines', row.machine)?.power;
+  const isRunning = (row) => row.running && rowOf(projection, 'machines', row.machine)?.power;
   const [address, row] =
-    replicas.find(([, replica]) => runs(replica) && replica.leads) ??
-    replicas.find(([, replica]) => runs(replica)) ??
+    replicas.find(([, replica]) => isRunning(replica) && replica.leads) ??
+    replicas.find(([, replica]) => isRunning(replica)) ??
     replicas[0] ??
     [];
   return {
@@ -41,7 +41,7 @@ export function findScheduler(projection) {
     others: replicas
       .map(([other]) => `components/${other}`)
       .filter((other) => other !== `components/${address}`),
-    works: Boolean(row && runs(row) && row.leads && !row.frozen),
+    works: Boolean(row && isRunning(row) && row.leads && !row.frozen),
   };
 }
 
@@ -78,7 +78,7 @@ export function drawQueue(canvas, { waiting, requestsOf }, box) {
     const [key] = waiting[index];
     if (index === columns - 1 && count > columns)
       drawPodGroup(canvas, 'scheduler/rest', waiting.slice(index), cell);
-    else drawPod(canvas, key, cell, { detail: requestWords(requestsOf(key)) });
+    else drawPod(canvas, key, cell, { detail: describeRequests(requestsOf(key)) });
   });
   canvas.describe(count ? `${title}.` : t('Every pod has a node.'));
 }
@@ -89,23 +89,25 @@ export function drawQueue(canvas, { waiting, requestsOf }, box) {
  * @param {Input} input
  * @param {NonNullable<Model['subject']>} subject
  */
-function outcomeOf({ projection, tables }, { pod: row, decision }) {
+function describeOutcome({ projection, tables }, { pod: row, decision }) {
   const node = row.node || decision.node;
   if (node) {
     const when = decision.at ? t('decided at {instant}', { instant: formatInstant(decision.at) }) : '';
     return { tone: 'scheduler', icon: CircleCheck, text: t('is assigned to {node}', { node }), note: when };
   }
-  const waits = { tone: 'wait', icon: Clock, note: t('It stays Pending.') };
+  const waitingOutcome = { tone: 'wait', icon: Clock, note: t('It stays Pending.') };
   if (decision.nominated)
     return {
-      ...waits,
+      ...waitingOutcome,
       text: t('waits for {nominated}', decision),
       note: t('Pods of lower priority must leave.'),
     };
-  if (decision.unschedulable) return { ...waits, tone: 'fail', icon: Ban, text: t('fits on no node') };
-  if (isManual({ tables })) return { ...waits, text: t('waits for you'), note: '' };
-  if (findScheduler(projection).works) return { ...waits, text: t('waits for a decision'), note: '' };
-  return { ...waits, text: t('waits for the scheduler'), note: t('Nobody chooses its node.') };
+  if (decision.unschedulable)
+    return { ...waitingOutcome, tone: 'fail', icon: Ban, text: t('fits on no node') };
+  if (isManual({ tables })) return { ...waitingOutcome, text: t('waits for you'), note: '' };
+  if (findScheduler(projection).works)
+    return { ...waitingOutcome, text: t('waits for a decision'), note: '' };
+  return { ...waitingOutcome, text: t('waits for the scheduler'), note: t('Nobody chooses its node.') };
 }
 
 /** @type {(canvas: Canvas, model: Model, box: Box) => void} */
@@ -138,12 +140,12 @@ export function drawSubject(canvas, { subject }, box) {
     return;
   }
   const { key, pod: row, requests, decision } = subject;
-  const outcome = outcomeOf(canvas.input, subject);
+  const outcome = describeOutcome(canvas.input, subject);
   const name = key.slice(key.indexOf('/') + 1);
   const tolerated = (decision.tolerates ?? []).map((taint) => t('tolerates {taint}', { taint }));
   const rules = [...(decision.rules ?? []), ...tolerated];
-  const [asked] = requestWords(requests);
-  const label = joinLabel(`${name} ${outcome.text}`, asked, ...rules);
+  const [requestsText] = describeRequests(requests);
+  const label = joinLabel(`${name} ${outcome.text}`, requestsText, ...rules);
   const reference = row.node ? `field/pods/${key}/spec.nodeName` : `missing/schedule/${key}`;
   const top = rules.length ? 18 : 31;
   const width = box.width - 52;
@@ -156,7 +158,7 @@ export function drawSubject(canvas, { subject }, box) {
       [name, row.app, t('The pod')].map((who) => `${who} ${outcome.text}`),
       { size: 16, bold: true, width },
     ),
-    canvas.text(42, top + 21, [[asked, outcome.note].filter(Boolean).join(' · '), asked], {
+    canvas.text(42, top + 21, [[requestsText, outcome.note].filter(Boolean).join(' · '), requestsText], {
       color: 'soft',
       width,
     }),

@@ -4,7 +4,7 @@ import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
 import { icon } from '../kit/icons.js';
 import { drawCard } from '../kit/shapes.js';
-import { formatAmount, inCpus } from './model.js';
+import { formatAmount, formatCpus } from './model.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
@@ -41,19 +41,21 @@ const SCORERS = {
  * @param {Model} model
  * @param {Node} node
  */
-export function verdictOf({ subject }, { name, free }) {
+export function buildVerdict({ subject }, { name, free }) {
   if (!subject) return null;
   const { refusals = {}, scores = {}, node: chosen } = subject.decision;
   if (refusals[name]) {
     const [plugin, reason] = refusals[name];
-    const lacking = /** @type {const} */ (['cpu', 'memory']).find(
+    const lackingResource = /** @type {const} */ (['cpu', 'memory']).find(
       (resource) =>
         reason.includes(resource) && !subject.pod.node && subject.requests[resource] > free[resource],
     );
-    const amounts = lacking && {
+    const amounts = lackingResource && {
       asked:
-        lacking === 'cpu' ? inCpus(subject.requests.cpu) : formatAmount(lacking, subject.requests[lacking]),
-      free: formatAmount(lacking, Math.max(free[lacking], 0)),
+        lackingResource === 'cpu'
+          ? formatCpus(subject.requests.cpu)
+          : formatAmount(lackingResource, subject.requests[lackingResource]),
+      free: formatAmount(lackingResource, Math.max(free[lackingResource], 0)),
     };
     const firstReason = reason.split(', ')[0];
     const why = amounts
@@ -74,12 +76,12 @@ export function verdictOf({ subject }, { name, free }) {
     };
   const points = parts.map(([plugin, value]) => `${SCORERS[plugin] ?? plugin} ${value}`);
   const detail = points.map((_, index) => points.slice(0, points.length - index).join(' · '));
-  const behind = Math.max(...allScores.map((score) => score.total)) - total;
+  const pointsBehind = Math.max(...allScores.map((score) => score.total)) - total;
   const isTie = allScores.filter((score) => score.total === total).length > 1;
   // Only a learner chooses a node that is behind.
-  if (name !== chosen || behind) {
-    const rank = behind
-      ? t('fits, {behind} below the best', { behind })
+  if (name !== chosen || pointsBehind) {
+    const rank = pointsBehind
+      ? t('fits, {behind} below the best', { behind: pointsBehind })
       : isTie
         ? t('fits, and ties with the best')
         : t('the highest score');
@@ -92,7 +94,7 @@ export function verdictOf({ subject }, { name, free }) {
 /**
  * @param {Canvas} canvas
  * @param {Node} node
- * @param {NonNullable<ReturnType<typeof verdictOf>>} verdict
+ * @param {NonNullable<ReturnType<typeof buildVerdict>>} verdict
  * @param {Box} box Below 60 px of height it has only one line under the title.
  */
 export function drawVerdict(canvas, node, verdict, box) {

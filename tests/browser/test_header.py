@@ -27,8 +27,8 @@ def test_header_names_the_cluster_and_shows_each_action_once(site, page):
 def test_shortcuts_are_listed_and_letter_keys_can_be_disabled(site, static_address, page):
     page.goto(f"{static_address}/static/")  # the site serves only the bundles
     bound = page.evaluate("""async () => {
-        const { ACTS, LETTERS } = await import('/static/js/sandbox/actions/keymap.js');
-        return [...Object.keys(LETTERS), ...Object.keys(ACTS)];
+        const { ACTIONS_BY_KEY, SHORTCUTS_BY_KEY } = await import('/static/js/sandbox/actions/keymap.js');
+        return [...Object.keys(SHORTCUTS_BY_KEY), ...Object.keys(ACTIONS_BY_KEY)];
     }""")
     stage = open_new(page, site)
     keys = page.get_by_role("dialog", name="Keyboard shortcuts")

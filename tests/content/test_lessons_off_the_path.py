@@ -12,8 +12,7 @@ import pytest
 
 from courses import catalogue
 from courses.learning.consumers import questions_of
-from k8sarch.sandbox.engine.jobs.trial import RUN
-from tests.support.learner import DeadEnd, Learner
+from tests.support.learner import DeadEnd, Learner, is_wait
 from tests.support.sampling import sampled
 from tests.support.status_lines import Truth, false_sentence
 
@@ -87,7 +86,7 @@ def test_learner_who_acts_at_the_first_stop_gets_the_result_and_the_cards(lesson
         before = learner.save()
         learner.play([last])
         learner.look()
-        if last.startswith(RUN) and len(learner.passed) > index:
+        if is_wait(last) and len(learner.passed) > index:
             done = max(learner.passed[index]["at"], before.at)
             stop = min((each["at"] for each in learner.turning_points() if each["at"] >= done), default=done)
             learner.restore(before, before.tape, before.at)

@@ -81,7 +81,7 @@ async def test_openapi_documents_count_against_the_budget_for_reading():
     async with open_page("a") as (record, server):
         status, _ = await call("GET", server, "/openapi/v3")
 
-        assert status == 200 and (await host.open(record.id)).client_api.reading.seen
+        assert status == 200 and (await host.open(record.id)).client_api.reading.updated_at
 
 
 async def test_only_writes_go_on_the_tape_and_without_the_key():

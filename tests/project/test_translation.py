@@ -11,7 +11,7 @@ from tests.support.markup import compact
 from tests.support.servers import ROOT
 
 CATALOGUE = '<script src="/catalogue/"></script>'
-NO_LITERAL = re.compile(r"""(?<![\w.$])t\(\s*+(?!['"])[^\n]*""")
+NO_LITERAL = re.compile(r"""(?<![\w.$])(?<!function )t\(\s*+(?!['"])[^\n]*""")
 
 
 def test_modules_call_t_with_a_literal():

@@ -8,13 +8,13 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from itertools import cycle
 from typing import NamedTuple
-from uuid import UUID
 
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.learning.consumers import questions_of
-from k8sarch.cluster import Change, CommandError, Tape, WorldSnapshot, parse_duration, seconds
-from k8sarch.sandbox.engine.jobs.trial import RUN, Trial
+from k8sarch.cluster import Change, CommandError, Tape, WorldSnapshot, seconds
+from k8sarch.explain.script import parse_step
+from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.limits import TURN_TIMEOUT
 
 RETURNS_MAX = 3  # times that a learner goes back before giving up
@@ -57,6 +57,10 @@ class Deviation(NamedTuple):
         return f"{self.kind} at {self.start.at / 1e6:.3f} s: {'; '.join(self.lines)}"
 
 
+def is_wait(line: str) -> bool:
+    return line.startswith("run ")
+
+
 class Learner(Trial):
     """`read` is called with the learner and the state of the open part at each look at the page."""
 
@@ -85,8 +89,7 @@ class Learner(Trial):
         """Continue with a tape at the instant `at`. `saved` is an earlier state of it."""
         cluster, projection = saved.world.restore()
         cluster.world.journal.recall(saved.changes)
-        self.sandbox = self._worker.open(UUID(int=1), tape, at, (cluster, projection, saved.world))
-        self._worker.watch_task(self.sandbox, questions_of(self.lesson))
+        self.open(questions_of(self.lesson), tape, at, (cluster, projection, saved.world))
 
     def go_back(self, at: int) -> None:
         """Do what the button does: undo everything from the instant `at` on."""
@@ -109,10 +112,10 @@ class Learner(Trial):
 
     def do(self, line: str) -> None:
         """Play a line, if what it names exists."""
-        if line.startswith(RUN):
-            self.wait(self.now + parse_duration(line.removeprefix(RUN)))
+        if is_wait(line):
+            self.wait(self.now + parse_step(line).duration)
         else:
-            with suppress(LookupError, CommandError):
+            with suppress(CommandError):
                 self.play([line])
 
     def wait(self, until: int) -> None:
@@ -152,8 +155,8 @@ class Learner(Trial):
             elif state["state"] != "missed" and part is not None and part <= index:
                 if part == index:
                     self.do(line)
-                elif line.startswith(RUN):  # the rest of a part that is done
-                    self.wait(self.now + min(seconds(60), parse_duration(line.removeprefix(RUN))))
+                elif is_wait(line):  # the rest of a part that is done
+                    self.wait(self.now + min(seconds(60), parse_step(line).duration))
                 self.ends += (self.now,)
             elif (due := self.sandbox.task.due(self.sandbox.cluster, self.sandbox.projection)) is not None:
                 self.wait(min(due, self.now + max(STRIDE, (due - self.now) // 3)))
@@ -167,12 +170,12 @@ class Learner(Trial):
     def deviations(self) -> Iterator[Deviation]:
         """Play the answer, and yield the ways to leave it. Use them only after the last one."""
         task, script = self.lesson.task, self.script
-        actions = [index for index, (_, line) in enumerate(script) if not line.startswith(RUN)]
+        actions = [index for index, (_, line) in enumerate(script) if not is_wait(line)]
         # test_roles.py tries every move within a round
         moves = [index for index in actions if re.match("move (?!start)", script[index][1])]
         actions = [index for index in actions if index not in moves]
         unrelated = cycle(UNRELATED[(shift := len(script) % len(UNRELATED)) :] + UNRELATED[:shift])
-        ahead = Trial(self.sandbox.tape.spec.plain(), questions_of(self.lesson), task.answer, self._files)
+        ahead = Trial(self.sandbox.tape.spec.plain(), questions_of(self.lesson), task.answer, self.files)
         stops = {point["at"] for point in ahead.turning_points() if point["event"] != "command"}
         stops |= {part["at"] for part in ahead.verdict["parts"]}
         yield Deviation("wrong", self.save(), task.wrong)
@@ -196,7 +199,7 @@ class Learner(Trial):
             elif index in moves:
                 self.play([line])
             else:
-                end = self.now + parse_duration(line.removeprefix(RUN))
+                end = self.now + parse_step(line).duration
                 for stop in sorted(at for at in stops if self.now < at < end and following is not None):
                     self.play([f"run {stop - self.now}us"])
                     yield Deviation("at a stop", self.save(), (script[following][1],), following)

@@ -22,6 +22,7 @@ from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.projection.turning_points import COMMAND, visible_stops
 from k8sarch.sandbox.protocol.messages import Verdict
 from k8sarch.sandbox.protocol.rows import TurningPointRow
+from k8sarch.sandbox.timeline.checkpoint import Restored
 
 templates = Worker().templates  # warm clusters, for all trials of this process
 
@@ -33,29 +34,31 @@ class Trial:
     def __init__(
         self, spec: Mapping[str, Any], asked: TaskSpec | None, lines: Iterable[str], files: Mapping[str, str]
     ) -> None:
+        self.files = files
+        self.open(asked, Tape(parse_spec(dict(spec))), 0)
+        self.play(lines)
+
+    def open(self, asked: TaskSpec | None, tape: Tape, at: int, checkpoint: Restored | None = None) -> None:
+        """Continue in a new sandbox, at the instant `at` of a tape."""
         worker = Worker()
         worker.templates = templates
-        sandbox = self.sandbox = worker.open(UUID(int=1), Tape(parse_spec(dict(spec))), 0)
+        sandbox = self.sandbox = worker.open(UUID(int=1), tape, at, checkpoint)
         if asked is not None:
             worker.watch_task(sandbox, asked)
+        observers = (sandbox.projection.fold, sandbox.note)
         self.runner = Runner(
-            sandbox.cluster,
-            sandbox.projection.fold,
-            sandbox.note,
-            files=files,
-            placeholders={"cause": self._right_cause},
+            sandbox.cluster, *observers, files=self.files, placeholders={"cause": self._right_cause}
         )
-        self.play(lines)
 
     def play(self, lines: Iterable[str]) -> None:
         """Continue with more lines. The line "solved" counts only if the checks of the exercise pass."""
+        branch = self.sandbox.branch
         for step in parse_script(lines):
             if step != Execute(Solved.verb) or self.assess().is_passed:
                 self.runner.play(step)
-        branch = self.sandbox.branch
-        branch.tape = Tape(
-            branch.tape.spec, tuple((at, command.line()) for at, command in self.runner.executed)
-        )
+            for at, command in self.runner.executed:
+                branch.tape = branch.tape.with_line(at, command.line())
+            self.runner.executed.clear()
 
     def assess(self) -> Assessment:
         """Run the checks of the exercise in a copy of the cluster."""

@@ -22,7 +22,7 @@ from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.projection.turning_points import COMMAND, visible_stops
 from k8sarch.sandbox.protocol.messages import Verdict
 from k8sarch.sandbox.protocol.rows import TurningPointRow
-from k8sarch.sandbox.timeline.checkpoint import Restored
+from k8sarch.sandbox.timeline.checkpoint import RestoredCheckpoint
 
 templates = Worker().templates  # warm clusters, for all trials of this process
 
@@ -38,7 +38,9 @@ class Trial:
         self.open(asked, Tape(parse_spec(dict(spec))), 0)
         self.play(lines)
 
-    def open(self, asked: TaskSpec | None, tape: Tape, at: int, checkpoint: Restored | None = None) -> None:
+    def open(
+        self, asked: TaskSpec | None, tape: Tape, at: int, checkpoint: RestoredCheckpoint | None = None
+    ) -> None:
         """Continue in a new sandbox, at the instant `at` of a tape."""
         worker = Worker()
         worker.templates = templates

@@ -19,7 +19,7 @@ TICK_BUDGET = 0.035  # real seconds of computing in one frame period, for all sa
 TICK_BUDGET_IN_FAILOVER = 0.008
 LONG_SLICE = 0.05  # CPU seconds of a slice after which its sandbox rests: a single event can take that long
 REST_FACTOR = 4  # times the length of that slice: so one sandbox never takes more than a fifth of a core
-# A sandbox is busy for BUSY_KEPT real seconds after a long slice. The busy sandboxes of members also rest
+# A sandbox is busy for BUSY_DURATION real seconds after a long slice. The busy sandboxes of members also rest
 # together, for BUSY_REST_FACTOR times the length of the slice. So they never take more than a third of a
 # core, however many there are.
 BUSY_REST_FACTOR = 2

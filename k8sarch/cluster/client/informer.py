@@ -120,7 +120,7 @@ class Informer(Part):
         self.then_synced = then_synced
         self.cache: dict[str, Document] = {}
         self.because: dict[str, Causes] = {}  # key → causes of the newest known version
-        # for SPEC_EXPLAINS: causes of the last change of the spec
+        # for EXPLAINED_BY_SPEC: causes of the last change of the spec
         self.because_of_spec: dict[str, Causes] = {}
         # key → causes of a deletion before the first list, as far as the server remembers
         self.removals: dict[str, Causes] = {}

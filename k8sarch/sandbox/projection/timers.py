@@ -200,7 +200,7 @@ def _as_known(timer: Timer) -> Timer | None:
 
 
 class Followers:
-    """What followed from timers, among the latest FOLLOWERS_SOUGHT changes."""
+    """What followed from timers, among the latest CONSEQUENCE_SEARCH_MAX changes."""
 
     def __init__(self, cluster: Cluster) -> None:
         self.journal = cluster.world.journal

@@ -51,7 +51,7 @@ class MapProgress:
 
 
 def saved_state(call: Call) -> Any:
-    """Return the state that the command gave to `mapped` before it was interrupted, or None."""
+    """Return the state that the command gave to `map_lines` before it was interrupted, or None."""
     return call.task.progress and call.task.progress.state
 
 
@@ -89,6 +89,6 @@ def map_lines(
 
 
 def print_mapped(call: Call, names: list[str], function: Callable[[str, int, int], str | None]) -> None:
-    """Print the results of `mapped`, one on each line. Raises Unfinished."""
+    """Print the results of `map_lines`, one on each line. Raises Unfinished."""
     for _, _, results in map_lines(call, names, function).files:
         call.print(join_lines([result for result in results if result is not None]))

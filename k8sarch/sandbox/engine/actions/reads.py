@@ -24,7 +24,7 @@ from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
 
 
 async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> Fact | None:
-    """Return the fact ApiAnswered for this call, or None if no API server answers within CLIENT_READ_WITHIN.
+    """Return the fact ApiAnswered for this call, or None if no API server answers within CLIENT_READ_TIMEOUT.
     The computing time is taken from `budget`. Raises RequestError."""
     await sandbox.wait_for_arrival()
     await host.wait_for_turn(sandbox)

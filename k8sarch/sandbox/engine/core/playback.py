@@ -51,9 +51,9 @@ class Search:
 
 @dataclass(slots=True)
 class Approach:
-    """Run from `begun` to the turning point `to` in `seconds` real seconds, and the last SHOWN_SLOWLY before
-    it at less than normal speed. Until `to` is known, the clock runs normally, but not past `clear_until`,
-    because the turning point may come right after that instant. With 0 seconds it jumps there.
+    """Run from `begun` to the turning point `to` in `seconds` real seconds, and the last SLOW_MOTION_SPAN
+    before it at less than normal speed. Until `to` is known, the clock runs normally, but not past
+    `clear_until`, because the turning point may come right after that instant. With 0 seconds it jumps there.
 
     `passes`: how many turning points to pass before the one at which to stop. `is_for_class`: the clock also
     runs if nobody watches."""

@@ -14,7 +14,7 @@ from k8sarch.sandbox.checks import Evidence, Incident
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.checks.incidents import Baseline, build_timeline, judge
 
-Timeline = list[dict[str, Any]]  # see `tell`
+Timeline = list[dict[str, Any]]  # see `build_timeline`
 
 
 class IncidentReport(TypedDict):

@@ -38,7 +38,7 @@ def test_preview_reloads_and_keeps_the_last_valid_version(tmp_path, new_page):
         expect(page.locator("#stage svg").first).to_be_visible()
 
         file.write_text(text.replace("check: printed", "check: printd"), encoding="utf-8")
-        expect(error).to_contain_text("there is no 'printd'; did you mean 'printed'?")
+        expect(error).to_contain_text("unknown check 'printd'; did you mean 'printed'?")
         expect(article).to_contain_text("What does that mean?")
 
         file.write_text(text.replace("What does that mean?", "Why does it wait?"), encoding="utf-8")

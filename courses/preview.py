@@ -43,7 +43,8 @@ class Preview:
         try:
             catalogue.reload(self.content)
         except LessonError as error:
-            self.error = f"{Path(error.path).name}, line {error.line}: {error.message}."
+            full_stop = "" if error.message.endswith(("?", ".")) else "."
+            self.error = f"{Path(error.path).name}, line {error.line}: {error.message}{full_stop}"
             print(error, flush=True)
         else:
             self.error = ""

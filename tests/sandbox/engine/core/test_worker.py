@@ -184,10 +184,8 @@ def test_search_for_an_event_stops_at_the_node_change():
     sandbox.viewers = 1
     act(worker, sandbox, "fault power_off machine=worker-2")
     sandbox.playback.run_until(sandbox.cluster.now + seconds(600), CONDITIONS["event"])
-    for _ in range(2_000):
+    while sandbox.playback.search is not None:  # no fixed number of ticks: it rests after a slow step
         worker.tick(0.05)
-        if sandbox.playback.search is None:
-            break
 
     last = max(sandbox.projection.tables["events"].values(), key=lambda event: event["number"])
     assert (last["kind"], last["subject"]) == ("node", "nodes/worker-2")

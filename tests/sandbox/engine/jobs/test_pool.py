@@ -18,15 +18,12 @@ from k8sarch.sandbox.engine.jobs.pool import JobFailed, JobPool, ServerBusy, job
 from tests.support.timeouts import TIMEOUT
 
 SERVER = """
-import asyncio, os, signal, django
+import asyncio, django
 django.setup()
 from k8sarch.sandbox.engine.jobs.pool import jobs
 
-async def main():
-    print(await jobs.run(os.getpid, owner="a"), flush=True)
-    await jobs.run(signal.pause, owner="a")
-
-asyncio.run(main())
+job = "import os, signal; print(os.getpid(), flush=True); signal.pause()"
+asyncio.run(jobs.run(exec, job, owner="a"))
 """
 
 
@@ -96,7 +93,7 @@ async def test_job_whose_workers_are_terminated_can_be_tried_again():
 
 
 @pytest.mark.slow
-def test_worker_ends_when_the_server_is_killed():
+def test_busy_worker_ends_when_the_server_is_killed():
     with subprocess.Popen([sys.executable, "-c", SERVER], stdout=subprocess.PIPE) as server:
         worker = psutil.Process(int(server.stdout.readline()))
         server.kill()

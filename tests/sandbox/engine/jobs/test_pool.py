@@ -95,11 +95,10 @@ async def test_job_whose_workers_are_terminated_can_be_tried_again():
 @pytest.mark.slow
 def test_busy_worker_ends_when_the_server_is_killed():
     with subprocess.Popen([sys.executable, "-c", SERVER], stdout=subprocess.PIPE) as server:
-        worker = psutil.Process(int(server.stdout.readline()))
+        assert psutil.Process(int(server.stdout.readline())).is_running()
         server.kill()
-        server.communicate(timeout=TIMEOUT)  # every child has its standard output, and must close it
-
-    assert not worker.is_running() or worker.status() == psutil.STATUS_ZOMBIE
+        # Every child has this output open until it exits. If one lives on, this raises TimeoutExpired.
+        assert server.communicate(timeout=TIMEOUT) == (b"", None)
 
 
 async def test_checks_and_members_do_not_wait_for_the_replays_of_visitors():

@@ -35,6 +35,7 @@ def _format_move(move: str) -> str:
 class Round(Model):
     """One prepared situation. `moves` are a solution, which waits `seconds` for each turn to come."""
 
+    title: Text = ""
     say: Text
     how: Text = ""
     moves: OneOrMore[Annotated[Line, AfterValidator(_format_move)]]
@@ -47,7 +48,7 @@ class Round(Model):
         for move in (_format_move(f"start {number}"), *self.moves):
             answer += [move, f"run {self.seconds}s"]
         judged = JudgedPart("round_played", {"number": str(number)}, answer=tuple(answer))
-        return TaskPart(self.say, self.how, judged, scene=self.scene, focus=self.focus)
+        return TaskPart(self.say, self.how, judged, scene=self.scene, focus=self.focus, title=self.title)
 
 
 class ComponentBlock(TaskKeys):

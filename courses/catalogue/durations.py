@@ -123,6 +123,7 @@ def texts_of(lesson: Lesson) -> Iterator[str]:
                         *dict(task_part.judged.instead).values(),
                     )
                 yield from (part.watch, *(hint.say for hint in part.hints))
+                yield from (stop.text for stop in part.stop_texts)
                 yield from (point.message for point in part.turning_points)
             case Explain():
                 yield part.ask

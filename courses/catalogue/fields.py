@@ -52,6 +52,15 @@ class OneOf:
         return {"enum": sorted(self.names)}
 
 
+def text_stands_for(key: str, model: type[Model]) -> BeforeValidator:
+    """Annotate a model for which an author can write only the text of one key."""
+
+    def expand(value: object) -> object:
+        return {key: value} if isinstance(value, str) else value
+
+    return BeforeValidator(expand, json_schema_input_type=str | model)
+
+
 def must_match(pattern: str | re.Pattern[str], description: str) -> AfterValidator:
     """Annotate a text that must match `pattern`. `description` completes "'x' is not"."""
 

@@ -1,5 +1,6 @@
 """A lesson, and the parts that several kinds of blocks share. `lesson_file.py` reads them."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from itertools import compress, takewhile
 from typing import Annotated, Any, ClassVar
@@ -15,10 +16,12 @@ from courses.catalogue.figure import Figure
 from courses.catalogue.questions import Predict, Quiz
 from courses.catalogue.sliders import Slider
 from courses.catalogue.variant import Variant
+from k8sarch.explain.script import PLACEHOLDER, find_typed_text
 from k8sarch.sandbox.checks import Incident, Named
 from k8sarch.sandbox.checks import Part as JudgedPart
 
 CAUSE_QUIZ = "the-cause"  # the name of the quiz that asks for the cause of an incident
+DEEPER = "Go deeper"  # the heading of the section that is folded
 FORMS = {
     "tour": (_("Guided tour"), "route"),
     "incident": (_("Incident"), "siren"),
@@ -53,10 +56,19 @@ class Word:
 
 @dataclass(frozen=True, slots=True)
 class Prose:
-    """Text as HTML."""
+    """Text as HTML. With a `heading` it begins a step."""
 
     html: str
+    heading: str = ""
     kind: str = "prose"
+
+
+@dataclass(frozen=True, slots=True)
+class Section:
+    """A step that is only read: text, and the figures in it. The first one may have no heading."""
+
+    heading: str
+    parts: tuple[Prose | Figure, ...]
 
 
 class Hint(Model):
@@ -70,9 +82,12 @@ class Hint(Model):
 
 @dataclass(frozen=True, slots=True)
 class TaskPart:
-    """One part of a task. `say` is the instruction. `how` tells the details; it is shown while the part is
-    due. `judged`
-    tells the sandbox how to judge the part. `mistakes` are plausible wrong commands, which the tests try.
+    """One part of a task, which is one step of the lesson.
+
+    `say` is the instruction, and `how` tells the details. `judged` tells the sandbox how to judge the part.
+    `mistakes` are plausible wrong commands, which the tests try. `buttons` has a label for each command of
+    the answer, if the main button gives them. With `is_on_request`, the learner has to ask for them. Lines
+    of output that contain `mark` are marked.
     """
 
     say: str
@@ -81,11 +96,21 @@ class TaskPart:
     mistakes: tuple[str, ...] = ()
     scene: str = ""
     focus: str = ""
+    title: str = ""
+    buttons: tuple[str, ...] = ()
+    is_on_request: bool = False
+    mark: str = ""
+
+    @property
+    def typed(self) -> tuple[str, ...]:
+        """The commands that the main button types. NAME stands for what only a running cluster can tell."""
+        lines = filter(None, map(find_typed_text, self.judged.commands if self.buttons else ()))
+        return tuple(PLACEHOLDER.sub("NAME", line) for line in lines)
 
     @property
     def details(self) -> str:
-        """Everything that tells how to do the part."""
-        return self.how
+        """Everything that tells how to do the part, as Markdown."""
+        return " ".join((self.how, *(f"`` {line} ``" for line in self.typed))).strip()
 
     @property
     def choices(self) -> tuple[str, ...]:
@@ -94,12 +119,22 @@ class TaskPart:
 
 
 @dataclass(frozen=True, slots=True)
+class StopText:
+    """What the lesson says at a turning point. Lines of output that contain `mark` are marked."""
+
+    title: str
+    text: str
+    mark: str
+
+
+@dataclass(frozen=True, slots=True)
 class Task:
     """The experiment, in one or more parts.
 
     The tests play the commands in `answer`, `another` (a second solution) and `wrong`. `invitation` is
     (fault:machine[:process], label) of a button on the machine itself, or empty. The clock stops at the
-    `turning_points`; if there are none, at the usual ones. `disproofs` are (misconception, sentence of the
+    `turning_points`, each of which has one of the `stop_texts`; if there are none, at the usual ones.
+    `disproofs` are (misconception, sentence of the
     turning point that disproves it). `seeds` are for learners who repeat the task in another cluster; if
     there are none, `learning/mastery.py` has the usual ones. `incident` says how an incident is judged; other
     lessons have none.
@@ -113,6 +148,7 @@ class Task:
     wrong: tuple[str, ...]
     invitation: tuple[str, str] = ("", "")
     turning_points: tuple[Named, ...] = ()
+    stop_texts: tuple[StopText, ...] = ()
     disproofs: tuple[tuple[str, str], ...] = ()
     seeds: tuple[int, ...] = ()
     incident: Incident | None = None
@@ -228,6 +264,22 @@ class Lesson:
         return tuple(part for part in later if isinstance(part, Prose | Figure | Slider))
 
     @property
+    def opening_sections(self) -> tuple[Section, ...]:
+        return _split_into_sections(self.opening)
+
+    @property
+    def explanation_sections(self) -> tuple[Section, ...]:
+        """The steps of the explanation."""
+        sections = _split_into_sections(self.explanation)
+        return tuple(section for section in sections if section.heading != DEEPER)
+
+    @property
+    def deeper(self) -> Section | None:
+        """The longer explanations, which a learner can leave out."""
+        sections = _split_into_sections(self.explanation)
+        return next((section for section in sections if section.heading == DEEPER), None)
+
+    @property
     def predict(self) -> Predict | None:
         return next((part for part in self.parts if isinstance(part, Predict)), None)
 
@@ -323,6 +375,17 @@ class Lesson:
 
     def quiz(self, name: str) -> Quiz | None:
         return next((quiz for quiz in self.quizzes if quiz.name == name), None)
+
+
+def _split_into_sections(parts: Iterable[Part]) -> tuple[Section, ...]:
+    sections: list[tuple[str, list[Prose | Figure]]] = []
+    for part in parts:
+        heading = part.heading if isinstance(part, Prose) else ""
+        if isinstance(part, Prose | Figure):
+            if heading or not sections:
+                sections.append((heading, []))
+            sections[-1][1].append(part)
+    return tuple(Section(heading, tuple(section_parts)) for heading, section_parts in sections)
 
 
 def _find_lesson(number: str, info: ValidationInfo) -> Lesson:

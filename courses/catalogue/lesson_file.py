@@ -173,7 +173,7 @@ def _read_parts(tokens: list[Token], path: Path | str, lines_before: int) -> Ite
         if (kind, name) in seen:
             raise LessonError(path, line, f"there is already a {kind} {name}".rstrip())
         if text:
-            yield Prose(prose.render(text))
+            yield from _read_prose(text)
             text = []
         if kind != "figure":
             seen.add((kind, name))
@@ -183,7 +183,20 @@ def _read_parts(tokens: list[Token], path: Path | str, lines_before: int) -> Ite
         has_task = has_task or isinstance(part, Task)
         yield part
     if text:
-        yield Prose(prose.render(text))
+        yield from _read_prose(text)
+
+
+def _read_prose(tokens: list[Token]) -> Iterable[Prose]:
+    """Yield the text, split before each heading of the second level."""
+    heading = ""
+    start = 0
+    for index, token in enumerate(tokens):
+        if token.type == "heading_open" and token.tag == "h2" and not token.level:
+            if index:
+                yield Prose(prose.render(tokens[start:index]), heading)
+            heading = tokens[index + 1].content
+            start = index + 3  # after the heading's text and its end
+    yield Prose(prose.render(tokens[start:]), heading)
 
 
 def read_block(kind: str, name: str, content: str, path: Path | str, line: int) -> Part:

@@ -19,6 +19,7 @@ from courses.catalogue.fields import (
     YesOrNo,
     check_arguments,
     must_match,
+    text_stands_for,
 )
 from k8sarch.sandbox.checks import CHECKS, MEASURES
 
@@ -32,6 +33,17 @@ class Choice:
     text: str
     is_right: bool
     misconception: str = ""
+    reply: str = ""
+
+
+class WrongAnswer(Model):
+    """The misconception behind a wrong answer, and a `reply` that says why this answer fails."""
+
+    belief: Misconception
+    reply: Text = ""
+
+
+WrongAnswers = dict[str, Annotated[WrongAnswer, text_stands_for("belief", WrongAnswer)]]
 
 
 class Question(Model):
@@ -50,7 +62,7 @@ class Question(Model):
     measure: Annotated[Text, OneOf("measure", MEASURES)] = ""
     arguments: Arguments = {}
     right: Text = ""
-    wrong_answers: dict[str, Misconception] = Field({}, alias="wrong")
+    wrong_answers: WrongAnswers = Field({}, alias="wrong")
     smallest: Number = Field(0, alias="from")
     largest: Number = Field(0, alias="to")
     unit: str = ""
@@ -113,12 +125,14 @@ class Question(Model):
         """The wrong numbers, each with its misconception."""
         if self.kind != "number":
             return ()
-        return tuple((int(number), tag) for number, tag in self.wrong_answers.items())
+        return tuple((int(number), wrong.belief) for number, wrong in self.wrong_answers.items())
 
     @property
     def wrong(self) -> tuple[tuple[str, str], ...]:
         """The patterns of wrong shapes, each with its misconception."""
-        return tuple(self.wrong_answers.items()) if self.kind == "shape" else ()
+        if self.kind != "shape":
+            return ()
+        return tuple((pattern, wrong.belief) for pattern, wrong in self.wrong_answers.items())
 
     @property
     def pace(self) -> int:
@@ -189,23 +203,27 @@ class QuizBlock(NamedModel):
 
     ask: Text
     right: Text
-    wrong: dict[str, Misconception]
+    wrong: WrongAnswers
     because: Text
+    review: YesOrNo = False
 
     def to_part(self, name: str) -> Quiz:
         _check_choices(self.right, self.wrong)
         return Quiz(name, self.ask, _shuffle_choices(self.right, self.wrong, seed=name), self.because)
 
 
-def _check_choices(right: str, wrong: dict[str, str]) -> None:
+def _check_choices(right: str, wrong: WrongAnswers) -> None:
     if not wrong:
         raise Mistake("'wrong' must map each wrong answer to a misconception", "wrong")
     if right in wrong:
         raise Mistake(f"{right!r} is both right and wrong", "wrong", right)
 
 
-def _shuffle_choices(right: str, wrong: dict[str, str], seed: str) -> tuple[Choice, ...]:
+def _shuffle_choices(right: str, wrong: WrongAnswers, seed: str) -> tuple[Choice, ...]:
     """Return all answers in an order that depends only on their texts and `seed`, so that it is stable."""
     choices = [Choice(right, is_right=True)]
-    choices += [Choice(text, is_right=False, misconception=tag) for text, tag in wrong.items()]
+    choices += [
+        Choice(text, is_right=False, misconception=answer.belief, reply=answer.reply)
+        for text, answer in wrong.items()
+    ]
     return tuple(sorted(choices, key=lambda choice: sha256(f"{seed}/{choice.text}".encode()).digest()))

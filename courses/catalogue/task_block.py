@@ -1,8 +1,9 @@
 """The block `task`: what the learner does in the cluster, in one or more parts."""
 
+import re
 from typing import Annotated, Any, Self
 
-from pydantic import AfterValidator, BeforeValidator, Discriminator, Tag, model_validator
+from pydantic import AfterValidator, Discriminator, Tag, model_validator
 
 from courses.catalogue.document import Expected, Mistake, Model, NamedModel
 from courses.catalogue.fields import (
@@ -22,13 +23,16 @@ from courses.catalogue.fields import (
     Text,
     YesOrNo,
     must_match,
+    text_stands_for,
 )
-from courses.catalogue.lesson import Hint, Task, TaskPart
-from k8sarch.explain.script import parse_script
+from courses.catalogue.lesson import Hint, StopText, Task, TaskPart
+from k8sarch.explain.script import find_typed_text, parse_script
 from k8sarch.sandbox.checks import EVENTS, OF, POD, POD_EVENTS, TIME, Named, is_subject
 from k8sarch.sandbox.checks import Part as JudgedPart
 
 STOP_WORDS_MAX = 12  # of a sentence that is read on the stage
+BUTTON_FAULT = re.compile(r"(fault|heal) \w+( (machine|process|controller)=[\w{}:-]+)+")
+BUTTON_SECRET = re.compile(r"\{(cause|accident|that)\}")  # the learner has to find these out
 
 
 def _check_subject(subject: str) -> str:
@@ -49,23 +53,18 @@ def _check_seeds(text: str) -> str:
     return text
 
 
-def _text_stands_for(key: str, model: type[Model]) -> BeforeValidator:
-    """Annotate a model for which an author can write only the text of one key."""
-
-    def expand(value: object) -> object:
-        return {key: value} if isinstance(value, str) else value
-
-    return BeforeValidator(expand, json_schema_input_type=str | model)
-
-
 Subject = Annotated[str, AfterValidator(_check_subject)]
 
 
 class WrittenPart(CheckCall):
     """One part of a task: the instruction, the `check` that the history must pass, and the `answer`."""
 
+    title: Text = ""
     say: Text
     how: Text = ""
+    button: Lines = ()
+    on_request: YesOrNo = False
+    mark: str = ""
     early: YesOrNo = False
     status: OneOrMore[Subject] = ()
     keep: dict[Subject, Line] = {}
@@ -75,6 +74,18 @@ class WrittenPart(CheckCall):
     mistakes: ScriptLines = ()
     scene: Scene = ""
     focus: Focus = ""
+
+    @model_validator(mode="after")
+    def _check_buttons(self) -> Self:
+        if self.on_request:
+            self.require("button")
+        commands = JudgedPart(self.check, answer=self.answer).commands if self.button else ()
+        if len(self.button) != len(commands):
+            raise Mistake(f"write one label for each command of the answer; it has {len(commands)}", "button")
+        for line in commands:
+            if not (find_typed_text(line) or BUTTON_FAULT.fullmatch(line)) or BUTTON_SECRET.search(line):
+                raise Mistake(f"a button cannot give the command {line!r}", "button")
+        return self
 
     def to_task_part(self) -> TaskPart:
         judged = JudgedPart(
@@ -86,18 +97,36 @@ class WrittenPart(CheckCall):
             status=self.status,
             keep=tuple(self.keep.items()),
             is_early=self.early,
+            is_guided=bool(self.button),
         )
-        return TaskPart(self.say, self.how, judged, self.mistakes, self.scene, self.focus)
+        return TaskPart(
+            self.say,
+            self.how,
+            judged,
+            self.mistakes,
+            self.scene,
+            self.focus,
+            title=self.title,
+            buttons=self.button,
+            is_on_request=self.on_request,
+            mark=self.mark,
+        )
 
 
 class Stop(Model):
-    """A turning point at which the clock stops: an event (`on`), or some seconds `after` a `command`."""
+    """A turning point at which the clock stops: an event (`on`), or some seconds `after` a `command`.
+
+    `say` is its caption in the picture. `title` and `text` are its step.
+    """
 
     on: Annotated[Text, OneOf("event", EVENTS)] = ""
     after: Number | None = None
     of: Text = ""
     command: Text = ""
     say: Text = ""
+    title: Text = ""
+    text: Text = ""
+    mark: str = ""
     wait: Text = ""
     disproves: Lines = ()
     scene: Scene = ""
@@ -147,8 +176,8 @@ class TaskKeys(NamedModel):
     """The keys of a task that do not belong to one of its parts."""
 
     watch: Text = ""
-    hint: ListOrText[Annotated[Hint, _text_stands_for("say", Hint)]] = ()
-    stops: ListOrText[Annotated[Stop, _text_stands_for("on", Stop)]] = ()
+    hint: ListOrText[Annotated[Hint, text_stands_for("say", Hint)]] = ()
+    stops: ListOrText[Annotated[Stop, text_stands_for("on", Stop)]] = ()
     invite: Invitation | None = None
     another: ScriptLines = ()
     wrong: ScriptLines = ()
@@ -167,6 +196,7 @@ class TaskKeys(NamedModel):
             wrong=self.wrong,
             invitation=(self.invite.act, self.invite.message) if self.invite else ("", ""),
             turning_points=tuple(stop.to_turning_point() for stop in self.stops),
+            stop_texts=tuple(StopText(stop.title, stop.text, stop.mark) for stop in self.stops),
             disproofs=tuple((tag, stop.say) for stop in self.stops for tag in stop.disproves),
             seeds=tuple(int(seed) for seed in self.seeds.split()),
         )

@@ -164,6 +164,14 @@ def parse_script(lines: Iterable[str], *, awaits: bool = False) -> tuple[Step, .
     return tuple(parse_step(line, awaits=awaits) for line in lines)
 
 
+def find_typed_text(line: str) -> str:
+    """Return what somebody types for the line of a script, or "" if it is no command of the terminal."""
+    verb = line.partition(" ")[0]
+    if verb == Script.verb:
+        return extract_typed_text(line)
+    return "" if verb in TAPE_VERBS else line
+
+
 def sum_waits(steps: Iterable[Step]) -> int:
     """Return the microseconds that pass in the `run` steps."""
     return sum(step.duration for step in steps if isinstance(step, Wait))

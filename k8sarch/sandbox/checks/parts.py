@@ -72,6 +72,7 @@ class Part:
     "run 30s" where time passes. `status`: the subjects of its status line, before what the check says.
     `keep`: (RESOURCE/namespace/name, what it is); the part is not done while such an object is deleted.
     `is_early`: it also counts if it happened before its turn. `is_goal`: the page does not show its commands.
+    `is_guided`: the page offers them, one after the other.
     """
 
     check: str
@@ -83,6 +84,7 @@ class Part:
     keep: tuple[tuple[str, str], ...] = ()
     is_early: bool = False
     is_goal: bool = False
+    is_guided: bool = False
 
     @cached_property
     def steps(self) -> tuple[Step, ...]:

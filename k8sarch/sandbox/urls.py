@@ -6,6 +6,7 @@ from k8sarch.sandbox.web import drawing_views, embeds, moment_views, views
 
 app_name = "sandbox"
 urlpatterns = [
+    path("sandbox/", views.open_latest, name="latest"),
     path("sandboxes/", views.mine, name="mine"),
     path("sandboxes/<uuid:sandbox_id>/", views.show, name="show"),
     path("sandboxes/bring/", moment_views.upload_tape, name="bring"),

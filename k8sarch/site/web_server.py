@@ -50,7 +50,7 @@ from k8sarch.site.limits import (
 )
 
 # Not the sockets of a class: they mix secrets with text that learners write, and sizes could reveal them.
-COMPRESSED_PATHS = ("/ws/home/", "/ws/sandboxes/", "/ws/lessons/")
+COMPRESSED_PATHS = ("/ws/home/", "/ws/sandbox/", "/ws/sandboxes/", "/ws/lessons/")
 
 
 class SmallChunks(Exception):

@@ -140,7 +140,7 @@ def test_comparison_works_by_keyboard(site, page):
     assert page.evaluate(branch) == "B"
     branches.half("A").locator("[data-see='machines/worker-2']").focus()
     page.keyboard.press("Enter")
-    expect(page.locator(".stage-head [data-act='only:A']")).to_have_attribute("aria-pressed", "true")
+    expect(page.locator(".toolbar [data-act='only:A']")).to_have_attribute("aria-pressed", "true")
     expect(root).not_to_have_class(re.compile("comparing"))
     expect(root.locator("[data-because-title]")).to_contain_text("worker-2")
     expect(branches.stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
@@ -149,4 +149,4 @@ def test_comparison_works_by_keyboard(site, page):
     expect(root).to_have_class(re.compile("comparing"))
     page.keyboard.press("Escape")
     expect(root).not_to_have_class(re.compile("comparing"))
-    expect(page.locator(".stage-head [data-compare-head]")).to_be_hidden()
+    expect(page.locator(".toolbar [data-compare-head]")).to_be_hidden()

@@ -6,16 +6,13 @@ from playwright.sync_api import expect
 from tests.browser.sandboxes import open_new
 
 pytestmark = pytest.mark.browser
-ACTIONS = ("recent", "keys")
-TOOLS = ("add", "break", "manifest", "history", "compare", "moment")
+ACTIONS = ("moment", "add", "recent", "keys", "print")
 
 
 def test_header_names_the_cluster_and_shows_each_action_once(site, page):
     open_new(page, site, name="Shop")
 
-    expect(page.locator(".crumbs [aria-current]")).to_have_text("Shop3 control-plane machines, 4 workers")
-    for act in TOOLS:
-        expect(page.locator(f".toolbar [data-act='{act}']")).to_be_visible()
+    expect(page.locator(".crumbs [aria-current]")).to_have_text("Shop")
     page.get_by_label("Menu", exact=True).first.click()
     for act in ACTIONS:
         expect(page.locator(f".head [data-act='{act}']")).to_be_visible()

@@ -58,10 +58,10 @@ def test_largest_sandbox_without_the_shop_shows_all_machines_and_no_traffic(open
 
 def test_worker_is_added_and_removed(opened):
     stage = opened(workers=2, zones=1)
-    stage.page.get_by_role("button", name="Add machine").click()
+    stage.page.locator(".head-menu > summary").click()
+    stage.page.get_by_role("button", name="Add a worker").click()
     added = stage.thing("machines/worker-3")
     expect(added).to_have_attribute("aria-label", "worker-3 Ready, worker machine")
-    expect(stage.page.locator(".crumbs")).to_contain_text("3 workers")
 
     stage.menu("worker-3").locator("[data-act='remove-worker:worker-3']").click()
     expect(added).to_have_count(0)

@@ -164,7 +164,7 @@ def test_the_last_lesson_ends_with_what_was_learned_and_what_to_do_next(choice_l
     assert "What you have learned" not in first
     end = last[last.index("What you have learned") :]
     assert choice_lesson.goal in end and number_lesson.goal in end
-    assert "What to do next" in end and 'href="/sandboxes/"' in end
+    assert "What to do next" in end and 'href="/sandbox/"' in end
 
 
 def test_lesson_is_readable_without_javascript():

@@ -458,6 +458,7 @@ PAGES: dict[str, Page] = {
     "courses:member_code": Page(post=TEACHES),
     "courses:member_remove": Page(post=MANAGES, sends={"is_sure": "on"}),
     # sandboxes
+    "sandbox:latest": Page(get=EVERYBODY),
     "sandbox:mine": Page(get=EVERYBODY, post=EVERYBODY),
     "sandbox:show": Page(get=SEEN_BY_HER_TEACHERS),
     "sandbox:tape": Page(get=SEEN_BY_HER_TEACHERS),
@@ -507,6 +508,7 @@ SOCKETS: dict[str, Who] = {
     "ws/embeds/<uuid:visit>/<str:token>/": OWN_SANDBOX,
     "ws/home/": OWN_SANDBOX,
     "ws/home/<slug:component>/": OWN_SANDBOX,
+    "ws/sandbox/": {**OWN_SANDBOX, "anonymous": CLOSED},
     "ws/sandboxes/<uuid:sandbox_id>/": {
         **dict.fromkeys(PERSONS, CLOSED),
         "learner": DRIVE,

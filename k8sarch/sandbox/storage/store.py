@@ -655,6 +655,12 @@ def list_own_sandboxes(owner: str | None) -> list[SandboxRecord]:
     return list(SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.OWN).order_by("-created_at"))
 
 
+def find_latest_own_sandbox(owner: str) -> SandboxRecord | None:
+    """Return the one that a person used last of the sandboxes that they opened, or None."""
+    sandboxes = SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.OWN)
+    return sandboxes.order_by("used_at", "created_at").last()
+
+
 def load_owner(sandbox_id: UUID) -> str:
     """Return the owner of a sandbox; "" if it does not exist."""
     return SandboxRecord.objects.filter(id=sandbox_id).values_list("owner", flat=True).first() or ""

@@ -14,7 +14,7 @@ from django.db import DatabaseError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
-from k8sarch.cluster import AddMachine, ByInstructor, ClusterSpec, Command
+from k8sarch.cluster import AddMachine, ByInstructor, Command
 from k8sarch.components import COMPONENTS
 from k8sarch.explain.completion import completions, unchanged_files
 from k8sarch.explain.manifest_fields import suggest_fields
@@ -58,6 +58,7 @@ from k8sarch.sandbox.timeline.branches import FIRST
 from k8sarch.sandbox.watchdog import Place, StepFailed
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
+from k8sarch.sandbox.web.forms import DEFAULT_NAME, DEFAULT_SPEC
 from k8sarch.sandbox.web.identity import known_owner, owner_of, visitor_network
 from k8sarch.sandbox.web.preview_picture import is_preview
 from k8sarch.sandbox.web.rights import DRIVE, TRAVEL, WATCH, right_to
@@ -475,6 +476,22 @@ def _answer_read_request(sandbox: Sandbox, request: requests.ReadRequest) -> Ser
     raise NotImplementedError(request.do)
 
 
+class LatestSandboxConsumer(SandboxConsumer):
+    """The sandbox that a visitor used last. If they have none, this socket creates their first."""
+
+    async def resolve_sandbox(self) -> tuple[UUID, Right]:
+        owner = known_owner(self.scope["session"])
+        if owner is None:
+            raise RequestError(_("A sandbox needs a cookie. Allow cookies, and reload this page."))
+        record = await sync_to_async(self._find_or_create)(owner)
+        return record.id, DRIVE
+
+    def _find_or_create(self, owner: str) -> SandboxRecord:
+        if record := store.find_latest_own_sandbox(owner):
+            return record
+        return store.create(owner=owner, kind=SandboxRecord.OWN, name=str(DEFAULT_NAME), spec=DEFAULT_SPEC)
+
+
 class HomeConsumer(SandboxConsumer):
     """The cluster on the home page. Each browser has its own, created at the first visit."""
 
@@ -489,7 +506,7 @@ class HomeConsumer(SandboxConsumer):
         if session.modified:
             await sync_to_async(session.save)()
         record = await sync_to_async(store.get_or_create)(
-            owner=owner, kind=SandboxRecord.HOME, lesson=page_name, name="Shop", spec=ClusterSpec(seed=7)
+            owner=owner, kind=SandboxRecord.HOME, lesson=page_name, name="Shop", spec=DEFAULT_SPEC
         )
         return record.id, DRIVE
 

@@ -9,12 +9,14 @@ from k8sarch.sandbox.storage.tape_files import make_size_error, parse_tape_file
 
 BARE = "machines"
 SEED_MAX = 2**31 - 1
+DEFAULT_NAME = _("My cluster")
+DEFAULT_SPEC = ClusterSpec(seed=7)  # of the home page, and of a sandbox that is opened without the form
 
 
 class NewSandboxForm(forms.Form):
     """A new sandbox: its machines, and whether the shop runs on it."""
 
-    name = forms.CharField(label=_("Name"), max_length=80, initial=_("My cluster"))
+    name = forms.CharField(label=_("Name"), max_length=80, initial=DEFAULT_NAME)
     control_planes = forms.TypedChoiceField(
         label=_("Control-plane machines"), coerce=int, initial=3, choices=[(1, "1"), (3, "3"), (5, "5")]
     )

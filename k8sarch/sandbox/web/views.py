@@ -8,16 +8,28 @@ from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_GET, require_http_methods, require_POST
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_GET, require_http_methods, require_POST, require_safe
 
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import SANDBOXES_PER_PERSON
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.storage import moments, store
-from k8sarch.sandbox.web.forms import NewSandboxForm, TapeFileForm
+from k8sarch.sandbox.web.forms import DEFAULT_NAME, DEFAULT_SPEC, NewSandboxForm, TapeFileForm
 from k8sarch.sandbox.web.identity import known_owner, owner_of
 from k8sarch.sandbox.web.rights import DRIVE, right_to
+
+
+@require_safe
+@never_cache
+def open_latest(request: HttpRequest) -> HttpResponse:
+    """Open the sandbox that the visitor used last. If there is none, the socket of the page creates one, so a
+    crawler creates nothing."""
+    if record := store.find_latest_own_sandbox(owner_of(request.session)):
+        return redirect("sandbox:show", sandbox_id=record.id)
+    sandbox = {"name": DEFAULT_NAME, "spec": DEFAULT_SPEC}
+    return render(request, "sandbox/show.html", {"sandbox": sandbox, "drives": True, "socket": ""})
 
 
 @require_http_methods(["GET", "POST"])

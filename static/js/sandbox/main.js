@@ -93,6 +93,11 @@ function openConnection(page, connect) {
       page.redraw();
     },
   });
+  // A visitor's first sandbox is created by its socket, and only then has an address.
+  if (location.pathname === '/sandbox/')
+    page.events.on('projection', () => history.replaceState(history.state, '', page.sandboxUrl), {
+      once: true,
+    });
   document.addEventListener('visibilitychange', () => sendDetailLevel(page));
 }
 

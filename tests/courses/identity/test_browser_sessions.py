@@ -27,7 +27,7 @@ def join(client: Client, classroom: Classroom) -> str:
 
 def test_requests_without_a_cookie_store_no_sessions(choice_lesson):
     lesson = f"/lessons/{choice_lesson.module_slug}/{choice_lesson.slug}/"
-    for path in ("/", "/lessons/", lesson, "/join/", "/me/", "/sandboxes/"):
+    for path in ("/", "/lessons/", lesson, "/join/", "/me/", "/sandbox/", "/sandboxes/"):
         assert Client().get(path).status_code == 200
 
     assert not Session.objects.exists()

@@ -11,7 +11,7 @@ from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.web.forms import NewSandboxForm
 from k8sarch.sandbox.web.rights import DRIVE, right_to
-from tests.support.sandboxes import SANDBOX_FORM
+from tests.support.sandboxes import SANDBOX_FORM, Viewer, cookie_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -71,6 +71,33 @@ def test_sandboxes_are_limited_per_person():
     assert codes == [302] * SANDBOXES_PER_PERSON + [400]
     assert SandboxRecord.objects.count() == SANDBOXES_PER_PERSON
     assert Client().post("/sandboxes/", SANDBOX_FORM).status_code == 302
+
+
+@pytest.mark.parametrize("method", ["get", "head"])
+def test_page_alone_creates_no_sandbox(method):
+    response = getattr(Client(), method)("/sandbox/")
+
+    assert response.status_code == 200
+    assert not SandboxRecord.objects.exists()
+
+
+async def test_socket_creates_only_the_first_sandbox():
+    cookie = await cookie_of("someone")
+    for _visit in range(2):
+        async with Viewer("/ws/sandbox/", cookie):
+            pass
+
+    record = await SandboxRecord.objects.aget()
+    assert (record.owner, record.kind) == ("someone", SandboxRecord.OWN)
+
+
+def test_latest_sandbox_is_reopened_and_none_is_deleted():
+    client = Client()
+    urls = [client.post("/sandboxes/", SANDBOX_FORM).url for _ in range(SANDBOXES_PER_PERSON)]
+    client.post(f"{urls[1]}start-over/")
+
+    assert client.get("/sandbox/").url == urls[1]
+    assert SandboxRecord.objects.count() == SANDBOXES_PER_PERSON
 
 
 def test_sandbox_of_another_owner_returns_404():

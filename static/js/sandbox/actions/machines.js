@@ -1,7 +1,5 @@
 /** Actions that inject and heal faults, and add and remove workers. */
 import { focusElement } from '../dom.js';
-import { t } from '../i18n.js';
-import { showToast } from '../panels/notices.js';
 import { findEtcdLeader } from '../state/projection.js';
 import { runCommand } from './commands.js';
 import { closeMenu } from './fault_menu.js';
@@ -19,7 +17,6 @@ export const machineActions = {
   switch: switchComponent,
   add: addWorker,
   'remove-worker': removeWorker,
-  break: offerMachinesToBreak,
   idea: tryIdea,
 };
 
@@ -34,11 +31,6 @@ function sendFault(page, request) {
   const isSent = sendAndApproach(page, () => send(page, request));
   closeMenu(page);
   if (!isSent) return;
-  if (page.variant === 'full') {
-    // End the offer of `offerMachinesToBreak`.
-    page.selection.picks = null;
-    page.toastUntil = 0;
-  }
   // The button of the invitation is about to disappear.
   if (document.activeElement?.closest('[data-invitation]'))
     focusElement(page.root.querySelector(`[data-see="machines/${machine}"]`), { preventScroll: true });
@@ -87,17 +79,6 @@ function addWorker(page) {
 function removeWorker(page, machine) {
   closeMenu(page);
   send(page, { do: 'remove_worker', machine });
-}
-
-/**
- * Mark all machines, and ask the user to click one. This is the button "Break something".
- *
- * @param {Page} page
- */
-function offerMachinesToBreak(page) {
-  const references = Object.keys(page.projection.tables.machines ?? {}).map((name) => `machines/${name}`);
-  page.selection.picks = { among: references, picked: null };
-  showToast(page, t('Click a machine, and choose what happens to it. Going back in time undoes it.'));
 }
 
 /**

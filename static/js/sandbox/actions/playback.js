@@ -60,14 +60,6 @@ export const playbackActions = {
     timeline.showsAll = range === 'whole';
     timeline.span = null;
   },
-  history(page) {
-    playbackActions.axis(page, 'whole');
-    /** @type {HTMLElement | null} */ (page.root.querySelector('[data-scrub]'))?.focus();
-    showToast(
-      page,
-      t('Drag along the timeline, or use the arrow keys. What you do in the past starts another branch.'),
-    );
-  },
   'start-over'({ playback }) {
     playback.confirmUntil = performance.now() + CONFIRM_WITHIN;
   },

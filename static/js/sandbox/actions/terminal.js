@@ -22,7 +22,6 @@ export const terminalActions = {
     openTab(page, 'kubectl');
   },
   'screen-reader': ({ terminal }) => terminal.toggleScreenReader(),
-  manifest: (page) => openTab(page, 'editor'),
 };
 
 /** @type {Promise<unknown> | undefined} */

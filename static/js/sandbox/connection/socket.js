@@ -21,6 +21,7 @@ import { openSocket } from './heartbeat.js';
 
 /**
  * Connect, and return the function that sends a request. That returns false if there is no connection.
+ * An empty URL stands for the socket of the page's current address.
  *
  * @typedef {(url: string, client: Client) => (request: Request) => boolean} Connect
  */
@@ -47,7 +48,7 @@ export const connect = (url, { hello, onMessage, onStatus }) => {
   let isOpen = false;
 
   function open() {
-    const socketUrl = new URL(url, location.href);
+    const socketUrl = new URL(url || `/ws${location.pathname}`, location.href);
     socketUrl.protocol = location.protocol === 'https:' ? 'wss:' : 'ws:';
     const socket = openSocket(socketUrl);
     const acknowledge = createAcknowledger(socket);

@@ -81,7 +81,6 @@ export function drawPanels(page, wall, now, sizes) {
     );
   drawConnection(page, wall);
   drawBranchNote(page);
-  drawMachineCount(page);
   narrate(page, wall);
 }
 
@@ -250,27 +249,6 @@ function drawBranchNote(page) {
   const note = branch.draw(page.branches, page.mayTravel);
   element.hidden = !note.length;
   render(element, note);
-}
-
-/**
- * Say in the header how many machines the cluster has at the shown instant.
- *
- * @param {Page} page
- */
-function drawMachineCount({ projection }) {
-  const element = document.querySelector('[data-machine-count]');
-  if (!element) return;
-  const [controlPlanes, workers] = ['control-plane', 'worker'].map(
-    (role) => Object.values(projection.tables.machines ?? {}).filter((row) => row.role === role).length,
-  );
-  render(element, [
-    [
-      controlPlanes === 1
-        ? t('1 control-plane machine')
-        : t('{count} control-plane machines', { count: controlPlanes }),
-      workers === 1 ? t('1 worker') : t('{count} workers', { count: workers }),
-    ].join(', '),
-  ]);
 }
 
 /**

@@ -92,10 +92,7 @@ def make_recording(browser: Browser, site: Server) -> None:
     """Cut the power of a worker, watch the recovery, and ask why a new pod exists."""
     page = browser.new_page(viewport={"width": 1440, "height": 900})
     page.set_default_timeout(TIMEOUT_MS)
-    page.goto(f"{site.address}/sandboxes/")
-    page.get_by_label("Name").fill("Shop")
-    page.get_by_label("Seed").fill("7")
-    page.get_by_role("button", name="Create sandbox").click()
+    page.goto(f"{site.address}/sandbox/")
     stage = Stage(page).wait_until_live()
     stage.stand_at(60)
     old_pods = set(stage.pods)

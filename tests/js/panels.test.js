@@ -6,6 +6,7 @@ import { commandsIn } from '../../static/js/sandbox/terminal/syntax.js';
 import * as counter from '../../static/js/sandbox/panels/counter.js';
 import * as faultmenu from '../../static/js/sandbox/panels/faultmenu.js';
 import { lineOfError } from '../../static/js/sandbox/editor/error_lines.js';
+import * as ideas from '../../static/js/sandbox/panels/ideas.js';
 import * as metrics from '../../static/js/sandbox/panels/metrics.js';
 import { keysOf, textsOf } from './support.js';
 
@@ -27,35 +28,42 @@ describe('counter', () => {
 });
 
 describe('metrics', () => {
-  const draw = (fields, variant) =>
-    metrics.draw(withMetrics({ writable: true, servers: 1, voters: 1, members: 1, ...fields }), [], variant);
+  const draw = (fields) => metrics.draw(withMetrics({ writable: true, servers: 1, members: 1, ...fields }));
 
   for (const [fields, reason] of [
     [{ servers: 0, full: false }, 'no API server'],
     [{ servers: 1, full: true }, 'etcd is full'],
   ])
-    test(`say why the control plane is not writable: ${reason}`, () => {
-      const trees = draw({ success: 100, answered: 1, writable: false, ...fields }, 'full');
+    test(`say why changes fail: ${reason}`, () => {
+      const trees = draw({ success: 100, answered: 1, writable: false, ...fields });
 
-      assert.match(
-        trees.filter(Boolean).flatMap(textsOf).join(' '),
-        RegExp(`Control plane writable no ${reason}`),
-      );
+      assert.match(textsOf(trees.at(-1)).join(''), RegExp(`Changes fail ${reason}`));
     });
 
-  test('count ready pods only if there is a shop', () => {
+  test('count visitors and pods only if there is a shop', () => {
     const empty = { success: null, ready: 0, desired: 0 };
 
-    assert.deepEqual(keysOf(draw(empty, 'lesson')), ['p']);
-    assert.ok(keysOf(draw({ ...empty, answered: 9 }, 'lesson')).includes('ready'));
+    assert.deepEqual(keysOf(draw(empty)), []);
+    assert.deepEqual(keysOf(draw({ ...empty, answered: 9 })), ['success', 'ready']);
   });
 
-  test('show the latency in a lesson only while requests are slow', () => {
-    const isShown = (latency) =>
-      keysOf(draw({ success: 100, answered: 1, latency }, 'lesson')).includes('latency');
+  test('show the latency only while requests are slow', () => {
+    const isShown = (latency) => keysOf(draw({ success: 100, answered: 1, latency })).includes('latency');
 
     assert.deepEqual([900_000, 12_000].map(isShown), [true, false]);
   });
+});
+
+test('a machine that is off is suggested to be switched on, and no other to be switched off', () => {
+  const suggest = (power) => {
+    const machines = { 'cp-1': { role: 'control-plane', power: true }, 'worker-1': { role: 'worker', power } };
+    const components = { 'cp-1/etcd': { machine: 'cp-1', program: 'etcd', leads: true } };
+    const buttons = ideas.draw({ tables: { machines, nodes: machines, components } });
+    return buttons.map((button) => button.attributes['data-act']);
+  };
+
+  assert.deepEqual(suggest(true), ['idea-off:worker-1', 'idea-leader:cp-1']);
+  assert.deepEqual(suggest(false), ['idea-on:worker-1']);
 });
 
 test('the fault menu does not reveal a hidden fault', () => {

@@ -1,9 +1,7 @@
 /** Actions that inject and heal faults, and add and remove workers. */
 import { focusElement } from '../dom.js';
-import { findEtcdLeader } from '../state/projection.js';
-import { runCommand } from './commands.js';
 import { closeMenu } from './fault_menu.js';
-import { approach, sendAndApproach } from './playback.js';
+import { sendAndApproach } from './playback.js';
 import { select } from './selection.js';
 import { send } from './send.js';
 
@@ -17,7 +15,6 @@ export const machineActions = {
   switch: switchComponent,
   add: addWorker,
   'remove-worker': removeWorker,
-  idea: tryIdea,
 };
 
 /**
@@ -79,20 +76,4 @@ function addWorker(page) {
 function removeWorker(page, machine) {
   closeMenu(page);
   send(page, { do: 'remove_worker', machine });
-}
-
-/**
- * Carry out a suggestion of panels/ideas.js, and run to its first turning point.
- *
- * @param {Page} page
- * @param {string} idea "scale", "leader" or "power".
- */
-function tryIdea(page, idea) {
-  if (idea === 'scale') {
-    runCommand(page, 'kubectl scale deployment web --replicas=5 -n shop');
-  } else {
-    const machine = idea === 'leader' ? (findEtcdLeader(page.projection)?.machine ?? 'cp-1') : 'worker-2';
-    sendFault(page, { do: 'inject', fault: 'power_off', machine });
-  }
-  approach(page);
 }

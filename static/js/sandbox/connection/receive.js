@@ -2,7 +2,6 @@
 import { followLesson } from '../state/lesson_scene.js';
 import { t } from '../i18n.js';
 import { applyFrame, latestEvents, readProjection } from '../state/projection.js';
-import { addSample } from '../state/samples.js';
 import { listTurningPoints } from '../state/turning_points.js';
 
 /** @import { Page } from '../state/page.js' */
@@ -103,7 +102,6 @@ function receiveProjection(page, message) {
   page.connection.startStream(message.stream ?? null);
 
   if (isStartedOver) forgetPreviousAttempt(page);
-  if (message.jumped) page.samples = page.samples.filter((sample) => sample.at <= message.at);
   // Screen readers are not told the events that led to this instant.
   if (isFirst || isStartedOver || message.jumped)
     page.announced = { number: latestEvents(page.projection)[0]?.number ?? 0, wall };
@@ -140,7 +138,6 @@ function forgetPreviousAttempt(page) {
   page.causes.clear();
   page.selection.reference = null;
   page.hasActed = false;
-  page.samples = [];
   page.terminal.abandonRunning(t('The cluster was started over before the answer arrived.'));
 }
 
@@ -198,7 +195,6 @@ function receiveFrame(page, frame, effects) {
   if (frame.beside) page.branches.patchCompared(frame.beside);
   page.playback.applyFrame(frame, wall);
   page.connection.recordDelay(wall - frame.sent);
-  page.samples = addSample(page.samples, page.projection);
   effects.animateMessages(frame.messages ?? []);
 
   if (frame.verdict) page.events.emit('verdict', frame.verdict);

@@ -1,13 +1,43 @@
-/** Things worth trying in a new sandbox. They disappear after the first command. Pure. */
+/** The suggestions below the picture of a sandbox. actions/ideas.js carries them out. Pure. */
+import { findEtcdLeader, hasShop } from '../state/projection.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** @param {boolean} hasShop */
-export const draw = (hasShop) => [
-  tag('span', { key: 'title' }, t('Worth trying')),
-  ...[
-    ['power', t('Switch off a worker')],
-    ...(hasShop ? [['scale', t('Ask for five web pods')]] : []),
-    ['leader', t('Switch off the etcd leader')],
-  ].map(([name, label]) => tag('button', { key: name, type: 'button', 'data-act': `idea:${name}` }, label)),
-];
+/** @import { Projection } from '../state/projection.js' */
+
+const WEB_PODS = 5;
+
+/**
+ * The suggestions that make sense now. A machine that is off is switched on before another one is switched off.
+ *
+ * @param {Projection} projection
+ */
+export function draw(projection) {
+  const { machines = {}, nodes = {}, pods = {} } = projection.tables;
+  const members = Object.keys(nodes).filter((name) => name in machines);
+  const deadMachine = members.find((name) => !machines[name].power);
+  const workers = members.filter((name) => machines[name].role === 'worker').sort();
+  const worker = workers[1] ?? workers[0];
+  const leader = findEtcdLeader(projection)?.machine;
+  const webPods = Object.keys(pods).filter((key) => key.startsWith('shop/web-'));
+  const buttons = [];
+  if (deadMachine) {
+    buttons.push(drawButton('power', `on:${deadMachine}`, t('Switch {machine} on again', { machine: deadMachine })));
+  } else if (worker) {
+    buttons.push(drawButton('power', `off:${worker}`, t('Cut the power of {machine}', { machine: worker })));
+  }
+  if (hasShop(projection) && webPods.length < WEB_PODS)
+    buttons.push(drawButton('scale', `scale:${WEB_PODS}`, t('Ask for five web pods')));
+  if (leader && !deadMachine) buttons.push(drawButton('leader', `leader:${leader}`, t('Switch off the etcd leader')));
+  return buttons;
+}
+
+/**
+ * @param {string} key
+ * @param {string} idea
+ * @param {string} label
+ */
+function drawButton(key, idea, label) {
+  const className = idea.startsWith('off:') ? 'button primary' : 'button';
+  return tag('button', { key, type: 'button', class: className, 'data-act': `idea-${idea}` }, label);
+}

@@ -1,142 +1,48 @@
-/** The four figures of the shop and their small charts. Pure. */
-import { rowsOf } from '../state/projection.js';
-import { SAMPLED_SPAN } from '../state/samples.js';
-import { inSeconds, formatRate, tag } from '../stage/tag.js';
-import { t, formatGroupedNumber } from '../i18n.js';
+/** The figures of the shop, and a third one while something is wrong. Pure. */
+import { rowOf } from '../state/projection.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
-/** @import { MetricsRow, TrafficRow } from '../connection/protocol.js' */
-/** @import { Children } from '../stage/tag.js' */
+/** @import { MetricsRow } from '../connection/protocol.js' */
+/** @import { Tree } from '../stage/tag.js' */
 /** @import { Projection } from '../state/projection.js' */
-/** @import { Sample } from '../state/samples.js' */
 
-const MIN_CHART_SPAN = 6e6; // shorter charts are not drawn
-const SLOW_LATENCY = 100e3; // the usual latency is 12 ms
+const SLOW_LATENCY = 100e3; // microseconds; the usual latency is 12 ms
 
-/**
- * @param {Projection} projection
- * @param {Sample[]} samples
- * @param {string} variant
- */
-export function draw(projection, samples, variant) {
-  const [, row] = rowsOf(projection, 'metrics')[0] ?? [];
+/** @param {Projection} projection */
+export function draw(projection) {
+  const row = rowOf(projection, 'metrics', 'shop');
   if (!row) return [];
-  if (row.answered === undefined && !row.desired)
-    return [tag('p', { class: 'empty' }, t('No shop runs here, so there are no requests to measure.'))];
-  const traffic = Object.entries(projection.tables.traffic ?? {}).find(([key]) =>
-    key.startsWith('users>'),
-  )?.[1];
-  const isPhone = variant === 'phone';
-  const showsLatency =
-    variant === 'full' || [row, ...samples].some(({ latency }) => (latency ?? 0) >= SLOW_LATENCY);
-  const { ready = 0, desired = 0 } = row;
-  const lacksPods = ready < desired;
-  const maxLatency = Math.max(...samples.map(({ latency }) => latency ?? 0), 50e3);
-  return [
-    drawMetric('success', {
-      title: variant === 'full' ? t('Requests answered') : t('Answered'),
-      value: formatPercent(row.success),
-      note: describeAnswered(row, traffic, { isBrief: isPhone }),
-      tone: (row.success ?? 100) < 95 ? 'fail' : '',
-      chart: drawChart(samples, (sample) => (sample.success ?? 100) / 100, 'fall'),
-    }),
-    showsLatency &&
-      drawMetric('latency', {
-        title: variant === 'full' ? t('Latency (p95)') : t('Latency'),
-        value: formatLatency(row.latency),
-        chart: drawChart(samples, (sample) => (sample.latency ?? 0) / (maxLatency * 1.15)),
-      }),
-    drawMetric('ready', {
-      title: variant === 'full' ? t('Shop pods believed ready') : t('Believed ready'),
-      value: t('{ready} of {desired}', { ready, desired }),
-      note: lacksPods ? t('{count} missing', { count: desired - ready }) : t('desired'),
-      tone: lacksPods ? 'wait' : '',
-    }),
-    drawMetric('writable', {
-      title: isPhone || (variant === 'lesson' && showsLatency) ? t('Writable') : t('Control plane writable'),
-      value: row.writable ? t('yes') : t('no'),
-      note: describeWritable(row, { isBrief: isPhone }),
-      tone: row.writable ? '' : 'fail',
-    }),
-  ];
+  const hasShop = row.answered !== undefined || Boolean(row.desired);
+  return [...(hasShop ? [drawVisitors(row), drawPods(row)] : []), drawTrouble(row)];
 }
 
-/** @param {MetricsRow['success']} success */
-const formatPercent = (success) =>
-  success === null || success === undefined ? t('no requests') : `${Math.round(success)} %`;
-
-/**
- * @param {string} name
- * @param {{title: string, value: string, note?: string, tone?: string, chart?: Children}} metric
- */
-const drawMetric = (name, { title, value, note = '', tone = '', chart }) =>
-  tag(
-    'div',
-    { class: 'cell', key: name },
-    tag('span', { class: 'title' }, title),
-    tag(
-      'span',
-      { class: 'figures' },
-      tag('strong', { 'data-metric': name, class: tone }, value),
-      note && tag('span', { class: 'note', 'data-metric-note': name }, note),
-    ),
-    chart,
-  );
-
-/**
- * @param {MetricsRow} row
- * @param {TrafficRow | undefined} traffic
- * @param {{isBrief: boolean}} options
- */
-function describeAnswered({ low: lowest, failed = 0 }, traffic, { isBrief }) {
-  const low =
-    typeof lowest === 'number' && lowest < 100 ? t('low {percent} %', { percent: Math.round(lowest) }) : '';
-  if (isBrief) return low;
-  if (failed > 0)
-    return [low, t('{count} failed', { count: formatGroupedNumber(failed) })].filter(Boolean).join('; ');
-  return traffic ? formatRate(traffic.rate) : '';
+/** @param {MetricsRow} row */
+function drawVisitors({ success }) {
+  const value = typeof success === 'number' ? `${Math.round(success)} %` : '–';
+  return drawMetric('success', value, t('of visitors get their page'), (success ?? 100) < 95 ? 'fail' : '');
 }
 
 /**
- * Why the control plane is writable or not: votes or space in etcd, or no running API server.
+ * The pods of a dead machine count as ready until the cluster notices.
  *
  * @param {MetricsRow} row
- * @param {{isBrief: boolean}} options
  */
-function describeWritable(row, { isBrief }) {
-  if (!row.members) return '';
-  if (row.servers === 0) return t('no API server');
-  if (row.full) return t('etcd is full');
-  return isBrief ? t('{voters} of {members}', row) : t('{voters} of {members} vote', row);
+function drawPods({ ready = 0, desired = 0 }) {
+  const value = t('{ready} of {desired}', { ready, desired });
+  return drawMetric('ready', value, t('pods are listed as ready'), ready < desired ? 'wait' : '');
 }
 
-/** @param {MetricsRow['latency']} latency */
-const formatLatency = (latency) =>
-  latency === null || latency === undefined
-    ? '–'
-    : latency >= 1e6
-      ? inSeconds(latency)
-      : `${Math.round(latency / 1000)} ms`;
-
-/**
- * @param {Sample[]} samples
- * @param {(sample: Sample) => number} getLevel From 0 at the bottom to 1 at the top.
- */
-function drawChart(samples, getLevel, className = '') {
-  if (samples.length < 2 || samples[samples.length - 1].at - samples[0].at < MIN_CHART_SPAN) return null;
-  const end = samples[samples.length - 1].at;
-  const points = samples.map((sample) => [
-    96 - ((end - sample.at) / SAMPLED_SPAN) * 92,
-    3 + (1 - getLevel(sample)) * 20,
-  ]);
-  return tag(
-    'svg',
-    {
-      key: 'curve',
-      class: `curve ${className}`,
-      viewBox: '0 0 100 26',
-      preserveAspectRatio: 'none',
-      'aria-hidden': 'true',
-    },
-    tag('path', { d: `M${points.map(([px, py]) => `${px.toFixed(1)} ${py.toFixed(1)}`).join('L')}` }),
-  );
+/** @param {MetricsRow} row */
+function drawTrouble({ writable, members, servers, full, latency }) {
+  if (members && !writable) {
+    const reason = full ? t('etcd is full') : t('etcd has no leader');
+    return drawMetric('writable', t('Changes fail'), servers === 0 ? t('no API server answers') : reason, 'fail');
+  }
+  if (!latency || latency < SLOW_LATENCY) return null;
+  return drawMetric('latency', inSeconds(latency), t('for the slowest pages'), 'wait');
 }
+
+/** @type {(name: string, value: string, meaning: string, tone: string) => Tree} */
+const drawMetric = (name, value, meaning, tone) =>
+  tag('p', { key: name }, tag('strong', { 'data-metric': name, class: tone }, value), ' ', meaning);

@@ -85,6 +85,19 @@ export class Stage {
   }
 
   /**
+   * Change the layout. The cluster and the terminals stay as they are.
+   *
+   * @param {'lesson' | 'workbench'} name
+   */
+  setFrame(name) {
+    const { frame } = this.#page;
+    if (!frame || frame.dataset.frame === name) return;
+    frame.dataset.frame = name;
+    this.#page.resetPanel();
+    this.#page.redraw();
+  }
+
+  /**
    * Open the terminal and run a command there. An incomplete command is only written at the prompt.
    *
    * @param {string} command

@@ -2,12 +2,13 @@
  * Starts the stage of the page, and connects its modules: socket → projection → scene → page, and gestures →
  * socket. Other scripts of the page import `stage` from here.
  */
-import { requestCauses, toggleConsequences } from './actions/causes.js';
+import { toggleConsequences } from './actions/causes.js';
 import { followDeepLink, parseDeepLink } from './actions/deep_link.js';
+import { listenForResizing } from './actions/divider.js';
 import { ensureTabStop, restoreFocus } from './actions/focus.js';
 import { listenForGestures } from './actions/gestures.js';
 import { listenForScrubbing } from './actions/scrub.js';
-import { select } from './actions/selection.js';
+import { askWhy } from './actions/selection.js';
 import { Stage } from './api.js';
 import { drawComparison } from './compare/comparison.js';
 import { drawDepth, followHistory, receiveView } from './components/depth.js';
@@ -24,11 +25,9 @@ import { clearStage, drawStage } from './stage/stage.js';
 import { setClockStart, setLetterWidths } from './stage/tag.js';
 import { Page } from './state/page.js';
 import { instantAt } from './state/playhead.js';
-import { rowOf } from './state/projection.js';
 
 /** @import { Effects } from './connection/receive.js' */
 /** @import { Connect } from './connection/socket.js' */
-/** @import { Projection } from './state/projection.js' */
 /** @import { Size } from './stage/stage.js' */
 
 /** Milliseconds between two drawings. */
@@ -62,6 +61,7 @@ function startStage(page, connect) {
   if (!page.isStill) followHistory(page);
   listenForGestures(page);
   listenForScrubbing(page);
+  listenForResizing(page);
   selectInitialThing(page);
   startDrawing(page);
 }
@@ -97,37 +97,16 @@ function openConnection(page, connect) {
 }
 
 /**
- * When the first projection arrives, select what the URL names, or else an example in a full sandbox.
+ * When the first projection arrives, select what the URL names.
  *
  * @param {Page} page
  */
 function selectInitialThing(page) {
   const linkedReference = decodeURIComponent(location.hash).split('#see=')[1]; // from a link in a drawing
   const deepLink = page.isStill ? null : parseDeepLink(location.search);
-  if (linkedReference) page.events.on('projection', () => select(page, linkedReference), { once: true });
-  if (deepLink) followDeepLink(page, deepLink, (reference) => select(page, reference));
-  if (!linkedReference && !deepLink && page.variant === 'full')
-    page.events.on('projection', () => selectExamplePod(page), { once: true });
+  if (linkedReference) page.events.on('projection', () => askWhy(page, linkedReference), { once: true });
+  if (deepLink) followDeepLink(page, deepLink, (reference) => askWhy(page, reference));
 }
-
-/**
- * Select a ready pod of the shop, so that the Because panel of a new sandbox is not empty.
- *
- * @param {Page} page
- */
-function selectExamplePod(page) {
-  if (!page.mayAct || page.selection.reference || !isUntouched(page.projection)) return;
-  const { pods = {} } = page.projection.tables;
-  const readyKeys = Object.keys(pods).filter((key) => key.startsWith('shop/') && pods[key].ready);
-  if (!readyKeys.length) return;
-  page.selection.reference = `pods/${readyKeys.sort().at(-1)}`;
-  requestCauses(page, page.selection.reference, { unasked: true });
-}
-
-/** @param {Projection} projection */
-const isUntouched = (projection) =>
-  rowOf(projection, 'metrics', 'shop')?.act === undefined &&
-  Object.values(projection.tables.machines ?? {}).every((machine) => machine.power && machine.cable);
 
 /**
  * Draw the page now, and whenever `page.redraw` asks for it. While no drawing is due, no frames run.

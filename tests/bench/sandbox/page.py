@@ -212,7 +212,7 @@ def stage_page(workers: int = WORKERS) -> str:
         stage = stage_html(workers)
     return (
         f'<!doctype html><html lang="en"><meta charset="utf-8"><title>stage</title>{sheets}'
-        f'<body class="sandbox-page"><main id="main" class="stage-main">{stage}</main>'
+        f'<body class="framed"><main id="main" class="frame" data-frame="workbench">{stage}</main>'
         '<script type="module" src="/static/js/sandbox/main.js"></script>'
     )
 

@@ -24,7 +24,7 @@ export function runCommand(page, typed, { movesClock = true, ...appearance } = {
     new RegExp(`^(kubectl\\s+)?${verb}\\b`).test(command),
   );
   const request = /** @type {const} */ ({ do: 'kubectl', id: newId(), line });
-  return sendCommand(page, request, { line, isReadOnly, ...appearance }, movesClock && !isReadOnly);
+  return sendCommand(page, request, { line, ...appearance }, movesClock && !isReadOnly);
 }
 
 /**

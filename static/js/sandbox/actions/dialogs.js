@@ -5,7 +5,7 @@
 import { describeRecentEvents } from '../panels/narration.js';
 import { showToast } from '../panels/notices.js';
 import { instantAt } from '../state/playhead.js';
-import { select } from './selection.js';
+import { askWhy } from './selection.js';
 import { send } from './send.js';
 
 /** @import { Actions } from './index.js' */
@@ -29,7 +29,7 @@ export const dialogActions = {
   keys: async () => (await import('../panels/keys.js')).toggle(),
   async graph(page, ...words) {
     const graph = await import('../panels/graph.js');
-    graph.open(page.sandboxUrl || location.pathname, words.join(':'), (reference) => select(page, reference));
+    graph.open(page.sandboxUrl || location.pathname, words.join(':'), (reference) => askWhy(page, reference));
   },
   recent(page) {
     // Screen readers read a toast at once.

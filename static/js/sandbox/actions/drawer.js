@@ -1,5 +1,7 @@
 /** Actions of the panel and its tabs. */
+import { focusElement } from '../dom.js';
 import { t } from '../i18n.js';
+import { drawFrame } from '../panels/frame.js';
 import { showToast } from '../panels/notices.js';
 
 /** @import { Page } from '../state/page.js' */
@@ -8,17 +10,16 @@ import { showToast } from '../panels/notices.js';
 /** @type {Actions} */
 export const drawerActions = {
   tab(page, name, terminal) {
-    const isOpen = page.drawer.tab === name && !terminal;
     if (terminal) page.terminal.current = Number(terminal);
-    // On a phone, a second tap changes the size of the panel.
-    if (isOpen && page.isPhone()) page.drawer.size = page.drawer.isLarge ? 'small' : 'large';
-    else openTab(page, name);
-  },
-  drawer({ drawer }, size) {
-    drawer.size = size === 'large' ? 'large' : 'small';
+    openTab(page, name);
   },
   'close-panel': closePanel,
-  details: (page) => (page.drawer.isOpen ? closePanel(page) : openTab(page, 'because')),
+  /** Show "task", "picture" or "terminal" in a narrow workbench. */
+  view(page, name) {
+    page.drawer.showsTask = name === 'task';
+    if (name === 'terminal') openTab(page, 'kubectl', { takesFocus: false });
+    else page.drawer.tab = '';
+  },
   'unfold-timers'(page) {
     page.timers = { isExpanded: !page.timers.isExpanded, routine: null, requestedAt: 0, at: -1 };
   },
@@ -37,31 +38,33 @@ export const drawerActions = {
 };
 
 /**
+ * Open a tab of the panel. Outside the workbench there is only "because".
+ *
  * @param {Page} page
  * @param {string} name
  * @param {{takesFocus?: boolean}} [options] For the terminal and the editor.
  */
 export function openTab(page, name, { takesFocus = true } = {}) {
-  const isForTyping = name === 'kubectl' || name === 'editor';
+  if (!page.isWorkbench && name !== 'because') return;
   const menu = page.part('tabs').querySelector('details[open]');
   menu?.removeAttribute('open');
   menu?.querySelector('summary')?.focus();
   page.drawer.tab = name;
-  page.drawer.wantsFocus = isForTyping && takesFocus;
-  if (page.variant === 'lesson' && (page.isPhone() ? isForTyping : name === 'editor')) page.drawer.grow();
-  else if (page.isPhone() && isForTyping) page.drawer.size = 'large';
+  page.drawer.showsTask = false;
+  page.drawer.wantsFocus = takesFocus && (name === 'kubectl' || name === 'editor');
   page.redraw();
 }
 
 /**
- * Close the panel of a lesson. The focus goes to the button that opens it.
+ * Close the panel or the card. If it had the focus, the picture gets it.
  *
  * @param {Page} page
  */
 export function closePanel(page) {
-  const opener = page.part('transport').querySelector('[data-act="terminal"], [data-act="details"]');
-  if (page.part('panel').contains(document.activeElement)) /** @type {HTMLElement} */ (opener)?.focus();
+  const hadFocus = page.part('panel').contains(document.activeElement);
   page.drawer.tab = '';
+  drawFrame(page);
+  if (hadFocus) focusElement(page.root.querySelector('.stage [data-see][tabindex="0"]'));
   page.redraw();
 }
 

@@ -22,6 +22,7 @@ export function openMenu(page, machine, origin = null) {
     selection.menuOrigin =
       origin?.closest('[data-see]') ?? page.root.querySelector(`[data-see="machines/${machine}"]`);
   selection.menu = machine;
+  if (page.usesCard && page.drawer.tab === 'because') page.drawer.tab = '';
   page.redraw();
   render(menu, faultmenu.draw(page.projection, page.faults, machine, { mayBuild: page.mayBuild }));
   menu.hidden = false;

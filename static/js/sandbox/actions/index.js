@@ -41,7 +41,11 @@ const ACTIONS = {
  */
 export function act(page, action, origin) {
   const [name, ...words] = action.split(':');
-  if (!name.startsWith('start-over')) origin?.closest('[data-more]')?.removeAttribute('open');
+  const menu = origin?.closest('details[data-more]');
+  if (menu && name !== 'start-over') {
+    menu.removeAttribute('open');
+    menu.querySelector('summary')?.focus({ preventScroll: true });
+  }
   const comparedBranch = origin?.closest('[data-branch]')?.getAttribute('data-branch');
   if (comparedBranch) showOnly(page, comparedBranch); // the action is about that branch
   if (name === 'menu') openMenu(page, words[0], origin);

@@ -8,6 +8,7 @@ import { send, trySend } from './send.js';
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
 
+const APPROACH_SECONDS = 4; // the longest real time to the next turning point
 const REPLAY_FROM = 1.5e6; // microseconds before a turning point
 const CONFIRM_WITHIN = 4000; // milliseconds for which "Start over" waits for its second click
 
@@ -46,13 +47,6 @@ export const playbackActions = {
     if (point) goTo(page, point.at);
     else send(page, { do: 'step', what: 'event', back: true });
   },
-  seconds(page, seconds) {
-    page.playback.approachSeconds = Number(seconds);
-    if (page.playback.isApproaching) approach(page);
-  },
-  'hide-point'(page) {
-    page.playback.hiddenPoint = page.part('turning').dataset.point ?? '';
-  },
   'hide-difference'(page) {
     page.playback.isDifferenceSeen = true;
   },
@@ -89,11 +83,9 @@ export const goTo = (page, at) => send(page, { do: 'go', at });
  * @param {Page} page
  */
 export function approach(page, { slower = false } = {}) {
-  page.drawer.shrinkAgain();
-  page.redraw();
   send(page, {
     do: 'approach',
-    seconds: prefersReducedMotion() && !slower ? 0 : page.playback.approachSeconds,
+    seconds: prefersReducedMotion() && !slower ? 0 : APPROACH_SECONDS,
     slower,
   });
 }

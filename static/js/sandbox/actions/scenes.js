@@ -20,7 +20,6 @@ export const sceneActions = {
   /** Show the start of an incident, now that nothing is hidden. */
   cause(page, name, focus) {
     goTo(page, page.incidentAt ?? 0);
-    page.drawer.shrinkAgain();
     page.selection.reference = null;
     showScene(page, name, focus);
   },

@@ -1,11 +1,13 @@
 /** Actions that select, highlight and open the things on the stage. */
 import { openDepth, toggleKind, toggleLine } from '../components/depth.js';
 import { t } from '../i18n.js';
+import { placeCard } from '../panels/frame.js';
 import { showToast } from '../panels/notices.js';
 import { matchesReference } from '../scenes/kit/references.js';
 import { hasView } from '../state/depths.js';
 import { showOnly } from './branches.js';
 import { requestCauses, toggleConsequences } from './causes.js';
+import { openTab } from './drawer.js';
 import { closeMenu, openMenu } from './fault_menu.js';
 
 /** @import { Page } from '../state/page.js' */
@@ -16,14 +18,15 @@ const RECORD_TABS = ['yaml', 'revisions', 'watch', 'raft'];
 /** @type {Actions} */
 export const selectionActions = {
   why(page, ...referenceParts) {
+    closeMenu(page);
     select(page, referenceParts.join(':'), { extendsTrail: true });
-    page.drawer.tab = 'because';
+    openTab(page, 'because');
   },
   'because-turn'(page) {
     const focused = document.activeElement?.closest('[data-see]')?.getAttribute('data-see');
     if (!focused || focused === page.causes.of) return toggleConsequences(page);
     page.causes.wantsConsequences = true;
-    select(page, focused);
+    askWhy(page, focused);
   },
   depth: selectDepth,
   'depth-line': toggleLine,
@@ -50,12 +53,22 @@ export function select(page, reference, { origin, extendsTrail = false } = {}) {
   else if (causes.of && causes.of !== reference) causes.trail.push(causes.of);
   requestCauses(page, reference);
   if (!origin || comparedBranch) return;
-  const isMachine = reference.startsWith('machines/');
-  if (isMachine) openMenu(page, reference.slice('machines/'.length), origin);
+  placeCard(page, origin);
+  if (reference.startsWith('machines/')) openMenu(page, reference.slice('machines/'.length), origin);
   else closeMenu(page);
-  // A record follows the selection. In a lesson, a click on a machine asks only for its menu.
-  if (!RECORD_TABS.includes(drawer.tab) && (!isMachine || page.variant === 'full' || page.isStill))
-    drawer.tab = 'because';
+  // The fault menu has a button for the causes, and a record follows the selection.
+  if (!page.selection.menu && !RECORD_TABS.includes(drawer.tab)) openTab(page, 'because');
+}
+
+/**
+ * Select a thing and show its causes.
+ *
+ * @param {Page} page
+ * @param {string} reference
+ */
+export function askWhy(page, reference) {
+  select(page, reference);
+  openTab(page, 'because');
 }
 
 /**

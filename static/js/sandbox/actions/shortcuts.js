@@ -9,7 +9,7 @@ import { rowOf } from '../state/projection.js';
 import { closePanel, openTab } from './drawer.js';
 import { closeMenu, openMenu } from './fault_menu.js';
 import { act } from './index.js';
-import { select } from './selection.js';
+import { askWhy } from './selection.js';
 
 /** @import { Page } from '../state/page.js' */
 
@@ -25,7 +25,7 @@ export function runShortcut(page, name) {
     case 'escape':
       return closeTopmost(page);
     case 'because':
-      return reference && select(page, reference);
+      return reference && askWhy(page, reference);
     case 'faults': {
       const machine = reference.startsWith('pods/')
         ? rowOf(page.projection, 'pods', reference.slice('pods/'.length))?.node
@@ -50,13 +50,11 @@ export function runShortcut(page, name) {
  */
 function closeTopmost(page) {
   const { causes, drawer, selection } = page;
-  const mayClosePanel = drawer.isOpen && page.variant === 'lesson' && !page.isPhone();
   if (selection.menu) closeMenu(page);
   else if (areBothShown(page)) act(page, 'compare');
   else if (page.depths.isOpen) leaveDepth(page);
-  else if (!page.part('turning').hidden) act(page, 'hide-point');
   else if (causes.trail.length) act(page, 'back');
-  else if (mayClosePanel) closePanel(page);
+  else if (drawer.tab === 'because' && (page.usesCard || !page.hasText)) closePanel(page);
   else selection.reference = null;
 }
 

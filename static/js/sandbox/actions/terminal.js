@@ -1,17 +1,13 @@
 /** Actions of the terminal and of the editor. Their code is in terminal/ and editor/, and loads on first use. */
 import { loadStylesheet } from '../stylesheets.js';
-import { closePanel, openTab } from './drawer.js';
+import { openTab } from './drawer.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
 
 /** @type {Actions} */
 export const terminalActions = {
-  terminal(page, how) {
-    if (!how && page.drawer.tab === 'kubectl' && page.variant === 'lesson' && !page.isPhone())
-      closePanel(page);
-    else openTab(page, 'kubectl', { takesFocus: how !== 'unfocused' });
-  },
+  terminal: (page) => openTab(page, 'kubectl'),
   'add-terminal'(page) {
     page.terminal.addTab();
     openTab(page, 'kubectl');

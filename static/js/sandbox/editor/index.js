@@ -24,6 +24,7 @@ import { theme } from './theme.js';
  * @typedef {object} Document
  * @property {string} name
  * @property {string} text
+ * @property {number} [start] The position in the text at which the editor opens.
  * @property {boolean} isManifest Whether it is YAML for Kubernetes.
  * @property {'vim' | 'nano'} [keys] Defaults to the user's last choice.
  * @property {(text: string) => Promise<{isSaved: boolean, message: string}>} save
@@ -65,8 +66,11 @@ export class Editor {
     container.replaceChildren(this.#bar, this.#host, this.#status);
     // In a shadow root CodeMirror uses constructed style sheets, which the content security policy allows.
     const root = this.#host.attachShadow({ mode: 'open' });
+    const { start = 0 } = editedDocument;
     this.#view = new EditorView({
       doc: editedDocument.text,
+      selection: { anchor: start },
+      scrollTo: EditorView.scrollIntoView(start, { y: 'start' }),
       root,
       parent: root,
       extensions: this.#createExtensions(),

@@ -1,11 +1,10 @@
-/** The time axis: visible span, positions and ticks. Instants are in microseconds. Pure. */
+/** The time axis: visible span and positions. Instants are in microseconds. Pure. */
 
 const MINUTE = 60e6,
   DAY = 1440 * MINUTE,
   RECENT_SPAN = 40e6; // shown before the first command
 // After a power cut, the shop heals within 7 minutes.
 const SCALES = [1, 2, 7, 15, 30, 60, 120, 360, 720].map((minutes) => minutes * MINUTE);
-const TICK_STEPS = [5, 10, 15, 30, 60, 120, 180, 300, 600, 900, 1800, 3600].map((seconds) => seconds * 1e6);
 
 /** @typedef {{from: number, to: number, left: number, right: number}} Axis */
 
@@ -40,24 +39,6 @@ export function computeSpan({ acts, now, end, whole }) {
   if (start === null) return [now - RECENT_SPAN, now];
   const duration = Math.max(now, end) - start;
   return [start, start + (SCALES.find((scale) => scale >= duration) ?? Math.ceil(duration / DAY) * DAY)];
-}
-
-/**
- * The instants of the ticks, counted from `start` and far enough apart for their labels.
- *
- * @param {Axis} axis
- * @param {number} tickSpacing The least distance between two ticks, in px.
- */
-export function computeTicks({ from, to, left, right }, tickSpacing, start = from) {
-  const maxCount = Math.max(Math.floor((right - left) / tickSpacing), 1);
-  const step =
-    TICK_STEPS.find((candidate) => (to - from) / candidate <= maxCount) ??
-    Math.ceil((to - from) / maxCount / TICK_STEPS[11]) * TICK_STEPS[11];
-  const tickBeforeSpan = start + Math.floor((from - start) / step) * step;
-  return Array.from(
-    { length: Math.floor((to - tickBeforeSpan) / step) },
-    (_, index) => tickBeforeSpan + (index + 1) * step,
-  );
 }
 
 /**

@@ -1,9 +1,6 @@
-/**
- * The line above the stage of a lesson: how the visitors of the shop fare, and the time since the learner's
- * last command. Pure.
- */
+/** The line above the picture: the time since the last command, and the visitors who got an error. Pure. */
 import { rowOf } from '../state/projection.js';
-import { formatClock, inMinutes, tag } from '../stage/tag.js';
+import { inMinutes, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** @import { Projection } from '../state/projection.js' */
@@ -13,45 +10,28 @@ const EXACT_BELOW = 3e6; // microseconds
 /**
  * @param {Projection} projection
  * @param {number} now
- * @param {{isLesson?: boolean}} [options] In a lesson the time is written as a duration, because "0:45" is the lesson's clock.
  */
-export function draw(projection, now, { isLesson = false } = {}) {
+export function draw(projection, now) {
   const shop = rowOf(projection, 'metrics', 'shop');
-  if (!shop || shop.answered === undefined) return [];
-  if (shop.act === undefined)
-    return [
-      tag('strong', { key: 'figure' }, `${shop.success ?? 100} %`),
-      tag('span', { key: 'of' }, t('of visitors get their page')),
-    ];
-  const [answered, failed] = shop.before ?? [0, 0],
-    elapsed = Math.max(now - shop.act, 0),
-    errors = (shop.failed ?? 0) - failed,
-    total = shop.answered - answered + errors;
+  if (shop?.act === undefined) return [];
+  const [answeredBefore, failedBefore] = shop.before ?? [0, 0];
+  const elapsed = Math.max(now - shop.act, 0);
+  const errors = (shop.failed ?? 0) - failedBefore;
+  const all = (shop.answered ?? 0) - answeredBefore + errors;
   return [
+    tag('strong', { 'data-since': Math.round(now - shop.act) }, formatDuration(elapsed)),
     tag(
-      'strong',
-      { key: 'figure', 'data-since': Math.round(now - shop.act) },
-      isLesson ? formatDuration(elapsed) : formatClock(elapsed),
+      'span',
+      null,
+      tag('span', { lang: 'en' }, describeLastAction(shop.did ?? '')),
+      errors > 0 &&
+        tag(
+          'span',
+          { class: 'errors' },
+          all === 1 ? t('1 visitor got an error') : t('{errors} of {all} visitors got an error', { errors, all }),
+        ),
     ),
-    tag('span', { key: 'of', lang: 'en' }, describeLastAction(shop.did ?? '')),
-    total > 0 &&
-      tag(
-        'span',
-        { key: 'errors', class: errors ? 'errors some' : 'errors' },
-        ...describeVisitors(errors, total),
-      ),
   ];
-}
-
-/**
- * @param {number} errors
- * @param {number} total
- */
-function describeVisitors(errors, total) {
-  if (total === 1) return [tag('b', null, t('1 visitor')), errors ? t('got an error') : t('got the page')];
-  return errors
-    ? [tag('b', null, t('{errors} of {all}', { errors, all: total })), t('visitors got an error')]
-    : [tag('b', null, t('All {all}', { all: total })), t('visitors got their page')];
 }
 
 /** @param {number} elapsed In microseconds. The first steps after a command are milliseconds apart. */

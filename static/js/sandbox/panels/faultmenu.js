@@ -210,6 +210,12 @@ export function draw(projection, faults, name, { mayBuild = false } = {}) {
           tag('span', null, item.preview),
         ),
       ),
+      tag(
+        'button',
+        { key: 'why', type: 'button', role: 'menuitem', tabindex: -1, 'data-act': `why:machines/${name}` },
+        tag('b', null, t('Why?')),
+        tag('span', null, t('What this machine is doing, and why.')),
+      ),
       [...groups].map(([label, members]) =>
         tag(
           'div',

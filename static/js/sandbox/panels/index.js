@@ -1,6 +1,5 @@
 /** Draws everything around the stage: metrics, causes, timers, drawer, dock and connection status. */
 import { findLastChange, hasNodes, hasShop } from '../state/projection.js';
-import { prefersReducedMotion } from '../stage/motion.js';
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
@@ -19,6 +18,7 @@ import * as timeline from './timeline.js';
 import * as transport from './transport.js';
 import * as faultmenu from './faultmenu.js';
 import * as narration from './narration.js';
+import { drawFrame } from './frame.js';
 import { announce } from './notices.js';
 import { describeStatus, drawConnection } from './status.js';
 
@@ -41,8 +41,8 @@ export function drawPanels(page, wall, now, sizes) {
   const { part, projection, causes, variant } = page;
   const isPhone = page.isPhone();
   refreshCauses(page, wall);
-  render(part('counter'), counter.draw(projection, now, { isLesson: variant === 'lesson' }));
-  page.root.classList.toggle('detailed', variant === 'lesson' && page.drawer.isOpen);
+  drawFrame(page);
+  render(part('counter'), counter.draw(projection, now));
   const showsIdeas =
     variant === 'full' &&
     page.mayChange &&
@@ -130,32 +130,12 @@ function getOrLoadEvidence(page) {
  * @param {Size} timelineSize
  */
 function drawDock(page, wall, now, timelineSize) {
-  const { branches, playback, root } = page;
+  const { playback, root } = page;
   const target = page.timeline.dragAt ?? playback.seekTarget ?? now;
   root.classList.toggle('past', playback.isPast);
-  root.style.setProperty('--branches', String(branches.all.length > 1 ? branches.all.length : 0));
   if (timelineSize.width > 0) drawTimeline(page, { now, target }, timelineSize);
-  const controls = transport.draw({
-    now: target,
-    speed: playback.playhead.speed,
-    isPaused: playback.playhead.paused,
-    isHeld: playback.isHeld,
-    isApproaching: playback.isSearching || playback.isApproaching,
-    approachSeconds: prefersReducedMotion() ? 0 : playback.approachSeconds,
-    status: describeStatus(page, wall, page.isPhone()),
-    mayAct: page.mayMove,
-    isPhone: page.isPhone(),
-    isLesson: page.variant === 'lesson',
-    isPanelOpen: page.drawer.isOpen,
-    sandboxUrl: page.variant === 'home' ? page.sandboxUrl : '',
-    showsWholeHistory: page.timeline.showsAll,
-    branches: branches.all,
-    currentBranch: branches.current,
-    comparedBranch: branches.compared?.letter ?? null,
-    keepsBranches: page.mayMove && !page.mayChange,
-    isConfirming: wall < playback.confirmUntil,
-  });
-  render(page.part('transport'), controls);
+  render(page.part('transport'), transport.drawPlayback(page));
+  render(page.part('tools'), transport.drawTools(page, target, describeStatus(page, wall)));
 }
 
 /**
@@ -179,12 +159,11 @@ function drawTimeline(page, { now, target }, { width, height }) {
     whole: page.timeline.showsAll,
     fixedSpan: dragSpan ?? (keepsSpan ? span : null),
     mayAct: page.mayTravel,
-    comparedBranch: branches.compared?.letter ?? null,
   };
-  const { from, to } = timeline.computeAxis(projection, target, width, page.isPhone(), options);
+  const { from, to } = timeline.computeAxis(projection, target, width, options);
   page.timeline.span = [from, to];
   options.fixedSpan = page.timeline.span;
-  render(page.part('timeline'), timeline.draw(projection, target, width, height, page.isPhone(), options));
+  render(page.part('timeline'), timeline.draw(projection, target, width, height, options));
 }
 
 // Tabs whose code is loaded when first needed.
@@ -230,7 +209,6 @@ function drawSidePanel(page, wall, now) {
   if (openTab === 'editor') manifestTab.load(page);
   terminals.of(page)?.draw(openTab === 'kubectl');
   manifestTab.of(page)?.draw(openTab === 'editor');
-  page.root.classList.toggle('raised', page.drawer.isLarge);
   render(part('tabs'), tabs.draw(page));
   body.hidden = openTab !== 'events' && !RECORD_TABS.has(openTab);
   const trees = RECORD_TABS.has(openTab) ? drawRecordTab(page, openTab, wall, now) : null;

@@ -16,37 +16,28 @@ const UNDONE_LENGTH_MAX = 80; // characters shown of an undone command
 /**
  * @param {Page} page
  * @param {number} wall
- * @param {boolean} isPhone
  */
-export function describeStatus({ connection, playback, hasProjection, isStill, root }, wall, isPhone) {
-  const { stopped, seekTarget, isOver, isPast } = playback;
+export function describeStatus({ branches, connection, playback, hasProjection, isStill, mayMove }, wall) {
   const isRunning = playback.isSearching || playback.isApproaching;
-  if (isStill) return { kind: 'still', message: t('This is a saved moment.') };
-  if (stopped) return { kind: 'away', message: t('Stopped.') };
+  /** @type {(kind: string, message: string) => {kind: string, message: string}} */
+  const withBranch = (kind, message) => ({
+    kind,
+    message: branches.all.length > 1 ? t('{message}, branch {letter}', { message, letter: branches.current }) : message,
+  });
+  if (isStill) return { kind: 'still', message: t('A saved moment') };
+  if (playback.stopped) return { kind: 'away', message: t('Stopped') };
   if (!hasProjection || (connection.isOpen && connection.queuePosition))
-    return { kind: 'away', message: t('Waiting for the cluster.') };
-  if (!connection.isOpen)
-    return {
-      kind: 'away',
-      message: t('Not connected for {seconds} s.', {
-        seconds: Math.round((wall - connection.lostAt) / 1000),
-      }),
-    };
-  if (seekTarget !== null)
-    return {
-      kind: 'seek',
-      message: t('Going to the cluster at {instant}.', { instant: formatInstant(seekTarget) }),
-    };
-  if (isOver && root.dataset.step !== undefined)
-    return { kind: 'over', message: t('Paused. Continue with the lesson.') };
-  if (isOver) return { kind: 'over', message: t('Nothing more will happen by itself.') };
-  if (isPast && !isRunning) return { kind: 'past', message: t('Past. Press L to go live.') };
-  const lag = describeLag(connection, wall, isPhone);
+    return { kind: 'away', message: t('Waiting') };
+  if (!connection.isOpen) return { kind: 'away', message: t('Not connected') };
+  if (playback.seekTarget !== null) return { kind: 'seek', message: t('Going there') };
+  if (playback.isOver) return { kind: 'over', message: t('Nothing more will happen') };
+  if (playback.isPast && !isRunning) return withBranch('past', t('Past'));
+  const lag = describeLag(connection, wall);
   if (lag) return { kind: 'away', message: lag };
-  return {
-    kind: 'live',
-    message: isRunning ? t('Running to the next event.') : t('Live'),
-  };
+  const kind = playback.playhead.paused ? 'paused' : 'live';
+  if (!mayMove) return { kind, message: t('Watching') };
+  if (playback.isHeld) return { kind, message: t('Your instructor has the clock') };
+  return withBranch(kind, playback.playhead.paused ? t('Paused') : isRunning ? t('Running') : t('Live'));
 }
 
 /**
@@ -161,19 +152,14 @@ function explainWaiting({ finalError, lastError, queuePosition }) {
  *
  * @param {Connection} connection
  * @param {number} wall
- * @param {boolean} isPhone
  */
-function describeLag(connection, wall, isPhone) {
+function describeLag(connection, wall) {
   if (wall - connection.lagNotice.at > LAG_UPDATE_INTERVAL) {
     const isBehind = connection.lag >= MIN_SHOWN_LAG;
     const seconds = formatDecimal(connection.lag / 1000, 1);
     connection.lag = 0;
     if (isBehind) connection.lagNotice.at = wall;
-    connection.lagNotice.text = !isBehind
-      ? ''
-      : isPhone
-        ? t('{seconds} s behind', { seconds })
-        : t('{seconds} s behind; nothing is lost.', { seconds });
+    connection.lagNotice.text = isBehind ? t('{seconds} s behind', { seconds }) : '';
   }
   return connection.lagNotice.text;
 }

@@ -1,5 +1,5 @@
 /** The row of tabs above the panel: the terminals on one side, everything else on the other. Pure. */
-import { ChevronDown, Maximize2, Minimize2, Plus, X } from 'lucide';
+import { Ellipsis, Plus, X } from 'lucide';
 import { t } from '../i18n.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
 import { tag } from '../stage/tag.js';
@@ -12,14 +12,14 @@ import { TABS_MAX } from '../state/terminal.js';
 /** @param {Page} page */
 export function draw(page) {
   const { drawer, variant, isStill } = page;
-  const isPhone = page.isPhone();
+  const closeButton = iconButton('close', 'close-panel', t('Close the panel'), X);
+  if (page.usesCard && drawer.tab === 'because') return [closeButton];
   /** @param {string[]} tab Its name and label. */
   const drawTab = ([name, label]) => tabButton(name, name, label, { isOpen: drawer.tab === name });
   const mainTabs = [
     ...(page.mayAct && !isStill ? [['editor', t('Editor')]] : []),
     ['because', t('Why?')],
     ['events', t('Events')],
-    ['timers', t('Timers')],
   ];
   const recordTabs = [
     ['yaml', 'YAML'],
@@ -27,29 +27,27 @@ export function draw(page) {
     ['watch', t('Watch stream')],
     ['raft', t('Raft log')],
   ];
-  const moreTabs = [['table', t('Table')], ...(variant === 'full' && !isStill ? recordTabs : [])];
-  const fullLink =
-    variant === 'lesson' &&
-    page.sandboxUrl !== '' &&
-    tag('a', { key: 'full', class: 'full-link', href: page.sandboxUrl, 'data-full': '' }, t('Full sandbox'));
-  // A moment has no running cluster, and so no terminal.
-  const leadingTabs = [!isStill && drawTerminalTabs(page), ...mainTabs.map(drawTab)];
-  if (isPhone) return [...leadingTabs, ...moreTabs.map(drawTab), fullLink];
+  const moreTabs = [
+    ['timers', t('Timers')],
+    ['table', t('Table')],
+    ...(variant === 'full' && !isStill ? recordTabs : []),
+  ];
   const openTab = moreTabs.find(([name]) => name === drawer.tab);
   return [
-    ...leadingTabs,
+    // A moment has no running cluster, and so no terminal.
+    isStill ? tag('div', { class: 'terminal-tabs' }) : drawTerminalTabs(page),
+    ...mainTabs.map(drawTab),
     tag(
       'details',
-      { key: 'more', class: 'more-tabs' },
+      { key: 'more', class: 'menu' },
       tag(
         'summary',
-        { 'data-open': Boolean(openTab) },
-        openTab?.[1] ?? t('More'),
-        inlineIcon(ChevronDown, 14),
+        { 'data-open': Boolean(openTab), 'aria-label': !openTab && t('More tabs') },
+        openTab?.[1] ?? inlineIcon(Ellipsis),
       ),
       tag(
         'div',
-        null,
+        { class: 'sheet' },
         moreTabs.map(drawTab),
         !isStill &&
           tag(
@@ -59,13 +57,9 @@ export function draw(page) {
               ? t('Turn screen reader mode off')
               : t('Turn screen reader mode on'),
           ),
-        fullLink,
       ),
     ),
-    drawer.isLarge
-      ? iconButton('size', 'drawer:small', t('Shrink'), Minimize2)
-      : iconButton('size', 'drawer:large', t('Enlarge'), Maximize2),
-    variant === 'lesson' && iconButton('close', 'close-panel', t('Close the panel'), X),
+    !page.hasText && closeButton, // beside a task, the button that enlarges the picture does this
   ];
 }
 

@@ -1,187 +1,104 @@
-/** The playback controls: play, pause, steps, speed, clock and status. Pure. */
-import { ChevronUp, Pause, Play, SkipBack, SkipForward, SquareTerminal } from 'lucide';
+/** The controls of the dock, before and after the timeline. Pure. */
+import { ChevronUp, Maximize2, Pause, Play, SkipForward, SquareTerminal } from 'lucide';
 import { inlineIcon } from '../scenes/kit/icons.js';
 import { formatInstant, tag } from '../stage/tag.js';
 import { formatNumber, t } from '../i18n.js';
 
 /** @import { IconNode } from 'lucide' */
-/** @import { Branch } from '../connection/protocol.js' */
 /** @import { Attributes, Tree } from '../stage/tag.js' */
+/** @import { Page } from '../state/page.js' */
 
 export const SPEEDS = [0.1, 0.5, 1, 10, 60, 300, 1000];
 
 /**
- * @typedef {object} Transport
- * @property {number} now
- * @property {number} speed
- * @property {boolean} isPaused
- * @property {boolean} isHeld Whether an instructor controls the clock.
- * @property {boolean} isApproaching Whether the cluster runs to an event.
- * @property {number} approachSeconds How long that takes; 0 if time jumps there.
- * @property {{kind: string, message: string}} status
- * @property {boolean} mayAct
- * @property {boolean} isPhone
- * @property {boolean} isLesson A lesson has buttons that open its panel and its terminal.
- * @property {boolean} isPanelOpen
- * @property {string} sandboxUrl Of the same cluster in the full sandbox, or "" for no link.
- * @property {boolean} showsWholeHistory
- * @property {Branch[]} branches
- * @property {string} currentBranch
- * @property {string | null} comparedBranch
- * @property {boolean} keepsBranches Whether they are protected from deletion, as in an instructor's copy.
- * @property {boolean} isConfirming Whether "Start over" waits for its second click.
+ * Play, and the button that runs to the next turning point. In a lesson, the main button does that.
+ *
+ * @param {Page} page
  */
-
-/** @param {Transport} transport */
-export function draw(transport) {
-  const { now, isPaused, isHeld, status, mayAct, isPhone, isLesson } = transport;
-  const disabled = !mayAct || isHeld;
-  const kind = isPaused && status.kind === 'live' ? 'paused' : status.kind;
-
+export function drawPlayback({ playback, mayTravel, isWorkbench, hasText }) {
+  const disabled = !mayTravel;
   return [
-    tag(
-      'div',
-      { key: 'buttons', class: 'buttons' },
-      iconButton('previous', SkipBack, t('Previous event (Alt+left)'), disabled, 'square'),
-      iconButton(
-        isPaused ? 'play' : 'pause',
-        isPaused ? Play : Pause,
-        isPaused ? t('Play (Space)') : t('Pause (Space)'),
-        disabled,
-        'round',
-        'play',
-      ),
-      drawNextButton(transport, disabled),
-    ),
-    tag(
-      'div',
-      { key: 'menus', class: 'menus' },
-      isLesson &&
-        tag(
-          'button',
-          {
-            key: 'details',
-            type: 'button',
-            'data-act': 'details',
-            'aria-expanded': String(transport.isPanelOpen),
-          },
-          t('Details'),
-        ),
-      drawMoreMenu(transport, disabled),
-      isLesson &&
-        tag(
-          'button',
-          { key: 'terminal', type: 'button', 'data-act': 'terminal' },
-          inlineIcon(SquareTerminal, 18),
-          tag('span', null, t('Terminal')),
-        ),
-    ),
-    tag(
-      'p',
-      { key: 'when', class: 'when' },
+    playback.playhead.paused
+      ? iconButton('play', Play, t('Play (Space)'), { key: 'play', disabled })
+      : iconButton('pause', Pause, t('Pause (Space)'), { key: 'play', disabled }),
+    (isWorkbench || !hasText) &&
       tag(
-        'output',
-        { class: 'clock', 'data-clock': '', 'data-at': Math.round(now), 'aria-label': t('Cluster time') },
-        formatInstant(now),
+        'button',
+        {
+          key: 'next',
+          type: 'button',
+          class: 'control next',
+          'data-act': 'next',
+          disabled,
+          title: t('Run to the next turning point (Alt+right)'),
+        },
+        inlineIcon(SkipForward),
+        tag('span', null, t('Let time pass')),
       ),
-      !isPhone && tag('span', { class: 'unit' }, t('cluster time')),
-    ),
-    tag(
-      'p',
-      { key: 'live', class: `live ${kind}`, 'data-live': kind },
-      tag('i', { 'aria-hidden': 'true' }),
-      drawStatus(transport, kind),
-    ),
   ];
 }
 
 /**
- * @param {Transport} transport
- * @param {string} kind Of the status.
+ * The clock, the menu of time, and the way to the terminal.
+ *
+ * @param {Page} page
+ * @param {number} now
+ * @param {{kind: string, message: string}} status
  */
-function drawStatus({ isHeld, mayAct, isPhone, status, isLesson }, kind) {
-  if (isHeld && mayAct && ['live', 'paused', 'past'].includes(kind))
-    return isPhone ? t('Clock is locked.') : t('Your instructor controls the clock.');
-  if (kind === 'past' && mayAct)
-    return tag(
-      'button',
-      { type: 'button', class: 'link-button', 'data-act': 'live' },
-      isPhone ? t('Past. Go live') : status.message,
-    );
-  if (kind === 'live' && !mayAct) return t('Watching. Only the owner can make changes.');
-  if (kind === 'live' && isPhone) return t('Live');
-  if (kind !== 'paused') return status.message;
-  if (isPhone) return t('Paused');
-  // In a lesson, the focus is often elsewhere.
-  return isLesson ? t('Paused.') : t('Paused. Press Space to resume.');
+export const drawTools = (page, now, status) => [
+  tag(
+    'p',
+    { key: 'when', class: 'when' },
+    tag(
+      'output',
+      { class: 'clock', 'data-clock': '', 'data-at': Math.round(now), 'aria-label': t('Cluster time') },
+      formatInstant(now),
+    ),
+    tag(
+      'span',
+      { class: status.kind, 'data-live': status.kind },
+      status.kind === 'past' && page.mayTravel
+        ? tag('button', { type: 'button', class: 'link-button', 'data-act': 'live' }, t('Past. Go live'))
+        : status.message,
+    ),
+  ),
+  page.isWorkbench && !page.isStill && drawTimeMenu(page),
+  page.isWorkbench ? drawPanelButton(page) : drawExploreLink(page),
+];
+
+/** @param {Page} page */
+const drawExploreLink = ({ sandboxUrl }) =>
+  sandboxUrl !== '' &&
+  tag(
+    'a',
+    { key: 'full', class: 'control', href: sandboxUrl, 'data-full': '' },
+    inlineIcon(SquareTerminal),
+    tag('span', null, t('Explore freely')),
+  );
+
+/**
+ * The button that opens the panel. Below a task it closes the panel too, which enlarges the picture.
+ *
+ * @param {Page} page
+ */
+function drawPanelButton({ drawer, hasText, isNarrow, isStill }) {
+  if (hasText && isNarrow()) return null; // it has tabs instead
+  if (drawer.isOpen && !isNarrow())
+    return hasText && iconButton('close-panel', Maximize2, t('Enlarge the picture'), { key: 'panel' });
+  return tag(
+    'button',
+    { key: 'panel', type: 'button', class: 'control', 'data-act': isStill ? 'tab:because' : 'terminal' },
+    !isStill && inlineIcon(SquareTerminal),
+    tag('span', null, isStill ? t('Why?') : t('Terminal')),
+  );
 }
 
-/**
- * @param {string} action
- * @param {IconNode} icon
- * @param {string} label
- * @param {boolean} disabled
- * @param {string} className
- */
-const iconButton = (action, icon, label, disabled, className, key = action) =>
+/** @type {(action: string, icon: IconNode, label: string, attributes: Attributes) => Tree} */
+const iconButton = (action, icon, label, attributes) =>
   tag(
     'button',
-    {
-      key,
-      type: 'button',
-      class: className,
-      'data-act': action,
-      disabled,
-      'aria-label': label,
-      title: label,
-    },
-    inlineIcon(icon, 18),
-  );
-
-/** @type {(transport: Transport, disabled: boolean) => Tree} */
-const drawNextButton = ({ isApproaching, approachSeconds }, disabled) =>
-  tag(
-    'button',
-    {
-      key: 'next',
-      type: 'button',
-      class: 'next',
-      'data-act': 'next',
-      disabled,
-      title: approachSeconds
-        ? t('Run to the next turning point, and show it slowly (Alt+right)')
-        : t('Jump to the next turning point (Alt+right)'),
-    },
-    inlineIcon(SkipForward, 18),
-    tag('span', null, isApproaching ? t('Running…') : t('Next event')),
-  );
-
-/**
- * How long the way to the next event takes.
- *
- * @type {(approachSeconds: number, disabled: boolean) => Tree}
- */
-const drawPaces = (approachSeconds, disabled) =>
-  tag(
-    'div',
-    { key: 'paces', class: 'speeds', role: 'group', 'aria-label': t('Pace') },
-    [
-      [4, t('Normal'), t('At most 4 seconds to the next event')],
-      [2, t('Fast'), t('At most 2 seconds to the next event')],
-    ].map(([paceSeconds, label, title]) =>
-      tag(
-        'button',
-        {
-          key: String(paceSeconds),
-          type: 'button',
-          'data-act': `seconds:${paceSeconds}`,
-          disabled,
-          'aria-pressed': String(paceSeconds === approachSeconds),
-          title,
-        },
-        label,
-      ),
-    ),
+    { type: 'button', class: 'control', 'data-act': action, 'aria-label': label, title: label, ...attributes },
+    inlineIcon(icon),
   );
 
 /** @type {(speed: number, disabled: boolean) => Tree} */
@@ -205,67 +122,65 @@ const drawSpeeds = (speed, disabled) =>
     ),
   );
 
+/** @type {(action: string, label: string, disabled: boolean, attributes?: Attributes) => Tree} */
+const menuItem = (action, label, disabled, attributes = {}) =>
+  tag('button', { key: action, type: 'button', 'data-act': action, disabled, ...attributes }, label);
+
 /**
- * The menu with less frequent actions: speeds, run until something happens, axis, branches, start over.
+ * The menu with speeds, runs until something happens, branches, and "Start over".
  *
- * @param {Transport} transport
- * @param {boolean} disabled
+ * @param {Page} page
  */
-function drawMoreMenu(transport, disabled) {
-  const { speed, approachSeconds, sandboxUrl, showsWholeHistory, mayAct } = transport;
-  const { branches, currentBranch, comparedBranch, keepsBranches, isConfirming } = transport;
-  /** @type {(action: string, label: string, attributes?: Attributes) => Tree} */
-  const menuItem = (action, label, attributes = {}) =>
-    tag('button', { key: action, type: 'button', 'data-act': action, disabled, ...attributes }, label);
-  const otherBranches = branches.filter(({ letter }) => letter !== currentBranch);
+function drawTimeMenu(page) {
+  const { playback, timeline, mayMove } = page;
+  const disabled = !page.mayTravel;
+  const mayDelete = !mayMove || page.mayChange; // an instructor's copy keeps its branches
   return tag(
     'details',
-    { key: 'more', class: 'more', 'data-more': '' },
-    tag('summary', { title: t('Speed, branches and more') }, t('More'), inlineIcon(ChevronUp, 14)),
+    { key: 'more', class: 'menu', 'data-more': '' },
+    tag('summary', { class: 'control' }, tag('span', null, t('Time')), inlineIcon(ChevronUp, 14)),
     tag(
       'div',
       { class: 'sheet' },
-      sandboxUrl !== '' &&
-        tag('a', { key: 'full', href: sandboxUrl, 'data-full': '' }, t('Open the full sandbox')),
-      approachSeconds > 0 && tag('h3', { key: 'pace' }, t('Time to the next event')),
-      approachSeconds > 0 && drawPaces(approachSeconds, disabled),
       tag('h3', { key: 'speed' }, t('Clock speed')),
-      drawSpeeds(speed, disabled),
+      drawSpeeds(playback.playhead.speed, disabled),
       tag('h3', { key: 'until' }, t('Run as fast as possible until')),
-      menuItem('until:leader', t('the next leader')),
-      menuItem('until:not_ready', t('a node is no longer Ready')),
-      menuItem('until:pod', t('the next pod is created')),
-      menuItem('until:ready', t('all pods of the shop are ready')),
-      menuItem('until:quiet', t('all timers that you caused have ended')),
-      tag('h3', { key: 'axis' }, t('Timeline')),
-      menuItem(
-        `axis:${showsWholeHistory ? 'near' : 'whole'}`,
-        showsWholeHistory ? t('Show the last few minutes') : t('Show the whole history'),
-        { disabled: false },
-      ),
-      otherBranches.length > 0 && tag('h3', { key: 'branches' }, t('Branches')),
-      otherBranches.map(({ letter }) =>
-        letter === comparedBranch
-          ? menuItem('compare:', t('Stop comparing with branch {letter}', { letter }), { disabled: !mayAct })
-          : menuItem(`compare:${letter}`, t('Compare with branch {letter}', { letter }), {
-              disabled: !mayAct,
-            }),
-      ),
-      !keepsBranches &&
-        otherBranches.map(({ letter }) =>
-          menuItem(`drop-branch:${letter}`, t('Delete branch {letter}', { letter }), { disabled: !mayAct }),
-        ),
-      !keepsBranches && tag('h3', { key: 'over' }, t('From the beginning')),
-      !keepsBranches &&
-        menuItem(
-          isConfirming ? 'start-over-yes' : 'start-over',
-          isConfirming ? t('Delete all branches and start over?') : t('Start over'),
-          {
-            class: isConfirming ? 'sure' : null,
-            disabled: !mayAct,
-            title: t('Restart the same cluster from the beginning'),
-          },
-        ),
+      menuItem('until:leader', t('the next leader'), disabled),
+      menuItem('until:not_ready', t('a node is no longer Ready'), disabled),
+      menuItem('until:pod', t('the next pod is created'), disabled),
+      menuItem('until:ready', t('all pods of the shop are ready'), disabled),
+      menuItem('until:quiet', t('all timers that you caused have ended'), disabled),
+      tag('h3', { key: 'history' }, t('History')),
+      playback.currentPoint !== '' && menuItem('again', t('See the last step again, slowly'), disabled),
+      timeline.showsAll
+        ? menuItem('axis:near', t('Show the last few minutes'), false)
+        : menuItem('axis:whole', t('Show the whole history'), false),
+      mayDelete &&
+        (playback.confirmUntil
+          ? menuItem('start-over-yes', t('Delete all branches and start over?'), !mayMove, {
+              key: 'start-over',
+              class: 'sure',
+            })
+          : menuItem('start-over', t('Start over'), !mayMove)),
+      drawBranches(page, { mayDelete }),
     ),
   );
 }
+
+/**
+ * What can be done with each branch that is not shown.
+ *
+ * @param {Page} page
+ * @param {{mayDelete: boolean}} rights
+ */
+const drawBranches = ({ branches, mayMove, mayTravel }, { mayDelete }) =>
+  branches.all
+    .filter(({ letter }) => letter !== branches.current)
+    .flatMap(({ letter, first }) => [
+      tag('h3', { key: letter }, [t('Branch {letter}', { letter }), first].filter(Boolean).join(': ')),
+      menuItem(`branch:${letter}`, t('Switch to branch {letter}', { letter }), !mayTravel),
+      letter === branches.compared?.letter
+        ? menuItem('compare:', t('Stop comparing with branch {letter}', { letter }), !mayMove)
+        : menuItem(`compare:${letter}`, t('Compare with branch {letter}', { letter }), !mayMove),
+      mayDelete && menuItem(`drop-branch:${letter}`, t('Delete branch {letter}', { letter }), !mayMove),
+    ]);

@@ -1,12 +1,14 @@
 /** Finds free space for a caption in a drawing. Pure. */
 import { bottomOf, inset, overlaps, rightOf } from '../scenes/kit/boxes.js';
 
-/** @import { Box } from '../scenes/kit/boxes.js' */
+/** @import { Box, Point } from '../scenes/kit/boxes.js' */
 
 // In px.
 const STEP = 6;
 const CLEARANCE = 5;
 const MARGIN = 12;
+const TIP_INSET = 16; // from the corners of the caption
+const TIP_REACH = 60; // from farther away, a tip would point at something else
 
 /** @type {(one: Box, other: Box) => number} */
 const measureDistance = (one, other) =>
@@ -43,4 +45,23 @@ export function findFreeRoom(occupied, subject, sizes, room) {
       }
     }
   return bestBox;
+}
+
+/**
+ * The point on the edge of a caption that faces its subject, relative to the caption. Null if it faces none.
+ *
+ * @param {Box} caption
+ * @param {Box} subject
+ * @returns {Point | null}
+ */
+export function findTip(caption, subject) {
+  if (!overlaps(inset(caption, -TIP_REACH), subject)) return null;
+  const centreX = subject.x + subject.width / 2 - caption.x;
+  const x = Math.min(Math.max(centreX, TIP_INSET), caption.width - TIP_INSET);
+  if (caption.x + x >= subject.x && caption.x + x <= rightOf(subject))
+    return { x, y: subject.y < caption.y ? 0 : caption.height };
+  const y = caption.height / 2;
+  if (caption.y + y >= subject.y && caption.y + y <= bottomOf(subject))
+    return { x: subject.x < caption.x ? 0 : caption.width, y };
+  return null;
 }

@@ -1,4 +1,5 @@
-/** Draws the open scene with its tabs, its caption and its text form. */
+/** Draws the open scene with its menu, its caption and its text form. */
+import { ChevronDown } from 'lucide';
 import { t } from '../i18n.js';
 import { SCENES } from '../scenes/index.js';
 import { computeBoundingBox } from '../scenes/kit/boxes.js';
@@ -53,10 +54,7 @@ export function drawStage(page, now, { width, height }) {
   const { part, playback, selection } = page;
   const { name, focus, tables } = page.scene;
   const projection = withSystemRows(page.projection, tables);
-  render(part('scenes'), drawSceneTabs(name));
-  part('system').ariaPressed = String(page.scene.system);
-  part('system').hidden =
-    page.isStill || page.scene.isSystemFixed || page.variant === 'home' || name === 'etcd';
+  render(part('scenes'), drawSceneMenu(page));
   if (tables?.role && !page.drawRole && !page.isStill) loadRole(page);
   page.drawRole?.();
   const scene = getOrLoadScene(page, name);
@@ -64,11 +62,7 @@ export function drawStage(page, now, { width, height }) {
   if (!width || !height || !scene) return; // hidden, or not loaded yet
   const point = page.hasProjection && !selection.menu ? findCurrentTurningPoint(page) : null;
   playback.currentPoint = point?.number ?? '';
-  if (!point) playback.hiddenPoint = '';
-  const captionedPoint = point?.number === playback.hiddenPoint ? null : point;
-  const subjects = captionedPoint
-    ? (captionedPoint.names ?? [captionedPoint.of])
-    : [tables?.role?.now.turn?.subject ?? ''];
+  const subjects = point ? (point.names ?? [point.of]) : [tables?.role?.now.turn?.subject ?? ''];
   const namedReferences = subjects.filter(Boolean);
   const input = {
     projection,
@@ -80,10 +74,9 @@ export function drawStage(page, now, { width, height }) {
     viewer: describeViewer(page, namedReferences),
   };
 
-  const isNewCaption = showCaption(page, captionedPoint);
-  if (isNewCaption && page.variant === 'lesson') shrinkDrawerForCaption(page);
+  const isNewCaption = showCaption(page, point);
   let drawing = scene.draw(input);
-  const captionHeight = captionedPoint
+  const captionHeight = point
     ? placeCaption(part('turning'), drawing, boxAround(drawing, namedReferences), input)
     : 0;
   if (captionHeight) drawing = scene.draw({ ...input, height: height - captionHeight });
@@ -119,18 +112,6 @@ async function loadRole(page) {
 }
 
 /**
- * At a stop, the picture matters more than the terminal. A phone has room for only one of them.
- *
- * @param {Page} page
- */
-function shrinkDrawerForCaption(page) {
-  const { drawer } = page;
-  if (page.part('panel').querySelector('.editor:not([hidden])')) return;
-  drawer.shrinkAgain();
-  if (page.isPhone() && drawer.tab === 'kubectl') drawer.tab = '';
-}
-
-/**
  * Remove the picture while something else takes its place.
  *
  * @param {Page} page
@@ -140,22 +121,38 @@ export function clearStage(page) {
   showCaption(page, null);
 }
 
-/** @param {string} openScene */
-const drawSceneTabs = (openScene) =>
-  Object.entries(SCENES).map(([name, { title, icon }]) =>
+/** @param {Page} page */
+function drawSceneMenu({ scene, isStill, variant }) {
+  const { title, icon } = SCENES[scene.name];
+  const hasSystemSwitch = !isStill && !scene.isSystemFixed && variant !== 'home' && scene.name !== 'etcd';
+  return [
     tag(
-      'button',
-      {
-        key: name,
-        type: 'button',
-        'data-act': `scene:${name}`,
-        'aria-pressed': String(name === openScene),
-        title,
-      },
+      'summary',
+      { class: 'control', title: t('Choose a scene') },
       inlineIcon(icon),
       tag('span', null, title),
+      inlineIcon(ChevronDown, 14),
     ),
-  );
+    tag(
+      'div',
+      { class: 'sheet' },
+      Object.entries(SCENES).map(([name, choice]) =>
+        tag(
+          'button',
+          { key: name, type: 'button', 'data-act': `scene:${name}`, 'aria-current': name === scene.name && 'true' },
+          inlineIcon(choice.icon),
+          tag('span', null, choice.title),
+        ),
+      ),
+      hasSystemSwitch &&
+        tag(
+          'button',
+          { type: 'button', class: 'system-switch', 'data-act': 'system', 'aria-pressed': String(scene.system) },
+          t('System pods'),
+        ),
+    ),
+  ];
+}
 
 /**
  * @param {Page} page

@@ -2,10 +2,10 @@
 
 /** The state of the panel with the terminal, the causes and the events. */
 export class Drawer {
-  /** The open tab. Only a lesson can close the panel, and then it is empty. */
+  /** The open tab, or empty while the panel is closed. */
   tab = '';
-  /** "grown": it is large only until the clock resumes, to show an output that did not fit. */
-  size = /** @type {'small' | 'grown' | 'large'} */ ('small');
+  /** Whether a narrow workbench shows its task in the place of the picture and the panel. */
+  showsTask = true;
   /** Whether the terminal or the editor takes the focus as soon as it is drawn. */
   wantsFocus = false;
   /** The record of the open tab: what was requested, when and at which change, and the answer. */
@@ -24,18 +24,6 @@ export class Drawer {
 
   get isOpen() {
     return this.tab !== '';
-  }
-
-  get isLarge() {
-    return this.size !== 'small';
-  }
-
-  grow() {
-    if (this.size === 'small') this.size = 'grown';
-  }
-
-  shrinkAgain() {
-    if (this.size === 'grown') this.size = 'small';
   }
 
   /**

@@ -88,6 +88,7 @@ export class Page {
   /** @param {HTMLElement} root */
   constructor(root) {
     const phoneQuery = matchMedia('(max-width: 719px)');
+    const narrowQuery = matchMedia('(max-width: 1023px)');
     const parts = Object.fromEntries(
       Array.from(root.querySelectorAll('[data-part]'), (part) => [part.getAttribute('data-part'), part]),
     );
@@ -100,8 +101,13 @@ export class Page {
      */
     this.part = (name) => /** @type {HTMLElement} */ (parts[name]);
     this.isPhone = () => phoneQuery.matches && this.variant !== 'home';
-    const isFramed = window.parent !== window; // a frame has no room for an open panel
-    if (this.variant === 'full' || (this.isPhone() && !isFramed)) this.drawer.tab = 'because';
+    /** Whether the frame has no room for two things side by side. */
+    this.isNarrow = () => narrowQuery.matches;
+    /** The frame around the stage, if it has one; see css/sandbox/layout.css. */
+    this.frame = /** @type {HTMLElement | null} */ (root.closest('[data-frame]'));
+    /** Whether the frame has a text beside the stage. */
+    this.hasText = Boolean(this.frame?.querySelector('.frame-text'));
+    this.resetPanel();
     /** Whether this is a saved moment, without a running cluster. */
     this.isStill = 'still' in root.dataset;
     this.isWatching = root.dataset.rights === 'watch';
@@ -113,6 +119,21 @@ export class Page {
     this.mayMove = !this.isWatching;
     this.scene.set(root.dataset.lessonScene ?? 'cluster', root.dataset.lessonFocus ?? '');
     this.projection = createPlaceholderProjection(root.dataset);
+  }
+
+  get isWorkbench() {
+    return this.frame?.dataset.frame === 'workbench';
+  }
+
+  /** Whether "Why?" is answered in a card over the picture, and not in the panel. */
+  get usesCard() {
+    return !this.isWorkbench || this.isNarrow();
+  }
+
+  /** A task begins with the terminal open. Everything else begins with the picture alone. */
+  resetPanel() {
+    this.drawer.tab = this.isWorkbench && this.hasText ? 'kubectl' : '';
+    this.drawer.showsTask = this.isWorkbench && this.hasText;
   }
 
   /** Whether the user can move in time now: they have the right, and no instructor controls the clock. */

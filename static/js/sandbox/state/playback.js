@@ -16,9 +16,8 @@ export class Playback {
   seekTarget = null;
   /** Whether the cluster runs as fast as possible until a condition holds. */
   isSearching = false;
-  /** Whether it runs to the next turning point, which takes `approachSeconds` of real time. */
+  /** Whether it runs to the next turning point. */
   isApproaching = false;
-  approachSeconds = 4;
   /** Whether the clock stopped because no turning point follows. */
   isOver = false;
   /** Whether an instructor controls the clock. */
@@ -39,8 +38,6 @@ export class Playback {
   isDifferenceSeen = false;
   /** The number of the turning point at which the clock is paused, or empty. */
   currentPoint = '';
-  /** The number of the turning point whose sentence the user has hidden. */
-  hiddenPoint = '';
   /** Until when "Start over" waits for its confirmation (`performance.now()`), or 0. */
   confirmUntil = 0;
 

@@ -15,7 +15,6 @@ import { readStored, store } from './storage.js';
  * @property {string | null} text The output; null until there is some.
  * @property {string} [directory] After a line of an ssh session; empty if the connection is lost.
  * @property {boolean} isDone
- * @property {boolean} [isReadOnly]
  * @property {number} since When it was entered (`performance.now()`).
  * @property {'play' | 'pause'} [onFailure] The request that restores the clock if the command fails.
  */

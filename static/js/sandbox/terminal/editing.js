@@ -51,6 +51,7 @@ export async function editObject(session, line, get) {
   await edit(session, {
     name: line,
     text: stored,
+    start: Math.max(stored.search(/^spec:/m), 0),
     isManifest: true,
     async save(text) {
       if (text === stored) return { isSaved: true, message: '' };
@@ -81,8 +82,6 @@ async function edit(session, document) {
       page.root.querySelector('.side')?.contains(window.document.activeElement) ?? false;
     page.redraw();
   };
-  if (page.variant === 'lesson') page.drawer.grow();
   await new Promise((resolve) => show({ ...document, close: () => resolve(null) }));
-  page.drawer.shrinkAgain();
   show(null);
 }

@@ -111,14 +111,3 @@ export function promptRows(prompt, { text, cursor, selected }, size) {
     left: rows[row].slice(0, column).join(''),
   };
 }
-
-/**
- * Whether an output can be read at a glance. A single line may wrap, but the rows of a table may not.
- *
- * @param {string} text
- * @param {{cols: number, rows: number}} size
- */
-export function fitsInto(text, { cols, rows }) {
-  const lines = withoutEscapes(text).trimEnd().split('\n');
-  return lines.length === 1 || (lines.length < rows - 1 && lines.every((line) => line.length <= cols));
-}

@@ -11,7 +11,6 @@ import { withAdoptedStyles } from './adopted_styles.js';
 import { LineEditor } from './line_editor.js';
 import {
   coloured,
-  fitsInto,
   grey,
   inColumns,
   isFullScreen,
@@ -152,8 +151,6 @@ export class Screen {
       // Other commands have printed since, so say whose output this is.
       else if (entry !== this.#lastPrintedEntry) output += `${grey(`[${command.split('\n')[0]}]`)}\n`;
       output += coloured(newText);
-      if (entry.isReadOnly && session.page.variant === 'lesson' && !fitsInto(newText, this.#terminal))
-        session.page.drawer.grow();
       this.#printedByEntry.set(entry, printed);
       this.#lastPrintedEntry = entry;
     }

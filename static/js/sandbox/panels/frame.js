@@ -1,0 +1,37 @@
+/** Tells the styles of the frame what is open, and draws the tabs of a narrow workbench. */
+import { t } from '../i18n.js';
+import { render } from '../stage/svg.js';
+import { tag } from '../stage/tag.js';
+
+/** @import { Page } from '../state/page.js' */
+
+/** @param {Page} page */
+export function drawFrame(page) {
+  const { drawer, root } = page;
+  const isCard = page.usesCard && drawer.tab === 'because';
+  const panel = isCard ? 'card' : drawer.isOpen ? 'open' : 'closed';
+  const view = drawer.showsTask ? 'task' : panel === 'open' ? 'terminal' : 'picture';
+  if (root.dataset.panel !== panel) root.dataset.panel = panel;
+  if (root.dataset.view !== view) root.dataset.view = view;
+  const labels = { task: t('Task'), picture: t('Picture'), terminal: t('Terminal') };
+  render(
+    page.part('views'),
+    Object.entries(labels).map(([name, label]) =>
+      tag('button', { type: 'button', 'data-act': `view:${name}`, 'aria-pressed': String(name === view) }, label),
+    ),
+  );
+}
+
+/**
+ * Put the card into the corner that is farthest from a thing.
+ *
+ * @param {Page} page
+ * @param {Element} thing
+ */
+export function placeCard({ part }, thing) {
+  const box = thing.getBoundingClientRect();
+  const room = part('viewport').getBoundingClientRect();
+  const side = box.left - room.left > room.right - box.right ? 'left' : 'right';
+  const half = box.top - room.top > room.bottom - box.bottom ? 'top' : 'bottom';
+  part('panel').dataset.place = `${side} ${half}`;
+}

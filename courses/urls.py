@@ -1,8 +1,8 @@
 """The URLs of lessons and classes, grouped by feature."""
 
-from django.urls import include, path
+from django.urls import include, path, register_converter
 
-from courses import views
+from courses import redirects, views
 from courses.accounts.views import invitations, join, members, my_data, passwords, sign_in, team
 from courses.accounts.views import people as people_tab
 from courses.authoring import urls as authoring
@@ -26,6 +26,7 @@ from courses.practice import exam_views, exercise_views
 from courses.rehearsal import views as rehearsal
 
 app_name = "courses"
+register_converter(redirects.MovedLessonConverter, "moved")
 
 LESSON = "lessons/<slug:module>/<slug:slug>/"
 EXERCISE = "practice/tasks/<slug:exercise>/"
@@ -33,6 +34,7 @@ CLASS = "teach/classes/<int:class_id>/"
 SESSION = f"{CLASS}sessions/<int:session_id>/"
 
 everybody = [
+    path("lessons/<moved:address>", redirects.redirect_to_lesson, name="moved_lesson"),
     path("", views.home, name="home"),
     path("not-simulated/", views.not_simulated, name="not_simulated"),
 ]

@@ -6,6 +6,7 @@
     content/COURSE/plans.yaml           plans for instructors; can be missing
     content/COURSE/term.yaml            the plan for a term; can be missing
     content/COURSE/chains.yaml          the causal chains, for handouts; can be missing
+    content/COURSE/earlier.yaml         old addresses and steps, and merged lessons; can be missing
     content/COURSE/NN-module/NN-lesson.md
     content/clusters/NAME.yaml          cluster specs
     content/glossary.yaml               terms that lessons explain
@@ -23,10 +24,11 @@ from django.conf import settings
 from django.http import Http404
 from pydantic import BeforeValidator, ConfigDict
 
-from courses.catalogue import chains, components, glossary, lesson_file, plans, what_next
+from courses.catalogue import chains, components, earlier, glossary, lesson_file, plans, what_next
 from courses.catalogue.chains import Chain
 from courses.catalogue.components import ComponentPage
 from courses.catalogue.document import Document, LessonError, Mistake, Model
+from courses.catalogue.earlier import EarlierLesson
 from courses.catalogue.fields import NOT_EMPTY, Line, Lines, Text, must_match
 from courses.catalogue.glossary import Glossary
 from courses.catalogue.lesson import Lesson, NumberedLessons
@@ -98,6 +100,7 @@ class Course:
     what_next: WhatNext | None = None
     plans: tuple[Plan, ...] = ()
     components: dict[str, ComponentPage] = field(default_factory=dict, compare=False)
+    earlier: dict[str, EarlierLesson] = field(default_factory=dict, compare=False)  # by number
 
     @property
     def lessons(self) -> tuple[Lesson, ...]:
@@ -165,6 +168,23 @@ class Catalogue:
 
     def numbered(self, number: str) -> Lesson | None:
         return self.by_number.get(number)
+
+    def find_earlier(self, number: str) -> EarlierLesson | None:
+        return next((course.earlier[number] for course in self.courses if number in course.earlier), None)
+
+    def find_successor(self, number: str) -> Lesson | None:
+        """The lesson with that number, or the one into which it was merged."""
+        before = self.find_earlier(number)
+        return self.numbered(number) or (before.merged_into if before else None)
+
+    def find_moved(self, module_slug: str, slug: str) -> Lesson | None:
+        """The lesson to which an old address leads, unless a lesson has that address now."""
+        numbers = [
+            number for course in self.courses for number, old in course.earlier.items() if old.slug == slug
+        ]
+        if not numbers or self.find(module_slug, slug):
+            return None
+        return self.find_successor(numbers[0])
 
 
 def current() -> Catalogue:
@@ -260,6 +280,7 @@ def _read_course(folder: Path, terms: Glossary) -> Course:
         what_next.read(folder / "what-next.yaml", by_number),
         plans.read(folder / "plans.yaml", by_number),
         components.read(folder / "components.yaml", by_number),
+        earlier.read(folder / "earlier.yaml", by_number),
     )
 
 

@@ -14,7 +14,6 @@ from k8sarch.explain.script import Execute, parse_script
 from k8sarch.sandbox.checks import Incident, Part
 
 TYPING_PAUSE = "run 5s"  # after each command, when a solution is played as a tape
-OTHER_VARIANT = "same-symptom-same-cause"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,10 +43,10 @@ def with_variant(lesson: Lesson, seed: int) -> Lesson:
 def cause_quiz(variant: Variant) -> Quiz:
     """The question that follows the repair of an incident."""
     choices = [Choice(variant.cause, is_right=True)]
-    for cause, misconception in variant.other_causes.items():
-        choices.append(Choice(cause, is_right=False, misconception=misconception or OTHER_VARIANT))
+    for cause, answer in variant.other_causes.items():
+        choices.append(Choice(cause, is_right=False, misconception=answer.belief, reply=answer.reply))
     choices.sort(key=lambda choice: sha256(choice.text.encode()).digest())
-    return Quiz(CAUSE_QUIZ, "What was the cause?", tuple(choices), "The post-mortem below has the details.")
+    return Quiz(CAUSE_QUIZ, "What was the cause?", tuple(choices), "The post-mortem has the details.")
 
 
 def _build_task(exercise: Exercise, seed: int) -> ExerciseTask:

@@ -21,6 +21,7 @@ from courses.catalogue.fields import (
     YesOrNo,
     check_arguments,
 )
+from courses.catalogue.questions import WrongAnswers
 from courses.catalogue.variant import Variant
 from k8sarch.cluster import PAST_MAX, WARM_UP_MAX, parse_spec, seconds
 from k8sarch.explain.script import Execute, Wait, parse_script
@@ -171,10 +172,11 @@ class VaryingKeys(RepairKeys):
 
 class Cause(VaryingKeys):
     """One reason for the symptom. Its `solution`, `another`, `wrong` and `shown_in` replace those of the
-    exercise, and its other keys are added to them.
+    exercise, and its other keys are added to them. `reply` is for a learner who names it in another variant.
     """
 
     say: Text = ""
+    reply: Text = ""
 
 
 class WrittenExercise(ExerciseBase, VaryingKeys, SceneFocus):
@@ -185,6 +187,6 @@ class WrittenExercise(ExerciseBase, VaryingKeys, SceneFocus):
     exams: dict[str, Objective] = {}
     lessons: Lines = ()
     causes: tuple[Cause, ...] = ()
-    not_causes: dict[str, str] = {}
+    not_causes: WrongAnswers = {}
     within: Number = 0
     culprit: Text = ""

@@ -17,12 +17,14 @@ from pydantic import ConfigDict
 from courses.catalogue.document import Document, Key, LessonError, Mistake, Model
 from courses.catalogue.exercise_format import Cause, Objective, Values, WrittenExercise
 from courses.catalogue.fields import Lines, Number, Text
+from courses.catalogue.questions import WrongAnswer
 from courses.catalogue.variant import VARIANTS, Variant
 from courses.catalogue.yaml_text import Mapping
 from courses.limits import EXERCISE_VALUES_MAX, LESSON_CHARACTERS_MAX
 from k8sarch.sandbox.checks import Part
 
 PLACEHOLDER = re.compile(r"<([\w.-]+)>", re.ASCII)
+OTHER_VARIANT = "same-symptom-same-cause"  # the misconception of naming the cause of another variant
 ADDED_BY_CAUSE = ("setup", "checks", "hints", "decisive")
 REPLACED_BY_CAUSE = ("solution", "another", "wrong", "shown_in")
 
@@ -31,6 +33,7 @@ class CauseOutline(Model):
     model_config = ConfigDict(extra="ignore")
 
     say: Text = ""
+    reply: Text = ""
     values: Values = {}
 
 
@@ -183,7 +186,7 @@ def _build_variant(exercise: Exercise, number: int) -> Variant:
     """Raises LessonError and Mistake."""
     written = _validate_variant(exercise, number)
     variant = written.build_variant()
-    sentences = _describe_causes(exercise, number)
+    answers = _describe_causes(exercise, number)
     cause = written.causes[0].say if written.causes else ""
     shown_in = written.shown_in
     return replace(
@@ -193,7 +196,7 @@ def _build_variant(exercise: Exercise, number: int) -> Variant:
         focus=written.focus,
         explanation=written.explanation,
         cause=cause,
-        other_causes={sentence: "" for sentence in sentences if sentence != cause} | written.not_causes,
+        other_causes={say: answer for say, answer in answers.items() if say != cause} | written.not_causes,
         within=written.within,
         culprit=written.culprit,
         decisive=tuple((entry.say, Part(entry.check, entry.arguments)) for entry in written.decisive),
@@ -219,10 +222,11 @@ def _validate_variant(exercise: Exercise, number: int) -> WrittenExercise:
     return base_exercise.replace(explanation="\n\n".join(explanations), **changes)
 
 
-def _describe_causes(exercise: Exercise, number: int) -> list[str]:
-    """Return the sentence of each cause, with the values that it would have in this variant."""
-    sentences = []
+def _describe_causes(exercise: Exercise, number: int) -> dict[str, WrongAnswer]:
+    """Return each cause as a wrong answer, with the values that it would have in this variant."""
+    answers = {}
     for index, data in enumerate(exercise.document.data.get("causes", ())):
         filled = Placeholders(exercise, number, index).fill(data)
-        sentences.append(replace(exercise.document, data=filled).validate(CauseOutline).say)
-    return sentences
+        cause = replace(exercise.document, data=filled).validate(CauseOutline)
+        answers[cause.say] = WrongAnswer.model_construct(belief=OTHER_VARIANT, reply=cause.reply)
+    return answers

@@ -365,13 +365,42 @@ class Lesson:
         return next((part for part in self.parts if isinstance(part, Explain)), None)
 
     @property
-    def quizzes(self) -> tuple[Quiz, ...]:
+    def all_quizzes(self) -> tuple[Quiz, ...]:
         return tuple(part for part in self.parts if isinstance(part, Quiz))
+
+    @property
+    def quizzes(self) -> tuple[Quiz, ...]:
+        """The quizzes that the lesson itself asks."""
+        return tuple(quiz for quiz in self.all_quizzes if not quiz.is_for_review)
 
     @property
     def general_quizzes(self) -> tuple[Quiz, ...]:
         """The quizzes that can be answered without the lesson's cluster."""
-        return tuple(quiz for quiz in self.quizzes if quiz.name != CAUSE_QUIZ)
+        return tuple(quiz for quiz in self.all_quizzes if quiz.name != CAUSE_QUIZ)
+
+    @property
+    def scored_parts(self) -> dict[str, Part]:
+        """What can earn points, in the order of the lesson. The keys are stored with a learner's progress."""
+        scored: dict[str, Part] = {}
+        for part in self.parts:
+            match part:
+                case Predict():
+                    scored["predict"] = part
+                case Task():
+                    scored["task"] = part
+                case Explain():
+                    scored["cards"] = part
+                case Quiz():
+                    scored[f"quiz/{part.name}"] = part
+                case Block():
+                    scored[part.key] = part
+        return scored
+
+    @property
+    def scored_steps(self) -> list[str]:
+        """The keys of the `scored_parts` that a learner who begins now has to do."""
+        parts = self.scored_parts.items()
+        return [key for key, part in parts if not (isinstance(part, Quiz) and part.is_for_review)]
 
     def quiz(self, name: str) -> Quiz | None:
         return next((quiz for quiz in self.quizzes if quiz.name == name), None)

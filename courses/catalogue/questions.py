@@ -1,6 +1,7 @@
 """The blocks `predict` and `quiz`: questions with a right answer, and wrong ones that name misconceptions."""
 
 from dataclasses import dataclass
+from fnmatch import fnmatchcase
 from hashlib import sha256
 from typing import Annotated, Self
 
@@ -115,6 +116,15 @@ class Question(Model):
             return self
         return self.replace(choices=_shuffle_choices(self.right, self.wrong_answers, seed))
 
+    def find_reply(self, answer: str | int, misconception: str) -> str:
+        """Return the reply to a wrong answer that shows `misconception`, or "" if the lesson has none."""
+        replies = {key: wrong.reply for key, wrong in self.wrong_answers.items() if wrong.belief == misconception}
+        if self.kind == "number":
+            return replies[min(replies, key=lambda key: abs(int(key) - int(answer)))] if replies else ""
+        if self.kind == "shape":
+            return next((reply for key, reply in replies.items() if fnmatchcase(str(answer), key)), "")
+        return replies.get(str(answer), "")
+
     @property
     def nominal(self) -> int:
         """The approximate answer, if it is a number."""
@@ -189,13 +199,17 @@ class PredictBlock(Question, NamedModel):
 
 @dataclass(frozen=True, slots=True)
 class Quiz:
-    """A question with choices. It comes from a quiz block, an incident, or the review of a prediction."""
+    """A question with choices. It comes from a quiz block, an incident, or the review of a prediction.
+
+    With `is_for_review`, its lesson does not ask it. Reviews, tests and instructors do.
+    """
 
     name: str
     ask: str
     choices: tuple[Choice, ...]
     because: str
     kind: str = "quiz"
+    is_for_review: bool = False
 
 
 class QuizBlock(NamedModel):
@@ -209,7 +223,8 @@ class QuizBlock(NamedModel):
 
     def to_part(self, name: str) -> Quiz:
         _check_choices(self.right, self.wrong)
-        return Quiz(name, self.ask, _shuffle_choices(self.right, self.wrong, seed=name), self.because)
+        choices = _shuffle_choices(self.right, self.wrong, seed=name)
+        return Quiz(name, self.ask, choices, self.because, is_for_review=self.review)
 
 
 def _check_choices(right: str, wrong: WrongAnswers) -> None:

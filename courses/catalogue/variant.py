@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field
 from typing import Any
 
+from courses.catalogue.questions import WrongAnswer
 from k8sarch.explain.script import Execute, parse_script
 from k8sarch.sandbox.checks import Criteria, Part
 
@@ -12,7 +13,7 @@ VARIANTS = 12  # few enough that tests can play all, and that learners share pre
 @dataclass(frozen=True, slots=True, eq=False)
 class Variant:
     """The keys of docs/reference/exercise-format.md, with their values filled in. Texts are Markdown.
-    `other_causes`: the wrong answers to the question about the cause, each with its misconception or ""."""
+    `other_causes`: the wrong answers to the question about the cause."""
 
     spec: dict[str, Any]
     goal: str
@@ -26,7 +27,7 @@ class Variant:
     focus: str = ""
     explanation: str = ""
     cause: str = ""
-    other_causes: dict[str, str] = field(default_factory=dict)
+    other_causes: dict[str, WrongAnswer] = field(default_factory=dict)
     within: int = 0
     culprit: str = ""
     decisive: tuple[tuple[str, Part], ...] = ()

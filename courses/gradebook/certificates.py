@@ -6,7 +6,7 @@ mark. A certificate shows the state on the day of issue; later assignments do no
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 from uuid import UUID
@@ -18,7 +18,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import catalogue, formats
-from courses.catalogue.lesson import Lesson
+from courses.catalogue.lesson import Lesson, sort_key
 from courses.errors import Refused
 from courses.gradebook.records import Records, load_records
 from courses.limits import CERTIFICATES_PER_LEARNER
@@ -82,17 +82,26 @@ def standings_of(owner: str) -> list[Standing]:
 def _standing(membership: Membership, records: Records) -> Standing:
     numbers = set(membership.classroom.assignments.values_list("lesson", flat=True))
     owner = membership.learner_id
+    found = (_find_result(owner, number, records) for number in numbers)
+    results = {result.lesson.number: result for result in found if result}
     return Standing(
         membership=membership,
-        lessons=tuple(
-            _lesson_result(owner, lesson, records)
-            for lesson in catalogue.current().lessons
-            if lesson.number in numbers
-        ),
+        lessons=tuple(results[number] for number in sorted(results, key=sort_key)),
         certificate=Certificate.objects.filter(learner_id=owner, classroom=membership.classroom)
         .order_by("-issued_at")
         .first(),
     )
+
+
+def _find_result(owner: str, number: str, records: Records) -> LessonResult | None:
+    """The result in an assigned lesson. One that was merged into another counts if it has all its marks.
+    Otherwise that other one does."""
+    lesson, earlier = catalogue.current().find_successor(number), catalogue.current().find_earlier(number)
+    if lesson and earlier and lesson.number != number:
+        result = _lesson_result(owner, replace(lesson, number=number, title=earlier.title), records)
+        if not result.missing:
+            return result
+    return _lesson_result(owner, lesson, records) if lesson else None
 
 
 def _lesson_result(owner: str, lesson: Lesson, records: Records) -> LessonResult:

@@ -4,20 +4,21 @@ A class has tens of thousands of rows, so only the columns that decide a score a
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 from django.db.models import Min
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
-from courses.catalogue.challenges import Challenge
+from courses import catalogue
 from courses.catalogue.explain_block import Explain
-from courses.catalogue.lesson import Block, Lesson, Task
+from courses.catalogue.lesson import Lesson, Part
 from courses.catalogue.point import Point
-from courses.catalogue.questions import Predict, Quiz
+from courses.catalogue.questions import Quiz
 from courses.models import ChainAttempt, ExerciseAttempt, LessonProgress, Prediction, QuizAnswer, TaskPass
 
 QUESTION_WEIGHT, TASK_WEIGHT = 1, 2
@@ -27,6 +28,8 @@ PREDICTION, TASK, DESIGN, TOUR = _("Prediction"), _("Task"), _("Design"), _("Gui
 NOT_DONE, DONE, SOLVED, WITH_CLASS = _("not done"), _("done"), _("solved"), _("done with the class")
 FIRST_TRY, LATER_TRY = _("right at the first try"), _("wrong at the first try")
 STILL_WRONG, AFTER_SOLUTION = _("wrong, and not corrected yet"), _("solved after seeing a solution")
+REMOVED_QUESTION = _("A question of an earlier version of the lesson")
+NO_LONGER_ASKED = _("no longer asked; left out when the lesson is finished")
 PREDICTED = {True: _("right"), False: _("wrong, which costs nothing"), None: _("made, without a result yet")}
 
 
@@ -69,8 +72,9 @@ class Answer(NamedTuple):
 
 @dataclass(slots=True)
 class LessonWork:
-    """What one learner did in one lesson."""
+    """What one learner did in one lesson. `steps` are those that it had when the learner began."""
 
+    steps: Sequence[str] = ()
     progressed_at: datetime | None = None
     finished_at: datetime | None = None
     blocks: dict[str, dict[str, Any]] = field(default_factory=dict)
@@ -91,8 +95,9 @@ def load_lesson_work(owners: Collection[str], lessons: Collection[str]) -> dict[
         queryset = model.objects.filter(learner__in=owners, lesson__in=lessons)
         return ((work_by_key[row[:2]], row[2:]) for row in queryset.values_list("learner", "lesson", *names))
 
-    for work, row in rows(LessonProgress, "progressed_at", "finished_at", "blocks", "prediction_excused"):
-        work.progressed_at, work.finished_at, work.blocks, work.prediction_excused = row
+    columns = "progressed_at", "finished_at", "blocks", "prediction_excused", "scored_steps"
+    for work, row in rows(LessonProgress, *columns):
+        work.progressed_at, work.finished_at, work.blocks, work.prediction_excused, work.steps = row
     for work, row in rows(Prediction, "created_at", "is_right"):
         work.prediction = row
     for work, (passed_at, with_class) in rows(TaskPass, "passed_at", "with_class"):
@@ -103,33 +108,54 @@ def load_lesson_work(owners: Collection[str], lessons: Collection[str]) -> dict[
     for work, (at, tries, created_at) in rows(ChainAttempt, "finished_at", "tries", "created_at"):
         work.chain_made = created_at
         work.chain = Answer(at, tries)
+    for (_owner, number), work in work_by_key.items():
+        if not work.steps and (earlier := catalogue.current().find_earlier(number)):
+            work.steps = earlier.steps
     return dict(work_by_key)
 
 
-def lesson_items(lesson: Lesson, work: LessonWork, *, grades_predictions: bool) -> tuple[Item, ...]:
-    """The items in the order of the lesson. What its author adds later does not lower a finished lesson."""
-    items = _lesson_items(lesson, work, grades_predictions=grades_predictions)
-    if not work.finished_at:
-        return tuple(items)
+def lesson_items(lesson: Lesson | None, work: LessonWork, *, grades_predictions: bool) -> tuple[Item, ...]:
+    """The items of the steps with which the learner began, and of newer ones that the learner did. So an edit
+    of the lesson changes no score. `lesson` is None if it was merged into another one.
+    """
+    parts, asked = _find_steps(lesson) if lesson else ({}, [])
+    steps = work.steps or asked
     # Who answers the quizzes before the cluster opens can finish without the cards.
-    had_cards = work.chain_made is not None and work.chain_made <= work.finished_at
-    cards = lesson.explain.ask if lesson.explain and had_cards else None
-    return tuple(item for item in items if item.at or item.title is PREDICTION or item.title is cards)
+    had_cards = work.chain_made and work.finished_at and work.chain_made <= work.finished_at
+    kept_if_open = ("predict", "cards") if had_cards and "cards" in asked else ("predict",)
+    items = []
+    for step in dict.fromkeys([*steps, *asked]):
+        item = _step_item(step, parts, work, grades_predictions=grades_predictions)
+        if item is None:
+            continue
+        if item.at:
+            items.append(item)
+        elif step in steps and (not work.finished_at or step in kept_if_open):
+            items.append(item if step in (*asked, "predict") else item._replace(result=NO_LONGER_ASKED))
+    return tuple(items)
 
 
-def _lesson_items(lesson: Lesson, work: LessonWork, *, grades_predictions: bool) -> Iterator[Item]:
-    for part in lesson.parts:
-        if isinstance(part, Predict):
-            if work.prediction or not (work.prediction_excused or work.with_class):
-                yield _prediction_item(work, is_graded=grades_predictions)
-        elif isinstance(part, Task):
-            yield _task_item(work.passed_at, WITH_CLASS if work.with_class else SOLVED)
-        elif isinstance(part, Quiz):
-            yield _question_item(part.ask, work.quizzes.get(part.name))
-        elif isinstance(part, Explain) and (work.chain or not work.passed_at):  # some histories have no chain
-            yield _question_item(part.ask, work.chain)
-        elif isinstance(part, Block):
-            yield from _block_items(part, work)
+@lru_cache(maxsize=256)  # a gradebook asks for each of its cells
+def _find_steps(lesson: Lesson) -> tuple[dict[str, Part], list[str]]:
+    return lesson.scored_parts, lesson.scored_steps
+
+
+def _step_item(
+    step: str, parts: Mapping[str, Part], work: LessonWork, *, grades_predictions: bool
+) -> Item | None:
+    """The item of a step, or None if the learner had no occasion to do it."""
+    part = parts.get(step)
+    ask = part.ask if isinstance(part, Quiz | Explain | Point) else REMOVED_QUESTION
+    if step == "predict":
+        is_excused = work.prediction is None and (work.prediction_excused or work.with_class)
+        return None if is_excused else _prediction_item(work, is_graded=grades_predictions)
+    if step == "task":
+        return _task_item(work.passed_at, WITH_CLASS if work.with_class else SOLVED)
+    if step == "cards":  # some histories have no chain
+        return _question_item(ask, work.chain) if work.chain or not work.passed_at else None
+    if step.startswith("quiz/"):
+        return _question_item(ask, work.quizzes.get(step.removeprefix("quiz/")))
+    return _block_item(step, ask, work.blocks.get(step, {}))
 
 
 def _prediction_item(work: LessonWork, *, is_graded: bool) -> Item:
@@ -148,7 +174,7 @@ def _task_item(at: datetime | None, result: str | Promise) -> Item:
     return Item(TASK, result, TASK_WEIGHT, at, ((at, 1),)) if at else Item(TASK, NOT_DONE, TASK_WEIGHT)
 
 
-def _question_item(ask: str, answer: Answer | None) -> Item:
+def _question_item(ask: str | Promise, answer: Answer | None) -> Item:
     if answer is None or answer.at is None:
         return Item(ask, STILL_WRONG if answer and answer.tries else NOT_DONE, QUESTION_WEIGHT)
     if answer.tries > 1:
@@ -156,15 +182,15 @@ def _question_item(ask: str, answer: Answer | None) -> Item:
     return Item(ask, FIRST_TRY, QUESTION_WEIGHT, answer.at, ((answer.at, 1),))
 
 
-def _block_items(block: Block, work: LessonWork) -> Iterator[Item]:
-    state = work.blocks.get(block.key, {})
+def _block_item(key: str, ask: str | Promise, state: dict[str, Any]) -> Item | None:
     at = datetime.fromisoformat(state["done_at"]) if "done_at" in state else None
-    if isinstance(block, Challenge):
-        yield Item(DESIGN, SOLVED if at else NOT_DONE, TASK_WEIGHT, at, tuple(_improvements(state)))
-    elif not isinstance(block, Point):
-        yield Item(TOUR, DONE if at else NOT_DONE, 0, at)
-    elif at is None or "tries" in state:  # otherwise the learner's solution led past the question
-        yield _question_item(block.ask, Answer(at, state.get("tries", 0)))
+    if key.startswith("challenge"):
+        return Item(DESIGN, SOLVED if at else NOT_DONE, TASK_WEIGHT, at, tuple(_improvements(state)))
+    if not key.startswith("point"):
+        return Item(TOUR, DONE if at else NOT_DONE, 0, at)
+    if at and "tries" not in state:  # the learner's solution led past the question
+        return None
+    return _question_item(ask, Answer(at, state.get("tries", 0)))
 
 
 def _improvements(state: dict[str, Any]) -> Iterator[tuple[datetime, float]]:

@@ -5,13 +5,14 @@ queries that does not depend on the size of the class.
 """
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from decimal import ROUND_HALF_UP, Decimal
 
 from django.utils import timezone
 
 from courses import catalogue
+from courses.catalogue.lesson import Lesson
 from courses.exams.results import Result, results_of
 from courses.gradebook import items
 from courses.gradebook.items import Item, LessonWork
@@ -121,8 +122,8 @@ def scores_of(
     members = list(classroom.memberships.filter(is_rehearsal=False) if memberships is None else memberships)
     assigned = of_class(classroom) if assignments is None else list(assignments)
     owners, now = [each.learner_id for each in members], timezone.now()
-    lessons = {each.lesson: catalogue.current().numbered(each.lesson) for each in assigned if each.lesson}
-    work = items.load_lesson_work(owners, list(lessons))
+    lessons = {each.lesson: catalogue.current().find_successor(each.lesson) for each in assigned if each.lesson}
+    work = items.load_lesson_work(owners, {*lessons, *(each.number for each in lessons.values() if each)})
     exercises = items.exercise_items(owners, [each.exercise for each in assigned if each.exercise])
     exams = [each for each in assigned if each.kind == Assignment.EXAM]
     results = results_of(exams, members)
@@ -137,15 +138,19 @@ def scores_of(
         for each in ScoreChange.objects.filter(membership__in=members).order_by("pk")
     }
 
+    def score_lesson(score: Score, lesson: Lesson | None, done: LessonWork) -> None:
+        score.is_begun, score.finished_at = done.progressed_at is not None, done.finished_at
+        _score_items(score, items.lesson_items(lesson, done, grades_predictions=classroom.grades_predictions), now)
+
     def score_of(member: Membership, assignment: Assignment) -> Score:
         key = member.pk, assignment.pk
         score = Score(member, assignment, effective(assignment, extensions.get(key)), changes.get(key))
         if lesson := lessons.get(assignment.lesson):
-            done = work.get((member.learner_id, lesson.number)) or LessonWork()
-            score.is_begun, score.finished_at = done.progressed_at is not None, done.finished_at
-            _score_items(
-                score, items.lesson_items(lesson, done, grades_predictions=classroom.grades_predictions), now
-            )
+            score_lesson(score, lesson, work.get((member.learner_id, lesson.number)) or LessonWork())
+            if lesson.number != assignment.lesson and (old := work.get((member.learner_id, assignment.lesson))):
+                old_score = Score(member, assignment, score.dates, score.change)
+                score_lesson(old_score, None, old)
+                return _choose_merged_score(old_score, score)
         elif assignment.exercise:
             item = exercises.get((member.learner_id, assignment.exercise))
             score.is_begun, score.finished_at = item is not None, item.at if item else None
@@ -156,6 +161,16 @@ def scores_of(
         return score
 
     return Scores(members, assigned, {each.pk: [score_of(each, one) for one in assigned] for each in members})
+
+
+def _choose_merged_score(old: Score, new: Score) -> Score:
+    """Choose between the work in a lesson, and that in the lesson into which it was merged. The old score
+    counts, unless it is unfinished, and the new one is finished and at least as good."""
+    if old.finished_at or not new.finished_at:
+        return old
+    if (new.computed or 0) >= (old.computed or 0):
+        return new
+    return replace(old, finished_at=new.finished_at, is_overdue=False)
 
 
 def _score_items(score: Score, found: tuple[Item, ...], now: datetime) -> None:

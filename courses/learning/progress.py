@@ -118,7 +118,11 @@ def open_lesson(*, owner: str, lesson: Lesson) -> LessonProgress:
     progress, is_new = LessonProgress.objects.get_or_create(
         learner=learner,
         lesson=lesson.number,
-        defaults={"progressed_at": timezone.now(), "step": _facts(lesson).step},
+        defaults={
+            "progressed_at": timezone.now(),
+            "step": _facts(lesson).step,
+            "scored_steps": lesson.scored_steps,
+        },
     )
     if is_new:
         _notify_classes(owner)
@@ -491,6 +495,21 @@ def _is_near(number: float, other: float, percent: int) -> bool:
     return abs(number - other) * 100 <= percent * other
 
 
+def catch_up(rows: LessonRows, lesson: Lesson) -> LessonRows:
+    """Finish a lesson whose author has removed all that the learner had left to do. Returns the new rows."""
+    progress = rows.progress
+    if progress is None or (progress.finished_at and MarkKind.EXPLAINED in rows.marks):
+        return rows
+    facts = facts_of(rows, lesson)
+    is_unsaved = progress.finished_at is None or facts.marks[MarkKind.EXPLAINED]
+    if facts.step != Step.DONE or not is_unsaved:
+        return rows
+    with transaction.atomic():
+        progress = LessonProgress.objects.select_for_update().get(pk=progress.pk)
+        _advance(progress, lesson)
+    return rows_of(progress, lesson)
+
+
 def _advance(progress: LessonProgress, lesson: Lesson) -> None:
     """Record progress: give the earned marks, update the step, and notify the classes."""
     rows = rows_of(progress, lesson)
@@ -539,7 +558,7 @@ def facts_of(rows: LessonRows, lesson: Lesson) -> Facts:
     explained = MarkKind.EXPLAINED in rows.marks or (
         answered
         and (attempt.is_right if attempt is not None else not cards_are_pending)
-        and bool(lesson.quizzes or lesson.explain_blocks or attempt)
+        and bool(lesson.quizzes or lesson.explain_blocks or attempt or passed)
     )
     return _facts(
         lesson,
@@ -550,6 +569,7 @@ def facts_of(rows: LessonRows, lesson: Lesson) -> Facts:
         closed=progress.closed,
         explained=explained,
         shown=answered and attempt is not None and attempt.is_shown,
+        finished=progress.finished_at is not None,
     )
 
 
@@ -563,8 +583,9 @@ def _facts(
     closed: bool = False,
     explained: bool = False,
     shown: bool = False,
+    finished: bool = False,
 ) -> Facts:
-    """A step that the lesson does not have counts as done."""
+    """A step that the lesson does not have counts as done. A finished lesson stays so if it is edited."""
     done = {
         Step.PREDICT: predicted or closed or lesson.predict is None,
         Step.ACT: checked or acted or not lesson.has_act,
@@ -572,6 +593,8 @@ def _facts(
         Step.EXPLAIN: explained or shown or not lesson.has_questions,
     }
     done[Step.CHECK] = all(done.values())
+    if finished:
+        done = dict.fromkeys(done, True)
     marks = {MarkKind.PREDICTED: predicted, MarkKind.CHECKED: checked, MarkKind.EXPLAINED: explained}
     return Facts(
         done, {kind: is_earned and kind in lesson.marks for kind, is_earned in marks.items()}, passed

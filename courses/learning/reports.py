@@ -23,7 +23,7 @@ from courses.learning import incidents, needs
 from courses.learning.chain_cards import Card, first_mistake, solution
 from courses.learning.incidents import Report
 from courses.learning.lesson_rows import progress_in, rows_of
-from courses.learning.progress import TRIES_BEFORE_SOLUTION, facts_of, misconceptions_of, seconds_until_hint
+from courses.learning.progress import TRIES_BEFORE_SOLUTION, catch_up, facts_of, misconceptions_of, seconds_until_hint
 from courses.models import (
     Classroom,
     Hand,
@@ -49,6 +49,15 @@ class QuizState:
     is_right: bool
     misconception: str
     tries: int = 0
+
+    @property
+    def reply(self) -> str:
+        """Why the chosen answer is wrong, or "". The correction of a misconception would give the right
+        answer away, so it stands in for a missing reply only after the last try."""
+        if self.chosen is None or self.is_right:
+            return ""
+        correction = catalogue.current().corrections.get(self.misconception, "") if self.is_shown else ""
+        return self.quiz.choices[self.chosen].reply or correction
 
     @property
     def is_found(self) -> bool:
@@ -80,7 +89,8 @@ class Score:
 
     `yours` and `true` are texts; `true` is None until it is measured. `later` is the answer to which the
     learner changed it on the way, or "". Only the first one is scored. `last` is the last answer itself.
-    `shown_at` is the cluster time that decided it (microseconds).
+    `shown_at` is the cluster time that decided it (microseconds). `reply` says why the first answer is
+    wrong, or is "".
     """
 
     question: Question
@@ -92,6 +102,7 @@ class Score:
     is_right: bool | None
     misconception: str
     shown_at: int
+    reply: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -415,7 +426,7 @@ def strip_of(owner: str, lesson: Lesson) -> StripState:
     """The strip of this browser's learner in a lesson."""
     progress = progress_in(owner, lesson)
     is_begun = progress is not None
-    rows = rows_of(progress, lesson)
+    rows = catch_up(rows_of(progress, lesson), lesson)
     prediction, answers, attempt = rows.prediction, rows.answers, rows.attempt
     facts = facts_of(rows, lesson)
     solved = incidents.find_solved_row(owner, lesson) if is_begun else None
@@ -427,13 +438,7 @@ def strip_of(owner: str, lesson: Lesson) -> StripState:
             step for step in STRIP_STEPS if facts.done[step] and (step != Step.ACT or is_finished)
         ),
         prediction=prediction,
-        scores=tuple(
-            score_of(question, prediction)
-            for question in lesson.predict.questions
-            if getattr(prediction, question.kind) not in ("", None)
-        )
-        if lesson.predict and prediction
-        else (),
+        scores=scores_of(lesson, prediction),
         is_closed=progress is not None and progress.closed and lesson.predict is not None,
         quizzes=tuple(_quiz_state(quiz, answers.get(quiz.name)) for quiz in lesson.quizzes),
         chain=ChainState(
@@ -463,9 +468,21 @@ def steps_in(lesson: Lesson) -> tuple[Step, ...]:
     )
 
 
+def scores_of(lesson: Lesson, prediction: Prediction | None) -> tuple[Score, ...]:
+    """The questions of the lesson's prediction that the learner has answered."""
+    if lesson.predict is None or prediction is None:
+        return ()
+    return tuple(
+        score_of(question, prediction)
+        for question in lesson.predict.questions
+        if getattr(prediction, question.kind) not in ("", None)
+    )
+
+
 def score_of(question: Question, prediction: Prediction) -> Score:
     result = prediction.measured.get(question.kind, {})
     answer, later = getattr(prediction, question.kind), prediction.changed.get(question.kind)
+    misconception = result.get("misconception", "")
     true_answer = None
     if result and question.kind == "number":
         true_answer = f"{tenths(result['value'])} {question.unit}".strip()
@@ -481,8 +498,10 @@ def score_of(question: Question, prediction: Prediction) -> Score:
         true=true_answer,
         message=result.get("message", ""),
         is_right=result.get("is_right"),
-        misconception=result.get("misconception", ""),
+        misconception=misconception,
         shown_at=result.get("at", 0),
+        reply=question.find_reply(answer, misconception)
+        or catalogue.current().corrections.get(misconception, ""),
     )
 
 
@@ -502,10 +521,9 @@ def _hint_state(progress: LessonProgress | None, lesson: Lesson) -> HintState:
 
 def _quiz_state(quiz: Quiz, answer: QuizAnswer | None) -> QuizState:
     chosen = None
-    if answer is not None:
-        chosen = next(
-            (index for index, choice in enumerate(quiz.choices) if choice.text == answer.choice), None
-        )
+    if answer is not None:  # a right answer stays right if its text has changed
+        matches = [choice.is_right if answer.is_right else choice.text == answer.choice for choice in quiz.choices]
+        chosen = matches.index(True) if any(matches) else None
     if answer is None or chosen is None:
         return QuizState(quiz, chosen=None, is_right=False, misconception="")
     return QuizState(quiz, chosen, answer.is_right, answer.misconception, answer.tries)

@@ -99,8 +99,10 @@ def _as_quiz(predict: Predict) -> Quiz | None:
     question = predict.questions[0]
     choices = question.choices
     if question.kind == "number":
-        numbers = sorted([(question.nominal, ""), *question.misconceptions])
-        choices = tuple(Choice(f"{number} {question.unit}".strip(), not tag, tag) for number, tag in numbers)
+        choices = tuple(
+            Choice(f"{number} {question.unit}".strip(), not tag, tag, question.find_reply(number, tag))
+            for number, tag in sorted([(question.nominal, ""), *question.misconceptions])
+        )
     name = f"{predict.kind}/{predict.name}"  # no quiz has a slash in its name
     return Quiz(name, question.ask, choices, predict.because, predict.kind) if choices else None
 

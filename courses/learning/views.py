@@ -230,11 +230,12 @@ def skip(request: HtmxRequest, module: str) -> HttpResponse:
     context: dict[str, object] = {"module": course_module, "asked": questions}
     if data is None or not all(form.is_valid() for _lesson, _quiz, form in questions):
         return render(request, "courses/lesson/skip.html", context)
-    answers = [(lesson, quiz.choices[form.cleaned_data["choice"]]) for lesson, quiz, form in questions]
-    to_repeat = known.grade_test(owner=owner_of(request.session), module=course_module, answers=answers)
-    if to_repeat:
-        right = sum(chosen.is_right for _lesson, chosen in answers)
-        return render(request, "courses/lesson/skip.html", {**context, "helpful": to_repeat, "right": right})
+    answers = [(lesson, quiz, quiz.choices[form.cleaned_data["choice"]]) for lesson, quiz, form in questions]
+    chosen_in = [(lesson, chosen) for lesson, _quiz, chosen in answers]
+    if to_repeat := known.grade_test(owner=owner_of(request.session), module=course_module, answers=chosen_in):
+        missed = [(quiz, chosen) for _lesson, quiz, chosen in answers if not chosen.is_right]
+        context |= {"helpful": to_repeat, "right": len(answers) - len(missed), "missed": missed}
+        return render(request, "courses/lesson/skip.html", context)
     messages.success(
         request, _("All answers are right. You can skip %(module)s.") % {"module": course_module.title}
     )

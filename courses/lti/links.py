@@ -68,6 +68,14 @@ def choices_of(classroom: Classroom, user: User) -> dict[str, Choice]:
     return choices | {choice.key: choice for choice in others if choice.key not in choices}
 
 
+def _find_merged(classroom: Classroom, key: str) -> Choice | None:
+    """A lesson that was merged into another one is no longer offered, but its links still work."""
+    kind, _colon, number = key.partition(":")
+    if kind != Assignment.LESSON or catalogue.current().find_successor(number) is None:
+        return None
+    return Choice("", Assignment(classroom=classroom, lesson=number))
+
+
 @transaction.atomic
 def follow(launch: Launch, classroom: Classroom, user: User) -> tuple[str, str]:
     """Return the title and the path of what a launch opens, and store its line item. Raises Refused."""
@@ -80,7 +88,7 @@ def follow(launch: Launch, classroom: Classroom, user: User) -> tuple[str, str]:
         )
         return classroom.name, start
     Classroom.objects.select_for_update().get(pk=classroom.pk)
-    choice = assigned(classroom).get(key) or choices_of(classroom, user).get(key)
+    choice = assigned(classroom).get(key) or choices_of(classroom, user).get(key) or _find_merged(classroom, key)
     if choice is None:
         raise Refused(
             _(

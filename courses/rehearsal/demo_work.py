@@ -76,6 +76,7 @@ class InventedLearner:
     def do_lesson(self, lesson: Lesson, *, gives_up: bool) -> None:
         row_keys = {"learner_id": self.owner, "lesson": lesson.number}
         row = LessonProgress(**row_keys, opened_at=self.now, acted=True, step=Step.ACT)
+        row.scored_steps = lesson.scored_steps
         if lesson.predict:
             self._predict(lesson, lesson.predict)
         if lesson.task:

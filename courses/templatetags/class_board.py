@@ -4,6 +4,7 @@ from django import template
 
 from courses.classroom.class_bar.state import ClassBarState
 from courses.classroom.predictions import boards
+from courses.learning.reports import Score
 
 register = template.Library()
 
@@ -15,6 +16,6 @@ def class_board(bar: ClassBarState) -> boards.BoardView | None:
 
 
 @register.simple_tag
-def own_answers(bar: ClassBarState, board: boards.BoardView) -> list[str]:
+def own_answers(bar: ClassBarState, board: boards.BoardView) -> list[Score]:
     """What this learner predicted, in the order of the questions; empty before predicting."""
     return boards.own_answers(bar.membership, board.lesson)

@@ -18,6 +18,7 @@ from courses import catalogue, formats
 from courses.catalogue import Module, prose, shapes
 from courses.catalogue.figure import Figure
 from courses.catalogue.lesson import Lesson, Task
+from courses.catalogue.questions import Choice
 from courses.learning.reports import Score
 from courses.models import MarkKind, Step
 from k8sarch import components
@@ -176,6 +177,12 @@ def correction(tag: str) -> str:
 
 
 @register.filter
+def reply(choice: Choice) -> str:
+    """Why an answer is wrong: its own reply, or else the correction of its misconception."""
+    return choice.reply or correction(choice.misconception)
+
+
+@register.filter
 def mark_kinds(lesson: Lesson) -> list[tuple[str, str]]:
     """The marks that can be earned in a lesson, with their names."""
     return [(kind, str(MarkKind(kind).label)) for kind in lesson.marks]
@@ -189,7 +196,7 @@ def is_done(steps: dict[str, Step], number: str) -> bool:
 @register.filter
 def can_skip(module: Module, steps: dict[str, Step]) -> bool:
     """Whether the module has questions for a test, and lessons that are not done."""
-    return any(lesson.quizzes for lesson in module.lessons) and not all(
+    return any(lesson.general_quizzes for lesson in module.lessons) and not all(
         is_done(steps, lesson.number) for lesson in module.lessons
     )
 

@@ -73,7 +73,10 @@ def announce(classroom: Classroom) -> None:
 
 def _current_title(lesson: str, exercise: str) -> str:
     if lesson:
-        found = catalogue.current().numbered(lesson)
+        found = catalogue.current().find_successor(lesson)
+        if found and found.number != lesson:
+            values = {"old": lesson, "new": found.number, "title": found.title}
+            return _("%(old)s, now part of %(new)s %(title)s") % values
         return f"{found.number} {found.title}" if found else ""
     task = attempts.find_exercise(exercise)
     return task.title if task else ""
@@ -91,7 +94,7 @@ def url_of(assignment: Assignment) -> str:
         return reverse("courses:class_exam", args=[assignment.pk])
     if assignment.exercise:
         return reverse("courses:exercise", args=[assignment.exercise])
-    lesson = catalogue.current().numbered(assignment.lesson)
+    lesson = catalogue.current().find_successor(assignment.lesson)
     return lesson.url if lesson else reverse("courses:lessons")
 
 
@@ -99,4 +102,4 @@ def of_class(classroom: Classroom) -> list[Assignment]:
     """The assignments of a class, by week and deadline, without lessons that the course no longer has."""
     order = (F("week__number").asc(nulls_last=True), F("due_at").asc(nulls_last=True), "pk")
     rows, lessons = classroom.assignments.select_related("week").order_by(*order), catalogue.current()
-    return [row for row in rows if not row.lesson or lessons.numbered(row.lesson)]
+    return [row for row in rows if not row.lesson or lessons.find_successor(row.lesson)]

@@ -161,7 +161,12 @@ def items_of(classroom: Classroom, member: Membership | None = None) -> list[Ite
 
 def _finishes(rows: list[Assignment], owners: list[str]) -> dict[int, dict[str, datetime]]:
     """When learners first finished assignments, by assignment and learner."""
-    ids = {row.lesson or row.exercise: row.pk for row in rows}
+    ids: dict[str, list[int]] = defaultdict(list)  # the assignments that a lesson or an exercise finishes
+    for row in rows:
+        ids[row.lesson or row.exercise].append(row.pk)
+        successor = catalogue.current().find_successor(row.lesson)
+        if successor and successor.number != row.lesson:
+            ids[successor.number].append(row.pk)
     lessons = LessonProgress.objects.filter(learner__in=owners, lesson__in=ids)
     tasks = ExerciseAttempt.objects.filter(learner__in=owners, exercise__in=ids, exam=None)
     found: dict[int, dict[str, datetime]] = defaultdict(dict)
@@ -169,8 +174,8 @@ def _finishes(rows: list[Assignment], owners: list[str]) -> dict[int, dict[str, 
         *lessons.values_list("lesson", "learner", "finished_at"),
         *tasks.values_list("exercise", "learner").annotate(when=Min(Coalesce("passed_at", "solved_at"))),
     ):
-        if when:
-            found[ids[key]][owner] = when
+        for pk in ids[key] if when else ():
+            found[pk][owner] = min(when, found[pk].get(owner, when))
     ended = Sitting.objects.filter(
         learner__in=owners, class_exam__assignment__in=rows, ends_at__lte=timezone.now()
     )

@@ -8,7 +8,7 @@ from courses.catalogue.lesson import Lesson as Written
 from tests.browser.stage import LESSON, Stage, box_of
 from tests.support.servers import Server
 
-ELECTION = "/lessons/etcd/electing-a-leader/"
+ELECTION = "/lessons/etcd/raft-leader-election/"
 RIGHT_ANSWERS = {
     LESSON: ["Its ReplicaSet created a new pod", "It cannot tell a dead machine"],
     ELECTION: ["The one that stops waiting first", "Four members need a quorum of three"],

@@ -10,7 +10,7 @@ from playwright.sync_api import FloatRect, Locator, Page, expect
 
 from tests.support.timeouts import TIMEOUT
 
-LESSON = "/lessons/a-worker-dies/the-long-wait/"
+LESSON = "/lessons/a-worker-dies/node-failure-and-eviction/"
 # The causal chain of that lesson: some text of each card, in order
 CAUSES = (
     "You cut the power",

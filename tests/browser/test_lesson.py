@@ -16,7 +16,7 @@ from .conftest import PHONE, DelayedResponses
 from .rounds import play_rounds
 from .stage import CAUSES, LESSON, WITHOUT_POWER, Stage, put_in_order
 
-LOOP = "/lessons/the-loop/desired-and-observed/"
+LOOP = "/lessons/the-loop/desired-state-and-reconciliation/"
 
 
 # How a new leader came about: words of each card, in order

@@ -49,17 +49,6 @@ def desired_and_observed(reader: Reader) -> None:
     reader.event("was created")
 
 
-def map_of_the_machine(reader: Reader) -> None:
-    reader.type("kubectl create deployment hello --image=shop/web --replicas=2")
-    reader.go_on_to(4)
-    reader.stage.play()
-    reader.close_drawer()
-    new = reader.stage.root.locator("[data-see^='pods/default/hello-']").first
-    causes = reader.ask_why(str(new.get_attribute("data-see")))
-    text = " ".join(causes)
-    assert all(author in text for author in ("kubelet", "scheduler", "ReplicaSet", "You")), text
-
-
 def the_front_door(reader: Reader) -> None:
     reader.do_to("cp-1", "Stop a process: api-server")
     expect(reader.type("kubectl scale deployment web --replicas=5 -n shop")).to_contain_text("was refused")
@@ -224,7 +213,6 @@ HEALED = {"power_off": "power", "isolate": "cable"}  # what the menu of a machin
 # Lessons in which there is more to look at than the commands of the answer
 FOLLOWED: dict[str, Follow] = {
     "0.1": desired_and_observed,
-    "0.2": map_of_the_machine,
     "1.1": the_front_door,
     "2.2": electing_a_leader,
     "3.1": one_binding,

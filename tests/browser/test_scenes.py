@@ -22,7 +22,7 @@ pytestmark = pytest.mark.browser
 WITH_ANSWERS = [lesson.number for lesson in catalogue.current().lessons if lesson.task and lesson.task.answer]
 TOURS = [lesson.number for lesson in catalogue.current().lessons if lesson.form == "tour"]
 ONE_FOR_EACH_SCENE = {
-    "cluster": "0.2",
+    "cluster": "1.1",
     "objects": "0.3",
     "etcd": "2.1",
     "scheduler": "3.3",

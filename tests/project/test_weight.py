@@ -18,7 +18,7 @@ from tests.support.timeouts import TIMEOUT
 SCRIPTS_AND_STYLES_MAX = 60_000  # bytes; a guard: the whole page may have 140_000
 ALL_MAX = 140_000
 LESSON_MAX = 150_000
-LESSON = "/lessons/a-worker-dies/the-long-wait/"
+LESSON = "/lessons/a-worker-dies/node-failure-and-eviction/"
 NAMED = re.compile(r"""<(?:script|link)[^>]*?(?:src|href)="([^"]+\.(?:js|css|svg)[^"]*)\"""")
 IMPORTED = re.compile(r"""(?:\bfrom|\bimport)\s*["']([^"']+\.js)["']""")
 

@@ -210,7 +210,7 @@ TOURED: dict[str, Callable[[Any], Any]] = {
 
 CHALLENGE: dict[str, Callable[[Any], Any]] = {
     "module": lambda world: "the-loop",
-    "slug": lambda world: "survive-release-day",
+    "slug": lambda world: "designing-for-safe-releases",
 }
 
 
@@ -311,6 +311,7 @@ PAGES: dict[str, Page] = {
     "courses:notes": Page(get={**MAKES_CLASSES, "assistant": YES}),
     "courses:handout": Page(get=EVERYBODY),
     "courses:module_handout": Page(get=EVERYBODY),
+    "courses:moved_lesson": Page(get=EVERYBODY, fills={"address": lambda world: "etcd/electing-a-leader/"}),
     "courses:lesson": Page(get=EVERYBODY),
     "courses:strip": Page(get=EVERYBODY),
     "courses:predict": Page(post=EVERYBODY),

@@ -40,7 +40,7 @@ from tests.support.servers import Server, answer_to
 from tests.support.timeouts import TIMEOUT
 from tests.system.visitors import Visitor
 
-LESSON = "a-worker-dies/the-long-wait"
+LESSON = "a-worker-dies/node-failure-and-eviction"
 DEEP = 50_000
 HUGE = 8 * 1024 * 1024
 CSRF_COOKIE = f"{settings.CSRF_COOKIE_NAME}={'a' * 32}"  # without it, no form is read

@@ -19,7 +19,7 @@ from websockets.sync.client import ClientConnection, connect
 from tests.support.servers import ROOT, Server
 from tests.support.timeouts import TIMEOUT
 
-LESSON = "/lessons/a-worker-dies/the-long-wait/"
+LESSON = "/lessons/a-worker-dies/node-failure-and-eviction/"
 
 
 class Visitor:

@@ -18,7 +18,7 @@ from k8sarch.paths import ROOT
 from tests.support.timeouts import TIMEOUT
 
 DIST_INFO = f"k8sarch-{__version__}.dist-info"
-LESSON = "/lessons/a-worker-dies/the-long-wait/"
+LESSON = "/lessons/a-worker-dies/node-failure-and-eviction/"
 
 
 @pytest.fixture(scope="module")

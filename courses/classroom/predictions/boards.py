@@ -266,21 +266,10 @@ def _cached_board_view(
     return board_view(row.classroom, lesson, row) if row and lesson else None
 
 
-def own_answers(membership: Membership, lesson: Lesson) -> list[str]:
-    """What the member predicted in the lesson, in words; empty before predicting."""
+def own_answers(membership: Membership, lesson: Lesson) -> list[reports.Score]:
+    """What the member predicted in the lesson; empty before predicting."""
     prediction = Prediction.objects.filter(learner_id=membership.learner_id, lesson=lesson.number).first()
-    if prediction is None or lesson.predict is None:
-        return []
-    return [
-        text
-        for text in (_describe_answer(question, prediction) for question in lesson.predict.questions)
-        if text
-    ]
-
-
-def _describe_answer(question: Question, prediction: Prediction) -> str:
-    answer = getattr(prediction, question.kind)
-    return "" if answer in ("", None) else reports.describe_prediction(question, answer).removesuffix(".")
+    return list(reports.scores_of(lesson, prediction))
 
 
 # Template contexts

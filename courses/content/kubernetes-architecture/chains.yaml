@@ -5,13 +5,6 @@
 - 0:00 The ReplicaSet controller counted 4 of 5 pods and created web-mgbgr.
 - 0:00 The scheduler bound web-mgbgr to worker-2.
 - 0:00 The runtime of worker-2 started the container of web-mgbgr.
-'0.2':
-- '0:00 You typed: kubectl create deployment hello --image=shop/web --replicas=2.'
-- 0:00 The Deployment controller created a ReplicaSet for hello, which asks for 2 pods.
-- 0:00 The ReplicaSet controller counted 0 of 2 pods and created hello-sltgz.
-- 0:00 The scheduler bound hello-sltgz to worker-1.
-- 0:00 The kubelet of worker-1 saw the name of its node in hello-sltgz and prepared the pod.
-- 0:01 The runtime of worker-1 started the container of hello-sltgz.
 '0.5':
 - '0:00 You typed: kubectl create deployment greeter --image=greeter:1 -n shop.'
 - 0:17 The program found no greeting and stopped with code 1.

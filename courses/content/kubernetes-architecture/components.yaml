@@ -7,7 +7,7 @@ api-server:
   summary: Serves the Kubernetes API. Users and components read and change objects only through it.
   module: 1
   topics: RBAC, watches, admission
-  related: ["0.2", "2.1", "4.7", "7.1", "7.2"]
+  related: ["0.1", "2.1", "4.7", "7.1", "7.2"]
   does:
     - Authenticates each request, and checks that its user is authorized, usually with RBAC.
     - Passes each write through mutating admission, validation and validating admission, and then stores it in etcd.
@@ -93,7 +93,7 @@ scheduler:
   summary: Chooses a node for each pod that has none.
   module: 3
   topics: Requests, taints, topology spread
-  related: ["0.2", "5.4", "7.1"]
+  related: ["0.1", "5.4", "7.1"]
   does:
     - Takes the pods without a node from a queue, highest priority first.
     - Filters out the nodes on which the pod cannot run. It compares resource requests, not actual use.

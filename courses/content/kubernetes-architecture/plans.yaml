@@ -22,7 +22,7 @@ plans:
         minutes: 20
         live: >-
           Click **Show the question**. When everybody has predicted, set "Hold before" to **Off**. When most have a result, click
-          **Reveal on all screens**. Leave time for the cards and the questions.
+          **Reveal on all screens**. Leave time for the closing exercise.
         ask:
           - question: You did not create the new pod. Who did?
             right: The ReplicaSet controller
@@ -30,18 +30,17 @@ plans:
           - question: What happens if you delete all five at once?
             right: Five new pods start
             wrong: [No pod comes back, The old five restart]
-        skip: Leave the cards and the questions for home.
-      - lesson: "0.2"
+        skip: Leave the closing exercise for home.
+      - lesson: "3.1"
         minutes: 25
-        locked: true
         live: >-
-          When everybody has predicted, set "Hold before" to **Off**. Everybody runs the command, and the clusters stop at the first event.
-          Click **Next event** until the tiles say Explain. Each time, let another learner say which component has acted.
+          When everybody has predicted, set "Hold before" to **Off**. Each learner does the scheduler's work. Afterwards, let the class
+          name what the scheduler looks at, and what it does not.
         ask:
-          - question: Which component called the kubelet?
+          - question: Which component calls the kubelet when a pod has its node?
             right: None. It watches the API server
             wrong: [The scheduler, A controller]
-        skip: Leave the cards and the questions for home.
+        skip: Leave the closing exercise for home.
       - title: A break
         minutes: 10
         live: Look at the class page. It shows who is stuck and who asked for help.
@@ -97,18 +96,17 @@ plans:
           - question: You did not create the new pod. Who did?
             right: The ReplicaSet controller
             wrong: [The API server, The kubelet]
-        skip: Leave the cards and the questions for home.
-      - lesson: "0.2"
+        skip: Leave the closing exercise for home.
+      - lesson: "3.1"
         minutes: 25
-        locked: true
         live: >-
-          When everybody has predicted, set "Hold before" to **Off**. Everybody runs the command. Click **Next event** until the tiles say Explain.
-          Draw the components on a board, with a line for each message.
+          When everybody has predicted, set "Hold before" to **Off**. Each learner does the scheduler's work.
+          Afterwards, draw the components on a board, with a line for each message.
         ask:
-          - question: Which component called the kubelet?
+          - question: Which component calls the kubelet when a pod has its node?
             right: None. It watches the API server
             wrong: [The scheduler, A controller]
-        skip: Leave the cards and the questions for home.
+        skip: Leave the closing exercise for home.
       - lesson: "0.3"
         minutes: 20
         live: When everybody has predicted, set "Hold before" to **Off**. Learners work alone. Whoever has finished helps a neighbour.

@@ -17,8 +17,6 @@ weeks:
           - question: A Deployment has five pods. How do you get rid of them for good?
             right: Scale it to zero
             wrong: [Delete all five at once, Stop their containers on the nodes]
-      - lesson: "0.2"
-        ask:
           - question: How does a kubelet learn that it has a new pod?
             right: It watches the API server
             wrong: [The scheduler calls it, It reads the pod from etcd]

@@ -4,7 +4,7 @@ exams:
   CKA:
     domain: Cluster Architecture, Installation and Configuration
     objective: Create and manage Kubernetes clusters using kubeadm
-lessons: ["9.2", "0.2"]
+lessons: ["9.2", "0.1"]
 cluster: {start: machines, hidden: ""}
 values:
   node: [worker-1, worker-2]

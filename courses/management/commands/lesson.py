@@ -240,7 +240,7 @@ def unknown_misconceptions(lesson: Lesson, path: Path) -> list[str]:
     """One problem for each misconception that has no correction."""
     file = path.parents[2] / "misconceptions.yaml"
     questions = lesson.predict.questions if lesson.predict else ()
-    choice_lists = [each.choices for each in lesson.quizzes] + [each.choices for each in questions]
+    choice_lists = [each.choices for each in lesson.all_quizzes] + [each.choices for each in questions]
     tags = {choice.misconception for choices in choice_lists for choice in choices}
     tags |= {pair[1] for question in questions for pair in (*question.misconceptions, *question.wrong)}
     return [

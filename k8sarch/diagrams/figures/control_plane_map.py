@@ -26,7 +26,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
                 size=(112, 42),
                 at=(360, 132),
             ),
-            Box("kubectl", "kubectl", "you", "0.2", "you", (92, 42), (62, 204)),
+            Box("kubectl", "kubectl", "you", "0.1", "you", (92, 42), (62, 204)),
             Box("worker", "worker", kind="frame", size=(294, 150), at=(281, 289)),
             Box("kubelet", "kubelet", "runs its pods", "5.1", "kubelet", size=(136, 42), at=(216, 263)),
             Box("proxy", "kube-proxy", "writes rules", "5.7", "kube-proxy", size=(120, 42), at=(358, 263)),

@@ -14,7 +14,7 @@ STAGES = (
 
 
 def drawing(data: Mapping[str, object]) -> Drawing:
-    boxes = [Box("request", "kubectl", "a write", "0.2", "you", size=(210, 42), at=(120, 0))]
+    boxes = [Box("request", "kubectl", "a write", "0.1", "you", size=(210, 42), at=(120, 0))]
     lines = []
     above = "request"
     for number, (name, question, code, reason) in enumerate(STAGES, start=1):

@@ -20,8 +20,8 @@ from courses.rehearsal.stage import SocketClosed, Stage
 from tests.bench.classroom.figures import BenchError
 
 LESSON_NUMBER = "6.1"
-LESSON = "/lessons/a-worker-dies/the-long-wait/"
-SOCKET = "/ws/lessons/a-worker-dies/the-long-wait/"
+LESSON = "/lessons/a-worker-dies/node-failure-and-eviction/"
+SOCKET = "/ws/lessons/a-worker-dies/node-failure-and-eviction/"
 CLICKED = "worker-4"
 CLICK_EACH = 5.0  # real seconds between two clicks of one learner
 CLICK_TIMEOUT = 20.0  # real seconds

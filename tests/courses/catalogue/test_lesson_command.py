@@ -11,7 +11,7 @@ from courses.catalogue import CONTENT
 
 pytestmark = pytest.mark.slow
 
-FILE = CONTENT / "kubernetes-architecture/00-the-loop/05-the-container-that-keeps-stopping.md"
+FILE = CONTENT / "kubernetes-architecture/00-the-loop/05-restarts-and-crashloopbackoff.md"
 
 
 def run_lesson_command(*arguments: str) -> str:

@@ -42,6 +42,13 @@ def test_a_wrong_answer_leads_to_its_lesson(choice_lesson):
     assert not KnownModule.objects.exists()
 
 
+def test_a_wrong_answer_gets_its_reply(choice_lesson):
+    texts = [choice.text for choice in choice_lesson.quizzes[0].choices]
+    form = {"0.1-why-odd-choice": texts.index("Four survive two losses.")}
+
+    assert "Two of four are no majority." in Client().post("/skip/first/", form).text
+
+
 def test_a_missing_answer_is_asked_for():
     page = Client().post("/skip/first/", {}).content.decode()
 

@@ -49,6 +49,14 @@ def test_lesson_exercise_and_exam_get_links_and_line_items(
     assert ines.launch(place).url == exam.results_url
 
 
+def test_link_to_a_merged_lesson_opens_its_successor(settings, component, ines):
+    settings.LESSON_CONTENT = catalogue.CONTENT
+
+    opened = ines.launch(component, {f"{SPEC}/lti/claim/custom": {"content": "lesson:0.2"}})
+
+    assert opened.url == catalogue.current().numbered("0.1").url
+
+
 def test_several_are_picked_where_the_lms_allows_it(lms, component, ines, lesson):
     options = claims_in(ines.authorize(component, picks=True)["id_token"])[SETTINGS]
     # The same endpoint, at which we do not recognise Open edX.

@@ -11,6 +11,8 @@ from tests.browser.stage import WITHOUT_POWER, Stage
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
+READING_TIME = 2500  # milliseconds; see actions/ideas.js
+LAST_EVENT = "root => root.stage.turningPoint?.event"
 
 
 @pytest.fixture
@@ -45,11 +47,32 @@ def test_home_page_takes_a_guess_and_shows_the_recovery(site, page, take_picture
     expect(Stage(page).wait_until_live().thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
 
 
+def test_first_click_opens_a_sandbox_and_the_second_plays_a_recovery(site, page):
+    page.clock.install()
+    page.goto(f"{site.address}/join/")
+    page.get_by_role("link", name="Sandbox", exact=True).click()
+    stage = Stage(page).wait_until_live()
+    address = page.url
+    assert page.locator(":is(a, button, summary):not(svg *):visible").count() <= 25
+
+    page.get_by_role("button", name="Cut the power of worker-2").click()
+    caption = stage.root.locator("[data-part='turning']")
+    expect(caption).to_be_visible()
+    while stage.root.evaluate(LAST_EVENT) != "shop_complete":
+        point = caption.get_attribute("data-point")
+        page.clock.fast_forward(READING_TIME)
+        expect(caption).not_to_have_attribute("data-point", re.compile(f"^({point})?$"))
+    expect(stage.metric("ready")).to_have_text("7 of 7")
+
+    page.goto(f"{site.address}/sandbox/")
+    expect(page).to_have_url(address)
+
+
 def test_largest_sandbox_without_the_shop_shows_all_machines_and_no_traffic(opened):
     stage = opened(shop="", control_planes=5, workers=8, zones=3)
 
     expect(stage.root.locator("[data-see^='machines/']")).to_have_count(5 + 8)
-    expect(stage.root.locator("[data-part='metrics']")).to_contain_text("No shop runs here")
+    expect(stage.root.locator("[data-part='metrics']")).to_be_empty()
     expect(stage.root.locator("[data-part='ideas'] button")).to_have_count(2)
     expect(stage.root).not_to_contain_text("Each mark is a visitor")
     expect(stage.root.locator(".things")).not_to_contain_text("traffic")

@@ -29,7 +29,8 @@ def open_latest(request: HttpRequest) -> HttpResponse:
     if record := store.find_latest_own_sandbox(owner_of(request.session)):
         return redirect("sandbox:show", sandbox_id=record.id)
     sandbox = {"name": DEFAULT_NAME, "spec": DEFAULT_SPEC}
-    return render(request, "sandbox/show.html", {"sandbox": sandbox, "drives": True, "socket": ""})
+    context = {"sandbox": sandbox, "drives": True, "is_own": True, "socket": ""}
+    return render(request, "sandbox/show.html", context)
 
 
 @require_http_methods(["GET", "POST"])
@@ -93,6 +94,7 @@ def show(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
             "sandbox": record,
             "right": right,
             "drives": right == DRIVE,
+            "is_own": right == DRIVE and not page,
             "page": page,
             "socket": f"/ws{page or request.path}",
         },

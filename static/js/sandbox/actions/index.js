@@ -7,6 +7,7 @@ import { causeActions } from './causes.js';
 import { dialogActions } from './dialogs.js';
 import { drawerActions } from './drawer.js';
 import { openMenu } from './fault_menu.js';
+import { ideaActions } from './ideas.js';
 import { machineActions } from './machines.js';
 import { playbackActions } from './playback.js';
 import { sceneActions } from './scenes.js';
@@ -27,6 +28,7 @@ const ACTIONS = {
   ...causeActions,
   ...dialogActions,
   ...drawerActions,
+  ...ideaActions,
   ...machineActions,
   ...playbackActions,
   ...sceneActions,

@@ -1,5 +1,5 @@
 /** Draws everything around the stage: metrics, causes, timers, drawer, dock and connection status. */
-import { findLastChange, hasNodes, hasShop } from '../state/projection.js';
+import { findLastChange } from '../state/projection.js';
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
@@ -38,20 +38,13 @@ const TIMERS_MARGIN = 70; // px
  * @param {Record<string, Size>} sizes Of the parts.
  */
 export function drawPanels(page, wall, now, sizes) {
-  const { part, projection, causes, variant } = page;
+  const { part, projection, causes } = page;
   const isPhone = page.isPhone();
   refreshCauses(page, wall);
   drawFrame(page);
   render(part('counter'), counter.draw(projection, now));
-  const showsIdeas =
-    variant === 'full' &&
-    page.mayChange &&
-    page.hasProjection &&
-    hasNodes(projection) &&
-    !page.root.classList.contains('acted');
-  part('ideas').hidden = !showsIdeas;
-  if (showsIdeas) render(part('ideas'), ideas.draw(hasShop(projection)));
-  render(part('metrics'), metrics.draw(projection, page.samples, isPhone ? 'phone' : variant));
+  if (part('ideas')) render(part('ideas'), page.mayChange ? ideas.draw(projection) : []);
+  if (part('metrics')) render(part('metrics'), metrics.draw(projection));
   const timerLimit = isPhone
     ? Infinity
     : Math.max(Math.floor((sizes.timers.height - TIMERS_MARGIN) / TIMER_HEIGHT), 2);

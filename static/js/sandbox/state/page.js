@@ -15,7 +15,6 @@ import { Timeline } from './timeline.js';
 /** @import { Fault, MachineRow, Request, TimerRow } from '../connection/protocol.js' */
 /** @import { Drawing } from '../scenes/index.js' */
 /** @import { Projection } from './projection.js' */
-/** @import { Sample } from './samples.js' */
 
 export class Page {
   connection = new Connection();
@@ -32,12 +31,6 @@ export class Page {
 
   /** Until the first projection arrives, `projection` holds placeholders. */
   hasProjection = false;
-  /**
-   * The recent metrics, for their charts.
-   *
-   * @type {Sample[]}
-   */
-  samples = [];
   /**
    * The faults for the menus.
    *

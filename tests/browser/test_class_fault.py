@@ -29,7 +29,7 @@ def test_class_fault_reaches_projector_and_learner(classroom, site):
     assert axe_violations(projector) == []
     expect_to_fit(projector)
     console.get_by_role("button", name="Next event").click()
-    expect(shown.locator("h1")).to_contain_text("Visitors come in through other workers now")
+    expect(shown.locator("h1")).to_contain_text("worker-2 is now Unknown")
     with projector.expect_event("load"):  # it reloads when it stops showing a cluster
         console.get_by_role("button", name="Curves").click()
     expect(shown).to_have_attribute("data-mode", "curves")

@@ -4,6 +4,7 @@
 - 0:00 The API server marked web-d5mbd for deletion.
 - 0:00 The ReplicaSet controller counted 4 of 5 pods and created web-mgbgr.
 - 0:00 The scheduler bound web-mgbgr to worker-2.
+- 0:00 The kubelet of worker-2 saw the name of its node in web-mgbgr and prepared the pod.
 - 0:00 The runtime of worker-2 started the container of web-mgbgr.
 '0.2':
 - '0:00 You typed: kubectl create deployment hello --image=shop/web --replicas=2.'
@@ -55,8 +56,7 @@
 - 0:45 The node controller marked worker-2 as Unknown.
 - 0:50 The node controller gave worker-2 a taint that asks its pods to leave.
 - 5:50 The taint eviction controller waited 300 s and deleted the pod on worker-2.
-- 5:50 The ReplicaSet controller counted 2 of 3 pods and created web-wt5kb.
-- 5:50 The scheduler bound web-wt5kb to worker-3.
+- 5:50 The ReplicaSet controller created a new web pod.
 '6.2':
 - 0:00 A colleague pulled the cable of worker-2.
 - 0:41 The node controller heard nothing from worker-2 for 50 s.

@@ -1,0 +1,18 @@
+/** A practice task: shows the answer to "Check my work" or to a request for a hint, or that none came. */
+import { focusElement, requireElement } from '../sandbox/dom.js';
+
+const task = requireElement('#task');
+const unreachable = requireElement('[data-unreachable]');
+let question = '';
+
+task.addEventListener('htmx:beforeRequest', ({ target }) => {
+  question = /** @type {HTMLElement} */ (target).dataset.asks ?? '';
+  unreachable.hidden = true;
+});
+task.addEventListener('htmx:afterSettle', () => {
+  const answer = [...task.querySelectorAll(`[data-answers="${question}"]`)].at(-1);
+  answer?.scrollIntoView({ block: 'nearest' });
+  focusElement(answer, { preventScroll: true });
+});
+for (const name of ['htmx:sendError', 'htmx:responseError'])
+  task.addEventListener(name, () => (unreachable.hidden = false));

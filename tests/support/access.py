@@ -210,7 +210,7 @@ TOURED: dict[str, Callable[[Any], Any]] = {
 
 CHALLENGE: dict[str, Callable[[Any], Any]] = {
     "module": lambda world: "the-loop",
-    "slug": lambda world: "survive-release-day",
+    "slug": lambda world: "designing-for-safe-releases",
 }
 
 
@@ -311,6 +311,7 @@ PAGES: dict[str, Page] = {
     "courses:notes": Page(get={**MAKES_CLASSES, "assistant": YES}),
     "courses:handout": Page(get=EVERYBODY),
     "courses:module_handout": Page(get=EVERYBODY),
+    "courses:moved_lesson": Page(get=EVERYBODY, fills={"address": lambda world: "etcd/electing-a-leader/"}),
     "courses:lesson": Page(get=EVERYBODY),
     "courses:strip": Page(get=EVERYBODY),
     "courses:predict": Page(post=EVERYBODY),
@@ -458,6 +459,7 @@ PAGES: dict[str, Page] = {
     "courses:member_code": Page(post=TEACHES),
     "courses:member_remove": Page(post=MANAGES, sends={"is_sure": "on"}),
     # sandboxes
+    "sandbox:latest": Page(get=EVERYBODY),
     "sandbox:mine": Page(get=EVERYBODY, post=EVERYBODY),
     "sandbox:show": Page(get=SEEN_BY_HER_TEACHERS),
     "sandbox:tape": Page(get=SEEN_BY_HER_TEACHERS),
@@ -507,6 +509,7 @@ SOCKETS: dict[str, Who] = {
     "ws/embeds/<uuid:visit>/<str:token>/": OWN_SANDBOX,
     "ws/home/": OWN_SANDBOX,
     "ws/home/<slug:component>/": OWN_SANDBOX,
+    "ws/sandbox/": {**OWN_SANDBOX, "anonymous": CLOSED},
     "ws/sandboxes/<uuid:sandbox_id>/": {
         **dict.fromkeys(PERSONS, CLOSED),
         "learner": DRIVE,

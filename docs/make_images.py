@@ -99,7 +99,7 @@ def make_recording(browser: Browser, site: Server) -> None:
     film = Recording(page)
 
     film.add(0.8)
-    cut = stage.root.get_by_role("button", name="Cut the power").first
+    cut = stage.root.get_by_role("button", name="Cut the power of worker-2")
     film.point_at(cut, x=0.9)
     cut.click()
     expect(stage.thing("machines/worker-2")).to_contain_text("no power")

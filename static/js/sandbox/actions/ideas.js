@@ -7,6 +7,7 @@ import { send } from './send.js';
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
 
+const APPROACH_SECONDS = 2; // the longest real time from one caption to the next
 const READING_TIME = 2500; // milliseconds for which a caption stays
 
 /** @type {Actions} */
@@ -34,7 +35,7 @@ function play(page, sendCommand, lastEvent) {
   // A running clock could pass the first turning points before the request to stop there arrives.
   if (!send(page, { do: 'pause' })) return;
   sendCommand();
-  approach(page);
+  approach(page, { seconds: APPROACH_SECONDS });
 
   const playing = new AbortController();
   const { signal } = playing;
@@ -45,7 +46,7 @@ function play(page, sendCommand, lastEvent) {
     shownNumber = point.number;
     if (point.event === lastEvent) playing.abort();
     setTimeout(() => {
-      if (!signal.aborted) approach(page);
+      if (!signal.aborted) approach(page, { seconds: APPROACH_SECONDS });
     }, READING_TIME);
   }
   page.events.on('frame', continueAfterCaption, { signal });

@@ -74,10 +74,10 @@ export const goTo = (page, at) => send(page, { do: 'go', at });
  *
  * @param {Page} page
  */
-export function approach(page, { slower = false } = {}) {
+export function approach(page, { slower = false, seconds = APPROACH_SECONDS } = {}) {
   send(page, {
     do: 'approach',
-    seconds: prefersReducedMotion() && !slower ? 0 : APPROACH_SECONDS,
+    seconds: prefersReducedMotion() && !slower ? 0 : seconds,
     slower,
   });
 }

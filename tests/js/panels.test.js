@@ -56,7 +56,10 @@ describe('metrics', () => {
 
 test('a machine that is off is suggested to be switched on, and no other to be switched off', () => {
   const suggest = (power) => {
-    const machines = { 'cp-1': { role: 'control-plane', power: true }, 'worker-1': { role: 'worker', power } };
+    const machines = {
+      'cp-1': { role: 'control-plane', power: true },
+      'worker-1': { role: 'worker', power },
+    };
     const components = { 'cp-1/etcd': { machine: 'cp-1', program: 'etcd', leads: true } };
     const buttons = ideas.draw({ tables: { machines, nodes: machines, components } });
     return buttons.map((button) => button.attributes['data-act']);

@@ -22,13 +22,16 @@ export function draw(projection) {
   const webPods = Object.keys(pods).filter((key) => key.startsWith('shop/web-'));
   const buttons = [];
   if (deadMachine) {
-    buttons.push(drawButton('power', `on:${deadMachine}`, t('Switch {machine} on again', { machine: deadMachine })));
+    buttons.push(
+      drawButton('power', `on:${deadMachine}`, t('Switch {machine} on again', { machine: deadMachine })),
+    );
   } else if (worker) {
     buttons.push(drawButton('power', `off:${worker}`, t('Cut the power of {machine}', { machine: worker })));
   }
   if (hasShop(projection) && webPods.length < WEB_PODS)
     buttons.push(drawButton('scale', `scale:${WEB_PODS}`, t('Ask for five web pods')));
-  if (leader && !deadMachine) buttons.push(drawButton('leader', `leader:${leader}`, t('Switch off the etcd leader')));
+  if (leader && !deadMachine)
+    buttons.push(drawButton('leader', `leader:${leader}`, t('Switch off the etcd leader')));
   return buttons;
 }
 

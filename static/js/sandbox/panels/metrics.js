@@ -37,7 +37,12 @@ function drawPods({ ready = 0, desired = 0 }) {
 function drawTrouble({ writable, members, servers, full, latency }) {
   if (members && !writable) {
     const reason = full ? t('etcd is full') : t('etcd takes no writes');
-    return drawMetric('writable', t('Changes fail'), servers === 0 ? t('no API server answers') : reason, 'fail');
+    return drawMetric(
+      'writable',
+      t('Changes fail'),
+      servers === 0 ? t('no API server answers') : reason,
+      'fail',
+    );
   }
   if (!latency || latency < SLOW_LATENCY) return null;
   return drawMetric('latency', inSeconds(latency), t('for the slowest pages'), 'wait');

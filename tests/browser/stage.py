@@ -103,15 +103,11 @@ class Stage:
         button.click()
 
     def open_tab(self, name: str) -> None:
-        """Show a tab of the panel, such as "events". In a lesson, open the panel first."""
+        """Show a tab of the workbench's panel, such as "events"."""
         tab = self.root.locator(f"[data-tab='{name}']")
-        if not self.root.locator("[data-part='panel']").is_visible():
-            self.press("details")
-            expect(self.root.locator("[data-part='panel']")).to_be_visible()
-        # After a change of size, the tabs move into or out of their menu with the next frame.
-        is_phone = self.page.evaluate("innerWidth < 720")
-        expect(self.root.locator(".more-tabs")).to_have_count(0 if is_phone else 1)
-        if tab.get_attribute("aria-pressed") != "true":
+        if not tab.count() or not self.root.locator("[data-part='panel']").is_visible():
+            self.act(f"tab:{name}")  # the button that opens the panel would load the terminal first
+        elif tab.get_attribute("aria-pressed") != "true":
             self.press(f"tab:{name}")
         expect(tab).to_have_attribute("aria-pressed", "true")
 
@@ -203,12 +199,15 @@ class Stage:
         return str(box.locator(".message-text").text_content()).replace("\u2011", "-").replace("\xa0", " ")
 
     def go_on(self, or_until: str = "false") -> str:
-        """Press Continue, and wait for the next turning point; see `arrive`."""
-        self.root.locator("[data-act='next']:visible").first.click()
+        """Let time pass, and wait for the next turning point; see `arrive`."""
+        if self.page.locator("[data-frame='lesson']").count():
+            self.act("next")  # its button belongs to the lesson's text
+        else:
+            self.press("next")
         return self.arrive(or_until)
 
     def go_on_until(self, condition: str) -> None:
-        """Press Continue at each turning point until the JavaScript expression `condition` is true."""
+        """Let time pass at each turning point until the JavaScript expression `condition` is true."""
         message = self.arrive(condition)
         while message:
             message = self.go_on(condition)
@@ -286,11 +285,15 @@ class Stage:
         return self.root.locator("[data-part='because'] [data-link]")
 
     def run_to(self, event: str) -> None:
-        """Press Continue until a turning point whose sentence contains `event`."""
+        """Let time pass until a turning point whose sentence contains `event`."""
         passed: list[str] = []
         while event not in (message := self.go_on(IS_OVER)):
             passed.append(message)
             assert message, f"nothing more happens after {passed}"
+
+    def expect_branch(self, letter: str) -> None:
+        """Wait until this branch is shown."""
+        expect(self.root.locator("[data-clock]")).to_have_attribute("data-branch-shown", letter)
 
     @property
     def acts(self) -> list[str]:

@@ -53,6 +53,7 @@ def lost(site: Server, page: Page) -> Stage:
 
 def test_sandbox_and_its_tabs_have_no_axe_violations(lost: Stage):
     page = lost.page
+    lost.open_tab("because")
     lost.because.first.wait_for()
     lost.menu("worker-1")
     violations = axe_violations(page)
@@ -72,7 +73,8 @@ def test_sandbox_and_its_tabs_have_no_axe_violations(lost: Stage):
 
 def test_every_scene_opens_by_keyboard_and_has_no_axe_violations(lost: Stage):
     for name in SCENES:
-        lost.root.locator(f".scene-tabs [data-act='scene:{name}']").press("Enter")
+        lost.root.locator(".scene-menu summary").press("Enter")
+        lost.root.locator(f".scene-menu [data-act='scene:{name}']").press("Enter")
         lost.wait_for_scene(name)
 
         expect(lost.root.locator("[data-part='description'] li").first).to_be_attached()
@@ -85,10 +87,10 @@ def test_sandbox_is_usable_at_200_and_400_per_cent_zoom(site: Server, new_page):
     assert find_overflow(page) + page.evaluate(OVERLAPS) == []
 
     resize(page, 720, 450)  # half of 1440x900
-    for part in ("picture", "because", "timeline"):
+    for part, height in (("picture", 300), ("timeline", 40)):
         place = stage.root.locator(f"[data-part='{part}']")
         place.scroll_into_view_if_needed()
-        assert box_of(place)["height"] > 60, part
+        assert box_of(place)["height"] > height, part
     stage.inject("power_off", "worker-2")
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
     assert find_overflow(page) + page.evaluate(OVERLAPS) == []
@@ -97,6 +99,7 @@ def test_sandbox_is_usable_at_200_and_400_per_cent_zoom(site: Server, new_page):
 def test_rtl_sandbox_has_no_overlap_and_keeps_the_stage_direction(site: Server, page: Page):
     stage = open_new(page, site)
     stage.pause()
+    stage.open_tab("events")
     assert page.evaluate(OVERLAPS) == []
 
     assert find_rtl_problems(page) == []
@@ -140,6 +143,6 @@ def test_sandbox_follows_forced_colours_more_contrast_and_print(site: Server, pa
     assert pressed != other
 
     page.emulate_media(forced_colors="none", media="print")
-    expect(stage.root.locator("[data-part='because']")).to_be_hidden()
+    expect(stage.root.locator(".stage-bar")).to_be_hidden()
     expect(stage.root.locator(".dock")).to_be_hidden()
     expect(stage.thing("machines/worker-4")).to_be_visible()

@@ -127,7 +127,7 @@ def test_comparison_works_by_keyboard(site, page):
     branches.run_until(at + 5)
     branches.go(at)
     branches.send(do="inject", fault="isolate", machine="worker-3")
-    expect(page.locator("[data-future='B']")).to_be_visible()
+    branches.stage.expect_branch("B")
 
     branches.press_on_stage("c")
     expect(branches.half("A").locator("svg.picture")).to_be_visible()

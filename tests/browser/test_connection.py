@@ -113,7 +113,7 @@ def test_pages_detect_an_unresponsive_server_and_reconnect(
     for _ in range(4):  # a paused cluster is quiet for longer than a page waits for a silent server
         with opened.value.expect_event("framereceived", lambda text: '"beat"' in str(text)):
             pass
-    expect(stage.root.locator("[data-part=transport]")).to_contain_text("Paused.")
+    expect(stage.root.locator("[data-live]")).to_have_text("Paused")
 
     toggle_frozen()
     expect(banner).to_contain_text("The picture shows")

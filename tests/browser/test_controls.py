@@ -33,7 +33,7 @@ CLASS = "teach/classes/<int:class_id>/"
 MINUTE = 60_000_000  # microseconds
 CUT = {"do": "inject", "fault": "power_off", "machine": "worker-2"}
 # The same in every stage, and each press needs a new cluster. They are pressed in the sandbox on a desktop.
-COMMANDS = "[role=menuitem], [data-more] .sheet button, .depth-body, .depth-head .aside"
+COMMANDS = "[role=menuitem], .dock .sheet button, .depth-body, .depth-head .aside"
 
 
 @pytest.fixture(scope="module")
@@ -194,7 +194,7 @@ def test_sandbox_with_a_history_and_its_moment(crawler: Crawler, site: Server):
     address = page.url
     after_a_fault = partial(cut_the_power, page, address, "node_unknown")
     new = (
-        "[data-part=turning], [data-part=because], [data-part=timers], [data-belief], .heal, .power.tone-fail"
+        "[data-part=because], [data-part=timers], [data-belief], .heal, .power.tone-fail"
     )
     crawler.explore(View("sandbox after a fault", address, after_a_fault, within=new))
     new = "[data-compare-head], [data-branch] .host, [data-act*='branch'], [data-act^=compare]"
@@ -240,7 +240,7 @@ def test_lesson_at_each_step(crawler: Crawler, site: Server):
 @pytest.mark.exhaustive
 def test_incident(crawler: Crawler, site: Server):
     address = site.address + INCIDENT
-    terminal = "#story, .stage-place, .side"
+    terminal = ".frame-text, .views, .side"
     crawler.explore(View("incident", address, partial(restart, crawler.page, address), within=terminal))
 
     assert_sound(crawler, "tab events")

@@ -23,10 +23,7 @@ def test_yaml_and_revisions_follow_the_selection(site, page):
     stage = open_new(page, site)
     pod = sorted(stage.pods_on("worker-1") or stage.pods_on("worker-3"))[0]
     drawer = open_tab(stage, "yaml")
-    expect(drawer).to_contain_text("Pod shop/")  # the one that a new sandbox shows
-    stage.open_tab("because")
     stage.thing(pod).click()
-    open_tab(stage, "yaml")
     expect(drawer.locator("[data-yaml]")).to_contain_text(f"name: {pod.rpartition('/')[2]}")
     expect(drawer.locator("[data-yaml] .key", has_text="nodeName")).to_have_count(1)
 

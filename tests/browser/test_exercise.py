@@ -6,9 +6,11 @@ import pytest
 from playwright.sync_api import expect
 
 from .axe import axe_violations
-from .stage import Stage
+from .stage import Stage, box_of
 
 pytestmark = pytest.mark.browser
+
+CONTROLS = ":is(a, button, summary, [role=slider], [role=separator]):not(.picture *, .skip):visible"
 
 
 def test_practice_task_accepts_a_solution_of_ones_own(page, site, take_pictures):
@@ -31,6 +33,33 @@ def test_practice_task_accepts_a_solution_of_ones_own(page, site, take_pictures)
     strip.get_by_role("button", name="Try another variant").click()
     expect(strip.get_by_role("button", name="Show hint 1")).to_be_visible()
     expect(Stage(page).wait_until_live().type("kubectl get nodes")).to_contain_text("NotReady")
+
+
+def test_workbench_has_a_full_terminal_that_only_the_user_resizes(new_page, site):
+    page = new_page(viewport={"width": 1366, "height": 650})
+    page.goto(f"{site.address}/practice/tasks/node-not-ready/")
+    stage = Stage(page).wait_until_live()
+    panel, picture = (stage.root.locator(f"[data-part='{name}']") for name in ("panel", "viewport"))
+    boxes = box_of(panel), box_of(picture)
+
+    expect(stage.type("kubectl get pods -A")).to_contain_text("kube-system")
+    stage.type("echo " + "=" * 80)
+    rows = stage.screen.locator("> div")
+    expect(rows.filter(has_text="=" * 80)).to_have_count(1)
+    assert rows.count() >= 24
+    assert (box_of(panel), box_of(picture)) == boxes
+    assert page.locator(CONTROLS).count() <= 25
+
+    stage.type("kubectl edit deployment coredns -n kube-system")
+    expect(stage.editor.locator(".cm-activeLine")).to_have_text("spec:")
+    expect(stage.editor.locator(".cm-activeLine + .cm-line" + " + .cm-line" * 22)).to_be_in_viewport(ratio=1)
+
+    page.get_by_role("separator").press("ArrowRight")
+    width = box_of(panel)["width"]
+    assert width < boxes[0]["width"]
+    page.reload()
+    stage.wait_until_live()
+    assert box_of(panel)["width"] == width
 
 
 def test_mock_exam_is_graded_by_itself(page, site, take_pictures):

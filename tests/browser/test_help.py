@@ -45,7 +45,7 @@ def test_raised_hand_is_opened_forked_and_sent_back(classroom, take_pictures):
     assert Stage(learner).now == paused_at, "the learner's own cluster has not moved"
     take_pictures(learner, "help-learner-fork")
     learner.get_by_role("button", name="Open the fork").click()
-    expect(learner.locator("[data-future='B'].shown")).to_be_visible()
-    Stage(learner).press("live")
+    stage.expect_branch("B")
+    stage.act("live")
     expect(learner.locator("[data-act='pause']").first).to_be_visible()
     expect(Stage(learner).thing("machines/worker-2").locator("text=no power")).to_have_count(0)

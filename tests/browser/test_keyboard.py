@@ -97,7 +97,7 @@ def test_headline_experiment_works_by_keyboard(site: Server, page: Page):
     page.keyboard.press("f")
     page.keyboard.press("ArrowDown")
     page.keyboard.press("Enter")
-    expect(stage.root.locator("[data-part='timeline']")).to_contain_text("B")
+    stage.expect_branch("B")
     expect(stage.thing("machines/worker-2")).not_to_have_accessible_name(WITHOUT_POWER)
 
 

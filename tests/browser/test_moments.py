@@ -126,10 +126,10 @@ def test_embedded_moment_works_on_another_site_without_cookies(
     frame.get_by_role("button", name="Close the panel").click()
 
     caption = frame.locator("[data-part='turning']")
-    frame.get_by_role("button", name="Next event").click()
+    frame.get_by_role("button", name="Let time pass").click()
     expect(caption).to_contain_text("are deleted")
     take_pictures(other, "moment-recording")
-    frame.get_by_role("button", name="Previous event").click()
+    frame.get_by_role("slider", name="Timeline").press("Alt+ArrowLeft")
     expect(caption).not_to_contain_text("are deleted")
     frame.get_by_role("button", name="Play (Space)").click()
     expect(caption).to_contain_text("ready")
@@ -137,7 +137,7 @@ def test_embedded_moment_works_on_another_site_without_cookies(
 
     frame.get_by_role("link", name="Try it").click()
     frame.locator("[data-stage]:not(.loading, [data-still])").wait_for()
-    frame.get_by_role("button", name="Next event").click()
+    frame.get_by_role("button", name="Let time pass").click()
     expect(caption).to_contain_text("are deleted")
     frame.get_by_role("button", name="Terminal").click()
     frame.locator(".xterm").wait_for()

@@ -25,7 +25,7 @@ def test_home_page_takes_a_guess_and_shows_the_recovery(site, page, take_picture
     page.goto(site.address)
     stage = Stage(page).wait_until_live()
     counter, noticed = stage.root.locator("[data-part='counter']"), page.locator("[data-noticed]")
-    expect(counter).to_contain_text("100 %")
+    expect(counter).to_be_empty()
     take_pictures(page, "home", phone_at="#stage")
 
     page.get_by_label("1 min").check()
@@ -42,8 +42,7 @@ def test_home_page_takes_a_guess_and_shows_the_recovery(site, page, take_picture
     take_pictures(page, "home-after")
 
     page.get_by_role("link", name="Start lesson 0.0").wait_for()
-    stage.root.locator("[data-more] summary").click()
-    page.get_by_role("link", name="Open the full sandbox").click()
+    page.get_by_role("link", name="Explore freely").click()
     expect(Stage(page).wait_until_live().thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
 
 
@@ -74,7 +73,6 @@ def test_largest_sandbox_without_the_shop_shows_all_machines_and_no_traffic(open
     expect(stage.root.locator("[data-see^='machines/']")).to_have_count(5 + 8)
     expect(stage.root.locator("[data-part='metrics']")).to_be_empty()
     expect(stage.root.locator("[data-part='ideas'] button")).to_have_count(2)
-    expect(stage.root).not_to_contain_text("Each mark is a visitor")
     expect(stage.root.locator(".things")).not_to_contain_text("traffic")
     assert not stage.pods
 
@@ -93,8 +91,8 @@ def test_worker_is_added_and_removed(opened):
 
 def test_start_over_asks_for_confirmation_and_resets(opened):
     stage = opened()
-    expect(stage.root.locator("[data-because-title]")).to_contain_text("ready on worker-")
     stage.inject("power_off", "worker-2")
+    expect(stage.because.first).to_be_attached()
     stage.stand_at(70)
 
     stage.press("start-over")

@@ -14,7 +14,7 @@ def test_moved_manifest_is_drawn_explained_and_rewound(site, page, take_pictures
     dns = stage.root.locator("[data-see^='pods/kube-system/coredns-']")
     expect(dns).to_have_count(0)
 
-    page.get_by_role("button", name="System pods").click()
+    stage.press("system")
     expect(dns).to_have_count(2)
     expect(scheduler).to_contain_text("kube-scheduler.yaml")
 

@@ -22,7 +22,7 @@ def test_output_stays_with_its_line_after_a_refused_line(site: Server, page: Pag
 
 
 def test_selecting_text_obeys_the_content_security_policy(site: Server, page: Page):
-    stage = open_new(page, site)
+    stage = open_new(page, site, control_planes=1, workers=1, zones=1, shop="")
     expect(stage.type("get nodes")).to_contain_text("worker-1")
     word = box_of(stage.screen.get_by_text("worker-1").first)
 

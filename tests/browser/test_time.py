@@ -44,13 +44,6 @@ class Dock:
         """It stands in the past, near `at`."""
         self.stage.until(PAST_NEAR, [at * 1e6, within * 1e6])
 
-    @property
-    def branches(self) -> list[str]:
-        """The letters of the branches that are drawn."""
-        return self.stage.root.locator("[data-future]").evaluate_all(
-            "all => all.map(one => one.dataset.future)"
-        )
-
 
 @pytest.fixture
 def lost(site, page) -> tuple[Stage, Dock, float]:
@@ -74,7 +67,6 @@ def test_dragging_seeks_into_the_past_and_keeps_the_future_drawn(lost, take_pict
 
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
     expect(stage.belief("worker-2")).to_have_attribute("data-ready", "True")
-    expect(stage.root.locator(".bands .veil")).to_be_visible()
     expect(stage.root.locator(".bands .point")).not_to_have_count(0)
 
     stage.press("axis:whole")
@@ -82,7 +74,7 @@ def test_dragging_seeks_into_the_past_and_keeps_the_future_drawn(lost, take_pict
     dock.drag(cut_at + 20, cut_at - 3)
     expect(stage.thing("machines/worker-2")).not_to_have_accessible_name(WITHOUT_POWER)
     dock.expect_past(cut_at - 3)
-    stage.root.get_by_role("button", name="Past. Press L to go live.").click()
+    stage.root.get_by_role("button", name="Past. Go live").click()
     expect(dock.live).to_have_attribute("data-live", "live")
     expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     assert stage.now >= end
@@ -115,20 +107,16 @@ def test_command_in_the_past_forks_and_both_branches_are_selectable(lost, take_p
     dock.drag(cut_at + 90, cut_at + 10)
     dock.expect_past(cut_at + 10)
     stage.inject("isolate", "worker-3")
-    expect(stage.root.locator("[data-future='B']")).to_be_visible()
+    expect(dock.live).to_contain_text("branch B")
     expect(stage.thing("machines/worker-3")).to_contain_text("no network")
-    assert dock.branches == ["A", "B"]
     take_pictures(stage.page, "fork")
 
-    stage.root.locator("[data-future='A']").click(position={"x": 400, "y": 6})
+    stage.press("branch:A")
     expect(stage.thing("machines/worker-3")).not_to_contain_text("no network")
     dock.expect_past(cut_at + 10, within=5)
     stage.page.reload()
     stage.wait_until_live()
-    expect(stage.root.locator("[data-future='B']")).to_be_visible()  # the branches follow the projection
-    assert dock.branches == ["A", "B"]
-    stage.root.locator("[data-future='B']").focus()
-    stage.page.keyboard.press("Enter")
+    stage.press("branch:B")
     expect(stage.thing("machines/worker-3")).to_contain_text("no network")
 
 

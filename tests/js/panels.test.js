@@ -8,6 +8,7 @@ import * as faultmenu from '../../static/js/sandbox/panels/faultmenu.js';
 import { lineOfError } from '../../static/js/sandbox/editor/error_lines.js';
 import * as ideas from '../../static/js/sandbox/panels/ideas.js';
 import * as metrics from '../../static/js/sandbox/panels/metrics.js';
+import { tag } from '../../static/js/sandbox/stage/tag.js';
 import { keysOf, textsOf } from './support.js';
 
 const withMetrics = (shop) => ({ tables: { metrics: { shop } }, at: 1, number: 1 });
@@ -17,13 +18,12 @@ describe('counter', () => {
     assert.deepEqual(counter.draw({ tables: {}, at: 0, number: 0 }, 0), []);
   });
 
-  test('counts errors from the first visitor after a command', () => {
-    const shop = { act: 1, did: 'You cut the power of worker-2', failed: 0, before: [9, 0] };
-    const keys = (answered) => keysOf(counter.draw(withMetrics({ ...shop, answered }), 1));
+  test('names the visitors only if some got an error since the command', () => {
+    const shop = { act: 1, did: 'You cut the power of worker-2', answered: 12, before: [9, 2] };
+    const texts = (failed) => textsOf(tag('p', null, counter.draw(withMetrics({ ...shop, failed }), 52e6 + 1)));
 
-    assert.deepEqual(keys(9), ['figure', 'of']);
-    assert.deepEqual(keys(10), ['figure', 'of', 'errors']);
-    assert.match(JSON.stringify(counter.draw(withMetrics({ ...shop, answered: 10 }), 1)), /"1 visitor"/);
+    assert.deepEqual(texts(2), ['52 s', 'after you cut the power of worker-2']);
+    assert.equal(texts(3).at(-1), '1 of 4 visitors got an error');
   });
 });
 

@@ -4,7 +4,7 @@ import { describe, test } from 'node:test';
 import { routeBetween } from '../../static/js/sandbox/scenes/kit/routes.js';
 import { overlaps } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { matchesReference } from '../../static/js/sandbox/scenes/kit/references.js';
-import { findFreeRoom } from '../../static/js/sandbox/stage/free_room.js';
+import { findFreeRoom, findTip } from '../../static/js/sandbox/stage/free_room.js';
 import { describeBeliefAndTaints, podState } from '../../static/js/sandbox/stage/states.js';
 import { tag } from '../../static/js/sandbox/stage/tag.js';
 import { HEALTHY, NODE_LOST, readJson, withTables } from './support.js';
@@ -41,6 +41,14 @@ describe('a caption', () => {
 
     assert.ok(!occupied.some((each) => overlaps(each, place)));
     assert.ok(subject.x - place.x - place.width < 24);
+  });
+
+  test('points at a subject that it faces', () => {
+    const thing = { x: 100, y: 100, width: 100, height: 100 };
+
+    assert.deepEqual(findTip({ x: 60, y: 210, ...size }, thing), { x: 90, y: 0 });
+    assert.deepEqual(findTip({ x: 210, y: 120, ...size }, thing), { x: 0, y: 30 });
+    assert.equal(findTip({ x: 60, y: 400, ...size }, thing), null);
   });
 
   test('gets no place in a full picture', () => {

@@ -78,29 +78,21 @@ test('a prediction is marked from the event of its question', () => {
   ]);
 });
 
-test('the recorded future and the branches are drawn and labelled', () => {
+test('the recorded future is drawn and labelled', () => {
   const points = { 9: { at: 160e6, event: 'node_ready', message: 'worker-2 is Ready again.' } };
   const { bands } = NODE_LOST.tables;
   const branches = [
     { letter: 'A', parent: null, forked_at: 0, end: 200e6, first: '', bands, turning_points: points },
-    { letter: 'B', parent: 'A', forked_at: 90e6, end: 120e6, first: 'You healed worker-2', bands: {} },
   ];
   const options = { branch: 'A', branches, past: true, end: 200e6, mayAct: true };
-  const [svg, rows] = timeline.draw(NODE_LOST, 100e6, 1208, 140, false, options);
-  const elements = elementsOf([svg, rows]);
+  const [svg] = timeline.draw(NODE_LOST, 100e6, 1208, 48, options);
+  const elements = elementsOf([svg]);
   const withClass = (name) => elements.filter(({ attributes }) => attributes.class === name);
 
   assert.equal(svg.attributes['aria-valuetext'], 'At 100.0 s, in the past; the record ends at 200.0 s');
-  assert.equal(withClass('veil').length, 1);
   assert.deepEqual(
     withClass('point tone-kubelet').map((point) => textsOf(point)[0]),
     ['1:40 worker-2 is Ready again.'],
-  );
-  assert.deepEqual(
-    elements
-      .filter(({ attributes }) => attributes['data-future'])
-      .map(({ attributes }) => attributes['aria-label']),
-    ['branch A, shown', 'B You healed worker-2, branch B, forked from A at 90.0 s: switch to it'],
   );
 });
 

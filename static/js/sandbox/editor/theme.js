@@ -7,7 +7,7 @@ const parts = EditorView.theme(
   {
     '&': { height: '100%', color: 'var(--ink)', backgroundColor: 'var(--sunken)' },
     '&.cm-focused': { outline: 'none' },
-    '.cm-scroller': { font: 'var(--t13)/20px var(--mono)', fontVariantLigatures: 'none' },
+    '.cm-scroller': { font: 'var(--t13)/19px var(--mono)', fontVariantLigatures: 'none' },
     '.cm-content': { padding: '10px 0' },
     '.cm-gutters': { color: 'var(--ink3)', backgroundColor: 'var(--sunken)', border: 0 },
     '.cm-activeLine': { backgroundColor: '#ffffff0a' },

@@ -105,7 +105,7 @@ export function draw(projection, now, width, height, options = {}) {
         .map(({ at }) => tag('path', { key: `yours ${at}`, class: 'yours', d: `M${x(at)} ${lineY - 8}v16` })),
       tag('g', { key: 'above', class: 'labels' }, placeLabels(upperLabels, [lineY - 11], left, right)),
       tag('g', { key: 'below', class: 'labels' }, placeLabels(lowerLabels, [lineY + 21], left, right)),
-      tag('path', { key: 'head', class: 'playhead', d: `M${x(now)} ${lineY - 7}v14` }),
+      tag('path', { key: 'head', class: 'playhead', d: `M${x(now)} ${lineY - 5}v10` }),
       acts.map(({ at, message }) =>
         tag(
           'circle',

@@ -51,7 +51,7 @@ export const drawTools = (page, now, status) => [
     { key: 'when', class: 'when' },
     tag(
       'output',
-      { class: 'clock', 'data-clock': '', 'data-at': Math.round(now), 'aria-label': t('Cluster time') },
+      { class: 'clock', 'data-clock': '', 'data-at': Math.round(now), 'data-branch-shown': page.branches.current, 'aria-label': t('Cluster time') },
       formatInstant(now),
     ),
     tag(

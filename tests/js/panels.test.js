@@ -20,7 +20,8 @@ describe('counter', () => {
 
   test('names the visitors only if some got an error since the command', () => {
     const shop = { act: 1, did: 'You cut the power of worker-2', answered: 12, before: [9, 2] };
-    const texts = (failed) => textsOf(tag('p', null, counter.draw(withMetrics({ ...shop, failed }), 52e6 + 1)));
+    const texts = (failed) =>
+      textsOf(tag('p', null, counter.draw(withMetrics({ ...shop, failed }), 52e6 + 1)));
 
     assert.deepEqual(texts(2), ['52 s', 'after you cut the power of worker-2']);
     assert.equal(texts(3).at(-1), '1 of 4 visitors got an error');
@@ -56,7 +57,10 @@ describe('metrics', () => {
 
 test('a machine that is off is suggested to be switched on, and no other to be switched off', () => {
   const suggest = (power) => {
-    const machines = { 'cp-1': { role: 'control-plane', power: true }, 'worker-1': { role: 'worker', power } };
+    const machines = {
+      'cp-1': { role: 'control-plane', power: true },
+      'worker-1': { role: 'worker', power },
+    };
     const components = { 'cp-1/etcd': { machine: 'cp-1', program: 'etcd', leads: true } };
     const buttons = ideas.draw({ tables: { machines, nodes: machines, components } });
     return buttons.map((button) => button.attributes['data-act']);

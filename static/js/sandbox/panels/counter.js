@@ -28,7 +28,9 @@ export function draw(projection, now) {
         tag(
           'span',
           { class: 'errors' },
-          all === 1 ? t('1 visitor got an error') : t('{errors} of {all} visitors got an error', { errors, all }),
+          all === 1
+            ? t('1 visitor got an error')
+            : t('{errors} of {all} visitors got an error', { errors, all }),
         ),
     ),
   ];

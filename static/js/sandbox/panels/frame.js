@@ -17,7 +17,11 @@ export function drawFrame(page) {
   render(
     page.part('views'),
     Object.entries(labels).map(([name, label]) =>
-      tag('button', { type: 'button', 'data-act': `view:${name}`, 'aria-pressed': String(name === view) }, label),
+      tag(
+        'button',
+        { type: 'button', 'data-act': `view:${name}`, 'aria-pressed': String(name === view) },
+        label,
+      ),
     ),
   );
 }

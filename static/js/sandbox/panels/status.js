@@ -22,7 +22,10 @@ export function describeStatus({ branches, connection, playback, hasProjection, 
   /** @type {(kind: string, message: string) => {kind: string, message: string}} */
   const withBranch = (kind, message) => ({
     kind,
-    message: branches.all.length > 1 ? t('{message}, branch {letter}', { message, letter: branches.current }) : message,
+    message:
+      branches.all.length > 1
+        ? t('{message}, branch {letter}', { message, letter: branches.current })
+        : message,
   });
   if (isStill) return { kind: 'still', message: t('A saved moment') };
   if (playback.stopped) return { kind: 'away', message: t('Stopped') };

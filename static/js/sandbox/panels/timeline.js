@@ -114,23 +114,23 @@ export function draw(projection, now, width, height, options = {}) {
         ),
       ),
       points.map((point) =>
-          tag(
-            'circle',
-            {
-              key: `point ${point.number}`,
-              class: classes(
-                'point',
-                `tone-${EVENTS[point.event]?.tone ?? 'plain'}`,
-                isAt(point, now) && 'here',
-              ),
-              cx: x(point.at),
-              cy: lineY,
-              r: 6,
-              'data-at': point.at,
-            },
-            tag('title', { lang: 'en' }, `${formatSinceStart(point.at)} ${point.message}`),
-          ),
+        tag(
+          'circle',
+          {
+            key: `point ${point.number}`,
+            class: classes(
+              'point',
+              `tone-${EVENTS[point.event]?.tone ?? 'plain'}`,
+              isAt(point, now) && 'here',
+            ),
+            cx: x(point.at),
+            cy: lineY,
+            r: 6,
+            'data-at': point.at,
+          },
+          tag('title', { lang: 'en' }, `${formatSinceStart(point.at)} ${point.message}`),
         ),
+      ),
     ),
   ];
 }

@@ -51,7 +51,13 @@ export const drawTools = (page, now, status) => [
     { key: 'when', class: 'when' },
     tag(
       'output',
-      { class: 'clock', 'data-clock': '', 'data-at': Math.round(now), 'data-branch-shown': page.branches.current, 'aria-label': t('Cluster time') },
+      {
+        class: 'clock',
+        'data-clock': '',
+        'data-at': Math.round(now),
+        'data-branch-shown': page.branches.current,
+        'aria-label': t('Cluster time'),
+      },
       formatInstant(now),
     ),
     tag(
@@ -97,7 +103,14 @@ function drawPanelButton({ drawer, hasText, isNarrow, isStill }) {
 const iconButton = (action, icon, label, attributes) =>
   tag(
     'button',
-    { type: 'button', class: 'control', 'data-act': action, 'aria-label': label, title: label, ...attributes },
+    {
+      type: 'button',
+      class: 'control',
+      'data-act': action,
+      'aria-label': label,
+      title: label,
+      ...attributes,
+    },
     inlineIcon(icon),
   );
 

@@ -139,7 +139,12 @@ function drawSceneMenu({ scene, isStill, variant }) {
       Object.entries(SCENES).map(([name, choice]) =>
         tag(
           'button',
-          { key: name, type: 'button', 'data-act': `scene:${name}`, 'aria-current': name === scene.name && 'true' },
+          {
+            key: name,
+            type: 'button',
+            'data-act': `scene:${name}`,
+            'aria-current': name === scene.name && 'true',
+          },
           inlineIcon(choice.icon),
           tag('span', null, choice.title),
         ),
@@ -147,7 +152,12 @@ function drawSceneMenu({ scene, isStill, variant }) {
       hasSystemSwitch &&
         tag(
           'button',
-          { type: 'button', class: 'system-switch', 'data-act': 'system', 'aria-pressed': String(scene.system) },
+          {
+            type: 'button',
+            class: 'system-switch',
+            'data-act': 'system',
+            'aria-pressed': String(scene.system),
+          },
           t('System pods'),
         ),
     ),

@@ -55,6 +55,7 @@ learners = [
     path("course/", views.course_page, name="course"),
     path("components/<slug:component>/", views.component_page, name="component"),
     path("lessons/", views.lessons, name="lessons"),
+    path("paths/<slug:path_slug>/", views.path_end, name="path_end"),
     path("search/", views.search_lessons, name="search"),
     path("glossary/", views.glossary, name="glossary"),
     path("review/", learning.review, name="review"),

@@ -21,9 +21,9 @@ from k8sarch.sandbox.web.identity import owner_of
 
 
 def _progress(request: HttpRequest) -> dict[str, Any]:
-    """The visitor's progress in the whole course and in the path that was last chosen in this browser."""
+    """The visitor's progress in the whole course and in the path that this browser follows."""
     course, owner = catalogue.current().course, owner_of(request.session)
-    path = course.path(request.session.get("path", ""))
+    path = course.path(course.choose_path(request.session.get("path")))
     steps, skipped = reports.steps_of(owner), known.known_lessons(owner)
     following = reports.lesson_to_continue(course, path.slug if path else "", steps, skipped)
     return {
@@ -76,12 +76,12 @@ def lessons(request: HttpRequest) -> HttpResponse:
     """All lessons by module, or the lessons of the path that was last chosen in this browser."""
     course = catalogue.current().course
     if "path" in request.GET:
-        chosen = course.path(request.GET["path"])
-        request.session["path"] = chosen.slug if chosen else ""
+        request.session["path"] = course.choose_path(request.GET["path"])
     context, owner = _progress(request), owner_of(request.session)
-    path = context["path"]
+    path = course.path(request.session.get("path", ""))
     on_path = path.lessons if path else course.lessons
     context |= {
+        "path": path,
         "on_path": on_path,
         "finished": sum(context["steps"].get(lesson.number) == Step.DONE for lesson in on_path),
         "modules": [path] if path else course.modules,
@@ -90,6 +90,19 @@ def lessons(request: HttpRequest) -> HttpResponse:
         "incidents": incidents.earned_marks(owner),
     }
     return render(request, "courses/catalogue/lessons.html", context)
+
+
+@never_cache
+@require_safe
+def path_end(request: HttpRequest, path_slug: str) -> HttpResponse:
+    """Sum up a path, and offer the others. The summary gives answers away, so it has only finished lessons."""
+    course, steps = catalogue.current().course, reports.steps_of(owner_of(request.session))
+    path = course.path(path_slug)
+    if path is None:
+        raise Http404(f"There is no path {path_slug}.")
+    finished = [lesson for lesson in path.lessons if steps.get(lesson.number) == Step.DONE]
+    context = {"course": course, "path": path, "finished": finished, "is_over": len(finished) == len(path.lessons)}
+    return render(request, "courses/catalogue/path_end.html", context)
 
 
 @require_safe

@@ -18,16 +18,16 @@ The result is immutable. An invalid file raises LessonError with its line.
 from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Annotated, Any, Self
 
 from django.conf import settings
 from django.http import Http404
-from pydantic import BeforeValidator, ConfigDict
+from pydantic import BeforeValidator, ConfigDict, model_validator
 
 from courses.catalogue import chains, components, earlier, glossary, lesson_file, plans, what_next
 from courses.catalogue.chains import Chain
 from courses.catalogue.components import ComponentPage
-from courses.catalogue.document import Document, LessonError, Mistake, Model
+from courses.catalogue.document import Document, LessonError, Mistake, Model, require_known
 from courses.catalogue.earlier import EarlierLesson
 from courses.catalogue.fields import NOT_EMPTY, Line, Lines, Text, must_match
 from courses.catalogue.glossary import Glossary
@@ -54,17 +54,22 @@ class Module:
 
 
 class LearningPath(Model):
-    """A selection of lessons, in an order of its own."""
+    """A selection of lessons, in an order of its own. `ending` is for those who have finished them all."""
 
     slug: str
     title: str
     about: str
     lessons: NumberedLessons
+    ending: str = ""
+
+    @property
+    def minutes(self) -> int:
+        return sum(lesson.minutes for lesson in self.lessons)
 
     @property
     def hours(self) -> float:
         """The total time in hours, rounded to half hours."""
-        return round(sum(lesson.minutes for lesson in self.lessons) / 30) / 2
+        return round(self.minutes / 30) / 2
 
 
 class ModuleEntry(Model):
@@ -86,9 +91,18 @@ class CourseOutline(Model):
 
 
 class CourseFile(CourseOutline):
-    """The title, the modules and the learning paths of a course."""
+    """The title, the modules and the learning paths of a course. `main_path` is the slug of the path that
+    learners follow unless they choose another one.
+    """
 
+    main_path: Text = ""
     paths: Annotated[tuple[LearningPath, ...], BeforeValidator(lambda paths: paths or ())] = ()
+
+    @model_validator(mode="after")
+    def _check_main_path(self) -> Self:
+        if self.main_path:
+            require_known("path", self.main_path, [path.slug for path in self.paths], "main_path")
+        return self
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,6 +115,7 @@ class Course:
     plans: tuple[Plan, ...] = ()
     components: dict[str, ComponentPage] = field(default_factory=dict, compare=False)
     earlier: dict[str, EarlierLesson] = field(default_factory=dict, compare=False)  # by number
+    main_path: str = ""
 
     @property
     def lessons(self) -> tuple[Lesson, ...]:
@@ -109,6 +124,11 @@ class Course:
     def path(self, slug: str) -> LearningPath | None:
         """The path with that slug, or None."""
         return next((path for path in self.paths if path.slug == slug), None)
+
+    def choose_path(self, chosen: str | None) -> str:
+        """The slug of the path to follow, or "" for the whole course. `chosen` is the learner's choice, which
+        is None before the first, and can name a path that is gone."""
+        return chosen if chosen is not None and (not chosen or self.path(chosen)) else self.main_path
 
     def plan(self, slug: str) -> Plan | None:
         """The plan with that slug, or None."""
@@ -272,15 +292,17 @@ def _read_course(folder: Path, terms: Glossary) -> Course:
     chains_by_lesson = chains.read(folder / "chains.yaml")
     modules = tuple(_read_module(folder, entry, terms, chains_by_lesson) for entry in outline.modules)
     by_number = {lesson.number: lesson for module in modules for lesson in module.lessons}
+    course_file = document.validate(CourseFile, context=by_number)
     return Course(
         folder.name,
         outline.title,
         modules,
-        document.validate(CourseFile, context=by_number).paths,
+        course_file.paths,
         what_next.read(folder / "what-next.yaml", by_number),
         plans.read(folder / "plans.yaml", by_number),
         components.read(folder / "components.yaml", by_number),
         earlier.read(folder / "earlier.yaml", by_number),
+        course_file.main_path,
     )
 
 

@@ -172,7 +172,7 @@ class VaryingKeys(RepairKeys):
 
 class Cause(VaryingKeys):
     """One reason for the symptom. Its `solution`, `another`, `wrong` and `shown_in` replace those of the
-    exercise, and its other keys are added to them. `reply` is for a learner who names it in another variant.
+    exercise, and its other keys are added to them. `reply` is for a learner who names it wrongly.
     """
 
     say: Text = ""

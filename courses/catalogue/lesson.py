@@ -166,6 +166,11 @@ class Task:
         return tuple(part.judged for part in self.parts)
 
     @property
+    def told_stops(self) -> tuple[StopText, ...]:
+        """The turning points that have a text."""
+        return tuple(stop for stop in self.stop_texts if stop.text)
+
+    @property
     def scenes(self) -> tuple[tuple[str, str], ...]:
         """The scene and focus of each part."""
         return tuple((part.scene, part.focus) for part in self.parts)

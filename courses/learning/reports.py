@@ -396,13 +396,13 @@ def lesson_to_continue(
 ) -> Lesson | None:
     """The lesson that the learner left half done most recently. Otherwise the first unfinished one of the
     path with that slug, or else of the course, or None."""
-    on_path = {lesson.number: lesson for lesson in course.lessons_on(path)}
+    lessons = {lesson.number: lesson for lesson in course.lessons}
     latest = [
-        on_path[number]
+        lessons[number]
         for number, step in steps.items()
-        if number in on_path and step > steps_in(on_path[number])[0]
+        if number in lessons and step > steps_in(lessons[number])[0]
     ]
-    return first_unfinished((*latest[:1], *on_path.values(), *course.lessons), steps, known)
+    return first_unfinished((*latest[:1], *course.lessons_on(path), *course.lessons), steps, known)
 
 
 def next_unfinished(

@@ -142,14 +142,15 @@ def strip_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
     owner = owner_of(request.session)
     strip = reports.strip_of(owner, lesson)
     course = catalogue.current().course_of(lesson)
-    path = request.session.get("path", "")
+    path = course.choose_path(request.session.get("path"))
     before, after = course.neighbours(lesson, path)
     graded = GRADED_ASSIGNMENTS.rows(owner=owner, lesson=lesson.number)
     following = finished_path = None
     if strip.step == Step.DONE:
         state = reports.steps_of(owner), known.known_lessons(owner)
-        following = reports.next_unfinished(course.lessons_on(path), *state, lesson)
-        finished_path = None if following else course.path(path)
+        is_on_path = lesson in course.lessons_on(path)
+        following = reports.next_unfinished(course.lessons_on(path if is_on_path else ""), *state, lesson)
+        finished_path = course.path(path) if is_on_path and not following else None
         following = following or reports.first_unfinished(course.lessons, *state)
     return {
         "lesson": lesson,

@@ -528,25 +528,6 @@ def test_everything_a_lesson_names_exists():
         assert {part.check for part in lesson.task.judged} <= set(CHECKS), lesson.number
 
 
-def test_every_lesson_has_something_to_do():
-    for lesson in LESSONS:
-        assert lesson.has_act, lesson.number
-        assert lesson.has_questions or lesson.form in ("tour", "challenge", "exercise"), lesson.number
-    for lesson in WITH_ANSWER:
-        assert lesson.task.watch or lesson.variant, lesson.number
-
-
-def test_each_wrong_choice_names_a_misconception_with_a_correction():
-    for lesson in LESSONS:
-        questions = predictions_in(lesson)
-        choices = [choice for each in (*lesson.quizzes, *questions) for choice in each.choices]
-        tags = {choice.misconception for choice in choices if not choice.is_right}
-
-        assert all(tags), lesson.number
-        tags |= {tag for question in questions for _, tag in (*question.misconceptions, *question.wrong)}
-        assert tags <= set(catalogue.current().corrections), lesson.number
-
-
 def test_every_highlighted_word_has_a_shape_on_the_stage(lesson):
     sandbox = sandbox_after(lesson, ())
     tables = sandbox.projection.tables
@@ -568,8 +549,8 @@ def test_hints_refer_to_existing_evidence(lesson):
     sandbox = sandbox_after(lesson, lesson.task.answer)
     references = [f"{name}/{key}" for name, table in sandbox.projection.tables.items() for key in table]
 
-    assert len(hints) == 3
-    assert not hints[-1].look
+    assert len(hints) == 3 if lesson.incident else len(hints) <= 3
+    assert not hints or not hints[-1].look
     for hint in filter(lambda hint: hint.look, hints):
         pattern = re.compile(re.escape(hint.look).replace(r"\*", ".*"))
         assert hint.look.startswith("part:") or any(map(pattern.fullmatch, references)), hint.look

@@ -31,6 +31,7 @@ PAGES = [
     "/not-simulated/",
 ]
 ROUTES = {name: route for name, route in url_patterns(get_resolver()) if name.startswith("courses:")}
+del ROUTES["courses:moved_lesson"]  # the short course has no old addresses
 ARGUMENTS = {"module": "first", "slug": "one-choice", "quiz": "why-odd", "token": "a.b"}
 OTHERS = {"int": 1, "uuid": uuid4(), "slug": "a", "str": "a"}  # by how a gap is written
 
@@ -120,8 +121,23 @@ def test_after_a_path_the_course_goes_on(choice_lesson, number_lesson):
     strip = client.get("/lessons/first/one-choice/strip/").content.decode()
 
     assert "You have finished all lessons of the path “Half”." in strip
-    assert f"Start lesson {number_lesson.number}" in strip
+    assert 'href="/paths/half/"' in strip
     assert f"Continue with {number_lesson.number}" in client.get("/").content.decode()
+    ending = client.get("/paths/half/").text
+    assert "You have finished this path." in ending and choice_lesson.url in ending
+    assert "?path=backwards" in ending and "?path=half" not in ending
+    assert choice_lesson.url not in Client().get("/paths/half/").text
+
+
+@pytest.mark.parametrize("visited", ["/", "/lessons/?path=a-path-that-is-gone"])
+def test_the_main_path_is_followed_until_another_is_chosen(own_content, visited):
+    [path] = own_content.glob("*/course.yaml")
+    path.write_text(f"{path.read_text()}main_path: backwards\n")
+    client = Client()
+
+    client.get(visited)
+
+    assert 'href="/lessons/second/a-number/">Start here: Backwards' in compact(client.get("/").text)
 
 
 def test_the_course_page_begins_with_the_progress_and_the_next_lesson(choice_lesson, number_lesson):

@@ -311,6 +311,7 @@ PAGES: dict[str, Page] = {
     "courses:notes": Page(get={**MAKES_CLASSES, "assistant": YES}),
     "courses:handout": Page(get=EVERYBODY),
     "courses:module_handout": Page(get=EVERYBODY),
+    "courses:path_end": Page(get=EVERYBODY, fills={"path_slug": lambda world: "on-call"}),
     "courses:moved_lesson": Page(get=EVERYBODY, fills={"address": lambda world: "etcd/electing-a-leader/"}),
     "courses:lesson": Page(get=EVERYBODY),
     "courses:strip": Page(get=EVERYBODY),

@@ -1,0 +1,123 @@
+"""Every lesson of the course keeps the rules of docs/reference/lesson-format.md. No cluster runs here."""
+
+import re
+from math import sqrt
+
+from django.utils.html import strip_tags
+
+from courses import catalogue
+from courses.catalogue import chains
+from courses.catalogue.lesson import Prose
+from courses.catalogue.tour import tour_of
+
+COURSE = catalogue.current().course
+LESSONS = COURSE.lessons
+STEP_WORDS_MAX = 80
+
+
+def predictions_in(lesson):
+    return lesson.predict.questions if lesson.predict else ()
+
+
+def wrong_answers_in(lesson):
+    """Yield (answer, misconception, reply) for each wrong answer of the quizzes and the prediction."""
+    for quiz in lesson.all_quizzes:
+        yield from ((each.text, each.misconception, each.reply) for each in quiz.choices if not each.is_right)
+    for question in predictions_in(lesson):
+        yield from ((answer, wrong.belief, wrong.reply) for answer, wrong in question.wrong_answers.items())
+
+
+def steps_in(lesson):
+    """Yield (heading, text) for each step that has a text of its own."""
+    for section in (*lesson.opening_sections, *lesson.explanation_sections):
+        yield section.heading, strip_tags(" ".join(part.html for part in section.parts if isinstance(part, Prose)))
+    if lesson.task and not lesson.variant:
+        yield from ((part.title, f"{part.say} {part.how}") for part in lesson.task.parts)
+        yield from ((stop.title, stop.text) for stop in lesson.task.stop_texts)
+    if tour := tour_of(lesson):
+        yield from ((step.title, " ".join(step.say)) for step in tour.steps)
+
+
+def choice_lists():
+    """Yield the choices of each question, also of those in tours."""
+    for lesson in LESSONS:
+        yield from (each.choices for each in (*lesson.all_quizzes, *predictions_in(lesson)) if each.choices)
+        if tour := tour_of(lesson):
+            yield from (step.guesses for step in tour.steps if step.guesses)
+
+
+def test_a_lesson_has_at_most_one_prediction():
+    assert [lesson.number for lesson in LESSONS if len(predictions_in(lesson)) > 1] == []
+
+
+def test_a_lesson_has_one_closing_exercise():
+    for lesson in LESSONS:
+        count = bool(lesson.explain) + len(lesson.quizzes) + len(lesson.explain_blocks)
+
+        assert lesson.has_act, lesson.number
+        assert count == 1 or (count == 0 and lesson.form in ("tour", "challenge")), lesson.number
+
+
+def test_each_wrong_answer_has_a_reply():
+    missing = [(each.number, text) for each in LESSONS for text, _, reply in wrong_answers_in(each) if not reply]
+
+    assert missing == []
+
+
+def test_each_wrong_answer_names_a_misconception_and_each_misconception_is_named():
+    named = {tag for lesson in LESSONS for _, tag, _ in wrong_answers_in(lesson)}
+
+    assert named == set(catalogue.current().corrections)
+
+
+def test_length_does_not_give_the_right_answer_away():
+    """It is the longest no more often than chance, and the shortest not significantly more often."""
+    questions = [sorted(choices, key=lambda each: (len(each.text), each.is_right)) for choices in choice_lists()]
+    by_chance = sum(1 / len(choices) for choices in questions)
+
+    assert sum(choices[-1].is_right for choices in questions) <= by_chance
+    assert sum(choices[0].is_right for choices in questions) <= by_chance + 2 * sqrt(by_chance)
+
+
+def test_a_step_is_short():
+    lengths = [(each.number, title, len(text.split())) for each in LESSONS for title, text in steps_in(each)]
+
+    assert [step for step in lengths if step[-1] > STEP_WORDS_MAX] == []
+
+
+def test_each_part_and_each_turning_point_has_a_title():
+    tasks = {lesson.number: lesson.task for lesson in LESSONS if lesson.task and not lesson.variant}
+    untitled = {number for number, task in tasks.items() for step in (*task.parts, *task.stop_texts) if not step.title}
+
+    assert untitled == set()
+
+
+def test_no_lesson_has_keys_that_only_older_lessons_need():
+    for path in catalogue.CONTENT.glob("*/*/*.md"):
+        assert not re.search(r"(?m)^(watch|invite):", path.read_text()), path.name
+
+
+def test_each_lesson_is_on_one_path():
+    on_paths = [lesson.number for path in COURSE.paths for lesson in path.lessons]
+
+    assert sorted(on_paths) == sorted(lesson.number for lesson in LESSONS)
+
+
+def test_the_main_path_takes_about_90_minutes():
+    assert 80 <= COURSE.path(COURSE.main_path).minutes <= 100
+
+
+def test_only_lessons_with_cards_have_a_saved_chain():
+    saved = chains.read(catalogue.CONTENT / COURSE.slug / "chains.yaml")
+
+    assert set(saved) == {lesson.number for lesson in LESSONS if lesson.explain}
+
+
+def test_no_lesson_has_gained_a_mark():
+    """A certificate needs all marks, so a new one would take it from those who had finished the lesson."""
+    for number, earlier in COURSE.earlier.items():
+        marks = catalogue.current().find_successor(number).marks
+        had_questions = any(step.startswith(("quiz/", "cards", "point-")) for step in earlier.steps)
+
+        assert "predicted" not in marks or "predict" in earlier.steps, number
+        assert "explained" not in marks or had_questions, number

@@ -105,13 +105,9 @@ def make_recording(browser: Browser, site: Server) -> None:
     expect(stage.thing("machines/worker-2")).to_contain_text("no power")
     film.add(0.8)
 
-    next_event = stage.root.locator("[data-act='next']:visible", has_text="Next event")
-    film.point_at(next_event, x=0.85)
     callout = stage.root.locator("[data-part='turning']")
     message = ""
     while "All pods" not in message:
-        if (callout.get_attribute("data-point") or "") == stage.point:
-            next_event.click()
         film.add_until(lambda: (callout.get_attribute("data-point") or stage.point) != stage.point, 0.6)
         message = stage.arrive()
         page.wait_for_timeout(600)  # the callout fades in

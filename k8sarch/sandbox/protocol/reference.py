@@ -22,8 +22,8 @@ INTRODUCTION = f"""\
 Generated from `k8sarch/sandbox/protocol/` by `python3 manage.py lint --fix protocol`.
 
 A page that shows a cluster opens a WebSocket: `/ws/home/`, `/ws/home/COMPONENT/`, `/ws/sandbox/`,
-`/ws/sandboxes/ID/` or `/ws/lessons/MODULE/LESSON/`. Each message is one JSON object. The page names its request in `do`,
-and the server its message in `kind`:
+`/ws/sandboxes/ID/` or `/ws/lessons/MODULE/LESSON/`. Each message is one JSON object. The page names its
+request in `do`, and the server its message in `kind`:
 
     {{"do": "inject", "fault": "power_off", "machine": "worker-2"}}
     {{"kind": "error", "message": "Your instructor controls the clock."}}

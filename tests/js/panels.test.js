@@ -58,16 +58,16 @@ describe('metrics', () => {
 test('a machine that is off is suggested to be switched on, and no other to be switched off', () => {
   const suggest = (power) => {
     const machines = {
-      'cp-1': { role: 'control-plane', power: true },
-      'worker-1': { role: 'worker', power },
+      'cp-1': { role: 'control-plane', power },
+      'worker-1': { role: 'worker', power: true },
     };
     const components = { 'cp-1/etcd': { machine: 'cp-1', program: 'etcd', leads: true } };
-    const buttons = ideas.draw({ tables: { machines, nodes: machines, components } });
+    const buttons = ideas.draw({ tables: { machines, nodes: { 'worker-1': {} }, components } });
     return buttons.map((button) => button.attributes['data-act']);
   };
 
   assert.deepEqual(suggest(true), ['idea-off:worker-1', 'idea-leader:cp-1']);
-  assert.deepEqual(suggest(false), ['idea-on:worker-1']);
+  assert.deepEqual(suggest(false), ['idea-on:cp-1']);
 });
 
 test('the fault menu does not reveal a hidden fault', () => {

@@ -14,9 +14,9 @@ const WEB_PODS = 5;
  */
 export function draw(projection) {
   const { machines = {}, nodes = {}, pods = {} } = projection.tables;
-  const members = Object.keys(nodes).filter((name) => name in machines);
-  const deadMachine = members.find((name) => !machines[name].power);
-  const workers = members.filter((name) => machines[name].role === 'worker').sort();
+  const names = Object.keys(machines).filter((name) => machines[name].role !== 'outside');
+  const deadMachine = names.find((name) => !machines[name].power);
+  const workers = names.filter((name) => machines[name].role === 'worker' && name in nodes).sort();
   const worker = workers[1] ?? workers[0];
   const leader = findEtcdLeader(projection)?.machine;
   const webPods = Object.keys(pods).filter((key) => key.startsWith('shop/web-'));

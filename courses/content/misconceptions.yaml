@@ -1,7 +1,6 @@
 # What is true instead of each misconception that a wrong answer names.
 403-and-401-are-equal: 401 means that the API server does not know who is asking. 403 means that it knows the caller, but the caller is not allowed to do this.
 a-crd-has-behaviour: A definition only lets the API server store a new kind. It takes a controller to act on such objects.
-a-guard-can-be-dismissed: Without the webhook, nobody checks new pods any more. Exclude only what the webhook needs in order to start.
 a-higher-limit-repairs: A program whose memory grows without end reaches any limit. A higher limit only takes longer to reach.
 a-job-retries-for-ever: A Job gives up when it has reached its backoffLimit, which is 6 by default.
 a-job-runs-once: A Job tries again after a failure, until it succeeds often enough or reaches its limit.
@@ -13,6 +12,7 @@ a-request-makes-faster: A CPU request reserves room on a node. Only the limit de
 a-service-checks-its-pods: A Service is only an object and checks nothing. Controllers keep the list of ready addresses, and kube-proxy writes rules from it.
 a-statefulset-elects-a-primary: A StatefulSet gives names and disks. The database or its operator decides which member is the primary.
 a-taint-is-a-lock: A taint keeps away only the pods that do not tolerate it.
+a-webhook-can-approve-itself: A webhook that checks its own pods cannot come back once all of them are gone. More replicas only make that rarer.
 admission-checks-stored-objects: Admission checks requests. It never stops or changes what is already stored.
 all-use-raft: Only the members of etcd use Raft. The scheduler and the controller-manager agree on a leader with a Lease, and API servers need no leader.
 allowing-denies-nothing: A policy isolates the pods that it selects. They then accept only what some policy allows.
@@ -53,6 +53,7 @@ desired-is-an-order: The number of replicas is not an order that is carried out 
 disks-follow-pods: Such a disk can be attached to only one node at a time. It is released only when the old pod is known to be gone.
 dns-asks-for-every-name: CoreDNS answers from a copy of the Services in its memory. It needs the API server to start, and to learn of changes.
 dns-carries-traffic: A DNS server only tells a program the address for a name. The traffic goes from pod to pod.
+dns-is-always-allowed: A policy for outgoing traffic also applies to DNS queries. They need a rule of their own.
 dns-points-to-pods: The name of a Service leads to the address of the Service. The rules on the node choose a pod.
 drain-surges: A drain only asks pods to leave. It starts no pod, so a single replica leaves a gap.
 elections-take-long: The members of etcd notice after 1.0 to 2.0 s that their leader is gone, and then elect another one at once.
@@ -88,6 +89,7 @@ kubelets-take-over: A kubelet runs only pods that are bound to its own node, and
 leaders-live-together: etcd, the scheduler and the controller-manager each have a leader of their own. These can be on different machines.
 liveness-only-takes-traffic: A failed liveness probe restarts the container. Only a failed readiness probe leaves it running, without requests.
 liveness-waits-for-the-start: A liveness probe begins soon after the start of the container. Only a startup probe makes it wait.
+load-balancers-pick-the-leader: The load balancer only chooses an API server. The scheduler and the controller-manager each choose their leader with a Lease.
 masters-need-a-binding: The API server allows the group system:masters everything, without looking at any binding.
 load-balancers-know-pods: By default, a load balancer sends to any node. That node picks a pod, and replaces the client's address with its own.
 memory-is-throttled: Above its CPU limit, a program is slowed down. Above its memory limit, it is killed.

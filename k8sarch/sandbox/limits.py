@@ -122,7 +122,7 @@ GRAPH_MORE_LINES_MAX = 10  # arrows from further owners; Graphviz needs minutes 
 # Branches and snapshots
 
 BRANCHES_MAX = 4  # branches of one sandbox: each keeps a cluster in memory, and four fit below a timeline
-BRANCH_LETTERS = tuple(ascii_uppercase[:BRANCHES_MAX])
+BRANCH_LETTERS = tuple(ascii_uppercase)
 SNAPSHOTS_MAX = 160  # snapshots of one branch: a little more than a busy hour
 SNAPSHOT_SPACING = 14_000  # work (branches.work_of) between two snapshots: about 0.1 s of computing to replay
 # Small snapshots are this many times as close, so that going back takes less than 0.1 s in all. Each costs

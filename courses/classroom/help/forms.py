@@ -22,7 +22,7 @@ class MomentForm(forms.Form):
     hand = forms.IntegerField(min_value=1, max_value=2**31, required=False)
     sandbox = forms.UUIDField(required=False)
     attempt = forms.IntegerField(min_value=1, max_value=2**31, required=False)
-    branch = forms.RegexField(r"^[A-D]$", required=False)
+    branch = forms.RegexField(r"^[A-Z]$", required=False)
     at = forms.IntegerField(min_value=0, max_value=INSTANT_MAX, required=False)
 
     def clean(self) -> dict[str, Any]:

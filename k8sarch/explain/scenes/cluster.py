@@ -6,7 +6,7 @@ from typing import TypedDict
 
 from k8sarch.cluster.api.schema import RELEASE
 from k8sarch.cluster.apiserver.facts import ObjectStored
-from k8sarch.cluster.apiserver.transitions import Scaled
+from k8sarch.cluster.apiserver.transitions import ConditionChanged, Scaled, TaintChanged
 from k8sarch.cluster.client.facts import LeadershipAcquired, LeadershipLost
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.facts import CommandGiven, FileChanged, ProcessStopped
@@ -23,7 +23,7 @@ TAINTS_MAX = 20
 LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-manager"}
 VERSIONED = ("api-server", "controller-manager", "scheduler", "kubelet", "kube-proxy")
 WORKLOADS = ("deployments", "replicasets", "statefulsets", "daemonsets", "jobs", "pods")
-PAST_TENSES = {"create": "created", "delete": "deleted", "scale": "scaled", "taint": "tainted"}
+PAST_TENSES = {"create": "created", "delete": "deleted", "scale": "scaled"}
 ELECTIONS = {
     LeadershipAcquired: ("take the Lease", "took the Lease"),
     LeadershipLost: ("renew the Lease", "lost the Lease"),
@@ -199,11 +199,13 @@ def _describe_write(fact: ObjectStored, followed_pod: str) -> Step | None:
     if program != "controller-manager":
         return None
     node = fact.name[:NAME_MAX]
-    if resource == "nodes/status":
+    if resource == "nodes/status" and fact.find(ConditionChanged):
         return program, address, f"mark {node} Unknown", f"marked {node} Unknown"
-    if resource == "nodes" and fact.document["spec"].get("taints"):
-        verb, kind = "taint", node
-    elif resource in WORKLOADS and fact.find(Scaled):
+    if taint := fact.find(TaintChanged):
+        if taint.is_added:
+            return program, address, f"taint {node}", f"tainted {node}"
+        return program, address, f"remove the taint of {node}", "removed the taint"
+    if resource in WORKLOADS and fact.find(Scaled):
         verb = "scale"
     elif resource not in WORKLOADS or verb not in ("create", "delete"):
         return None

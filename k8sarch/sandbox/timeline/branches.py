@@ -12,6 +12,7 @@ from typing import Any
 from k8sarch.cluster import Cluster, Tape, WorldSnapshot, parse_command
 from k8sarch.sandbox.limits import (
     BRANCH_LETTERS,
+    BRANCHES_MAX,
     DENSE_SNAPSHOT_FACTOR,
     SNAPSHOT_LARGE_BYTES,
     SNAPSHOT_SPACING,
@@ -27,9 +28,16 @@ PACKING_RATIO = 4  # a packed snapshot has about a quarter of the size
 FIRST = "A"
 
 
+def next_letter(taken: Collection[str]) -> str:
+    """Return the letter after the highest that is taken, and after Z the first free one. Grades and raised
+    hands name a branch by its letter, so that of a dropped branch is used again as late as possible."""
+    start = BRANCH_LETTERS.index(max(taken)) + 1
+    return next(letter for letter in BRANCH_LETTERS[start:] + BRANCH_LETTERS if letter not in taken)
+
+
 def free_letter(taken: Collection[str]) -> str | None:
-    """Return the first letter that is not taken, or None."""
-    return next((letter for letter in BRANCH_LETTERS if letter not in taken), None)
+    """Return the letter for one more branch, or None if there is no room for one."""
+    return next_letter(taken) if len(taken) < BRANCHES_MAX else None
 
 
 def estimate_work(cluster: Cluster) -> int:

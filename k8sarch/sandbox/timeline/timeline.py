@@ -288,7 +288,7 @@ class Timeline:
     # Branches
 
     def fork(self) -> Branch | None:
-        """Return a new branch that begins at the shown instant in the past, or None if all letters are taken.
+        """Return a new branch that begins at the shown instant in the past, or None if there are too many.
         `enter` continues in it."""
         letter = free_letter(self.branches)
         return None if letter is None else self.branch.fork(letter, self.cluster)
@@ -299,13 +299,9 @@ class Timeline:
         self.is_past, self.has_jumped = False, True
 
     def drop(self, branch: Branch) -> None:
-        """Remove a branch that is not shown."""
-        del self.branches[branch.letter]
-        self.forget(branch)
-
-    def forget(self, branch: Branch) -> None:
-        """Free the memory of a branch that was removed or replaced. No other branch has it as its parent
+        """Remove a branch that is not shown, and free its memory. No other branch has it as its parent
         now."""
+        del self.branches[branch.letter]
         self.free(branch.head[0] if branch.head else None)
         for other in self.branches.values():
             if other.parent == branch.letter:

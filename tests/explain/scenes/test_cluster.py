@@ -39,6 +39,12 @@ def test_fault_replaces_the_steps_of_the_command_before_it():
     assert steps == ["controller-manager: taint worker-2", "etcd: store"]
 
 
+def test_step_says_that_a_taint_was_removed():
+    lines = ("fault power_off machine=worker-2", "run 70s", "heal power_off machine=worker-2", "run 60s")
+
+    assert tables_after(*lines)["steps"]["controller-manager"]["result"] == "removed the taint"
+
+
 def test_tainted_node_has_the_toleration_of_its_pods():
     tables = tables_after("fault power_off machine=worker-2", "run 70s")
 

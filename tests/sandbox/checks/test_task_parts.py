@@ -5,6 +5,7 @@ import math
 from uuid import UUID
 
 import pytest
+from asgiref.sync import sync_to_async
 
 from k8sarch.cluster import Tape, parse_command, seconds
 from k8sarch.sandbox.checks import Named, Part
@@ -14,7 +15,9 @@ from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.host import travel_requests
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.protocol.requests import Go, RequestError
+from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.timeline import look_ahead
+from k8sarch.sandbox.timeline.branches import is_instructors
 from tests.support.sandboxes import SECOND, sandbox_after
 from tests.support.workers import SMALL, new_worker
 
@@ -217,7 +220,7 @@ async def undo_command(record, at: int):
 
 @pytest.mark.asyncio
 @pytest.mark.django_db(transaction=True)
-async def test_undo_forks_without_the_command_and_keeps_the_old_branch():
+async def test_undo_replaces_the_branch_and_keeps_its_tape():
     record = await sandbox_after((40, CUT), (80, HEAL), until=90)
 
     sandbox = await undo_command(record, 80 * SECOND)
@@ -226,7 +229,20 @@ async def test_undo_forks_without_the_command_and_keeps_the_old_branch():
     assert [line for _, line in sandbox.tape.lines] == [CUT]
     host.worker.run_until(sandbox, 120 * SECOND)
     assert not sandbox.projection.tables["machines"]["worker-2"]["power"]
-    assert [line for _, line in sandbox.timeline.branches["A"].tape.lines] == [CUT, HEAL]
+    assert list(sandbox.timeline.branches) == ["B"]
+    old_tape = await sync_to_async(store.load_tape)(record.id, sandbox.attempt, "A")
+    assert [line for _, line in old_tape.lines] == [CUT, HEAL]
+
+
+@pytest.mark.asyncio
+@pytest.mark.django_db(transaction=True)
+async def test_undo_does_not_turn_an_instructors_commands_into_the_learners():
+    record = await sandbox_after((40, CUT), (80, HEAL), until=90)
+    host.worker.sandboxes[record.id].branch.is_sent = True
+
+    sandbox = await undo_command(record, 80 * SECOND)
+
+    assert is_instructors(sandbox.branch, sandbox.timeline.branches)
 
 
 @pytest.mark.asyncio
@@ -238,6 +254,6 @@ async def test_undo_is_repeatable_but_needs_an_existing_instant():
         await undo_command(record, sandbox.tape.lines[-1][0])
         await host.execute(record.id, parse_command(CUT))
 
-    assert len(sandbox.timeline.branches) == 4
+    assert list(sandbox.timeline.branches) == ["G"]
     with pytest.raises(RequestError, match="no history at that instant"):
         await undo_command(record, 4_000 * SECOND)

@@ -12,7 +12,7 @@ from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.sandbox.engine.core import worker as worker_module
 from k8sarch.sandbox.engine.core.frames import describe_branches
 from k8sarch.sandbox.engine.host import memory, travel_requests
-from k8sarch.sandbox.limits import BRANCH_LETTERS, WARM_UP
+from k8sarch.sandbox.limits import WARM_UP
 from k8sarch.sandbox.projection.projection import SEGMENTS_SHOWN, Projection
 from k8sarch.sandbox.protocol.requests import (
     Compare,
@@ -166,7 +166,7 @@ def test_command_in_the_past_forks_and_keeps_the_old_branch(fresh):
 
 def test_fifth_branch_is_refused_until_one_is_dropped(fresh):
     at = fresh.sandbox.tape.lines[0][0] + seconds(1)
-    for letter in BRANCH_LETTERS[1:]:
+    for letter in "BCD":
         fresh.move(ToBranch("A"))
         fresh.move(Go(at))
         fresh.act("fault isolate machine=cp-1")
@@ -183,7 +183,7 @@ def test_fifth_branch_is_refused_until_one_is_dropped(fresh):
     with pytest.raises(RequestError, match="There is no branch C"):
         fresh.move(ToBranch("C"))
     fresh.act("fault isolate machine=cp-1")
-    assert fresh.sandbox.branch.letter == "C" and set(fresh.sandbox.timeline.branches) == set(BRANCH_LETTERS)
+    assert fresh.sandbox.branch.letter == "E" and set(fresh.sandbox.timeline.branches) == set("ABDE")
 
 
 def test_checkpoint_of_another_branch_is_not_loaded(fresh, settings, tmp_path):
@@ -578,7 +578,7 @@ def test_compared_branch_is_sent_whole_and_then_as_patches(fresh):
         {"do": "run_until", "what": "instant", "at": -5},
         {"do": "run_until", "what": "timer", "of": "x" * 301},
         {"do": "branch"},
-        {"do": "branch", "branch": "E"},
+        {"do": "branch", "branch": "e"},
         {"do": "branch", "branch": "a"},
         {"do": "branch", "branch": "AB"},
         {"do": "branch", "branch": ""},

@@ -125,7 +125,7 @@ async def send_branch(
     host: Host, *, source: UUID, attempt: int, branch: str, fork: Fork, name: str
 ) -> SentFork:
     """Add a fork to the sandbox that it was copied from, as a new branch. If the owner has started over
-    since then, or all letters are taken, it becomes a new sandbox of the owner, called `name`. Raises
+    since then, or has too many branches, it becomes a new sandbox of the owner, called `name`. Raises
     CannotSend."""
     async with host.lifecycle.lock(source):
         saved = await sync_to_async(store.load)(source)

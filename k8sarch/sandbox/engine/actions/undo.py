@@ -1,10 +1,13 @@
 """Undoes what happened from an instant on: a sandbox goes back to just before it and continues in a new
 branch.
 
-Learners do this in their own sandbox, and instructors with a scheduled fault in all sandboxes of a class. The
-old branch stays. If all letters are taken, the new branch replaces it. For an instructor it does so only if
-the learner gave no commands there afterwards. A sandbox whose learner has already left the branch with a
-scheduled fault is not changed. A fault that is still scheduled is cancelled.
+Learners do this in their own sandbox. The old branch is dropped, unless it has an instructor's commands. Its
+tape stays in the database, for the grades and raised hands that refer to it.
+
+Instructors do it with a scheduled fault in all sandboxes of a class. The old branch stays. If there is no
+room for another, it is replaced, but only if the learner gave no commands there afterwards. A sandbox whose
+learner has already left the branch with the fault is not changed. A fault that is still scheduled is
+cancelled.
 """
 
 import asyncio
@@ -26,7 +29,7 @@ from k8sarch.sandbox.limits import UNDO_ARRIVAL_MAX
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.writer import writing
-from k8sarch.sandbox.timeline.branches import free_letter
+from k8sarch.sandbox.timeline.branches import free_letter, is_instructors, next_letter
 
 log = logging.getLogger(__name__)
 UNDONE, KEPT = "undone", "kept"
@@ -89,15 +92,17 @@ async def _continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_
     if sandbox.stopped:
         raise RequestError(_(sandbox.stopped))
     old = timeline.branch
-    is_full = free_letter(timeline.branches) is None
-    # otherwise only if nothing came after the instructor's commands
-    replaces = is_full and (gives_up or old.tape.lines[-1][0] == at)
-    branch = old.fork(old.letter, timeline.cluster) if replaces else travel_requests.make_fork(sandbox)
+    if gives_up:
+        replaces = not is_instructors(old, timeline.branches)
+    else:
+        replaces = free_letter(timeline.branches) is None and old.tape.lines[-1][0] == at
+    letter = next_letter(timeline.branches)
+    branch = old.fork(letter, timeline.cluster) if replaces else travel_requests.make_fork(sandbox)
     await writing.written(store.add_branch, sandbox.id, sandbox.attempt, branch, replaces_parent=replaces)
     timeline.enter(branch)
     playback.leave_past()
     if replaces:
-        timeline.forget(old)
+        timeline.drop(old)
     playback.recover(sandbox.now)
     if sandbox.task is not None:
         sandbox.task.measured.clear()

@@ -4,6 +4,7 @@ import { t } from '../i18n.js';
 import { applyFrame, latestEvents, readProjection } from '../state/projection.js';
 import { addSample } from '../state/samples.js';
 import { listTurningPoints } from '../state/turning_points.js';
+import { suggestPodName } from '../terminal/hints.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Output } from '../state/terminal.js' */
@@ -243,6 +244,7 @@ function receiveCauses({ causes }, message, effects) {
 function receiveOutput(page, output) {
   const entry = page.terminal.receive(output);
   if (!entry) return;
+  if (entry.isDone) entry.hint = suggestPodName(output.text, page.projection);
   if (output.failed && entry.onFailure) page.send({ do: entry.onFailure });
   page.events.emit('printed', entry);
 }

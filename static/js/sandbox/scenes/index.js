@@ -29,6 +29,7 @@ import { t } from '../i18n.js';
  * @property {number} now The instant in microseconds.
  * @property {number} width In px. The drawing is never wider.
  * @property {number} height In px. If the drawing is taller, the stage scrolls.
+ * @property {number} [compactness] From 0 to 3: how much detail to give up for height; see stage/fit.js.
  * @property {Viewer} viewer
  */
 

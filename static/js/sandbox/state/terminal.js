@@ -14,6 +14,7 @@ import { readStored, store } from './storage.js';
  * @property {string} [shown] What the terminal shows instead of the line.
  * @property {string | null} text The output; null until there is some.
  * @property {string} [directory] After a line of an ssh session; empty if the connection is lost.
+ * @property {string} [hint] Advice of the page, shown apart from the output.
  * @property {boolean} isDone
  * @property {boolean} [isReadOnly]
  * @property {number} since When it was entered (`performance.now()`).

@@ -152,6 +152,7 @@ export class Screen {
       // Other commands have printed since, so say whose output this is.
       else if (entry !== this.#lastPrintedEntry) output += `${grey(`[${command.split('\n')[0]}]`)}\n`;
       output += coloured(newText);
+      if (entry.hint) output += `${grey(entry.hint)}\n`;
       if (entry.isReadOnly && session.page.variant === 'lesson' && !fitsInto(newText, this.#terminal))
         session.page.drawer.grow();
       this.#printedByEntry.set(entry, printed);

@@ -258,7 +258,7 @@ async def test_undo_works_when_all_branches_predate_fault(class_of_one, signed_i
     record = (await SandboxRecord.objects.afirst()).id
     sandbox = await host.open(record)
     await open_every_branch(record, first.at)
-    shown, lines = sandbox.branch.letter, sandbox.branch.tape.lines
+    shown, lines = "E", sandbox.branch.tape.lines
     await post_to_class(signed_in, room, fault="power_off", where="worker-1")
     await until(is_over)
     second = await ClassFault.objects.exclude(pk=first.pk).aget()

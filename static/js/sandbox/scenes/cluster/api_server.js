@@ -64,9 +64,9 @@ export function drawApiServer(input) {
   if (request) y = drawAnswer(canvas, request, y + 12);
   const levels = Object.entries(input.tables?.levels ?? {});
   if (levels.length) y = drawLevels(canvas, levels, y + 22, isNarrow);
-  if (access && (!levels.length || request?.stage === 'authorization'))
+  if (access && (!(levels.length || canvas.isBare) || request?.stage === 'authorization'))
     y = drawAccess(canvas, access, y + 22, isNarrow);
-  if (!levels.length || isNarrow || bottomOf(area) - y >= 34 + 3 * ROW_HEIGHT)
+  if (isNarrow || bottomOf(area) - y >= 34 + 2 * ROW_HEIGHT)
     y = drawRequests(canvas, Object.entries(input.tables?.requests ?? {}), request?.key, y + 22, isNarrow);
   const backLabel = t('Whole cluster');
   const corner = isNarrow
@@ -331,7 +331,7 @@ function drawRequests(canvas, requests, shownKey, y, isNarrow) {
   const { area } = canvas;
   if (requests.length < 2) return y - 22;
   drawHeading(canvas, 'api/requests', [area.x, y], t('Recent requests'));
-  const count = Math.max(Math.floor((bottomOf(area) - y - 12) / ROW_HEIGHT), 3);
+  const count = Math.max(Math.floor((bottomOf(area) - y - 12) / ROW_HEIGHT), isNarrow ? 3 : 2);
   const newest = requests
     .toReversed()
     .sort(([, one], [, other]) => other.at - one.at)

@@ -116,17 +116,19 @@ export function drawCaches(input) {
   drawList(canvas, stored, inset(top, 10));
 
   const hosts = groupListsByMachine(tables);
-  const pitch = Math.max(0, ...hosts.flatMap(([, lists]) => lists.map(measureListHeight))) + 12;
+  const pitches = [0, 1].map(
+    (row) => Math.max(0, ...hosts.map(([, lists]) => (lists[row] ? measureListHeight(lists[row]) : 0))) + 6,
+  );
   const indent = isNarrow ? 40 : 0;
   const cells = grid(
-    { x: area.x + indent, y: bottomOf(top) + (isNarrow ? 16 : 130), width: area.width - indent },
+    { x: area.x + indent, y: bottomOf(top) + (isNarrow ? 16 : canvas.isCompact ? 40 : 130), width: area.width - indent },
     hosts.length,
-    { columns: isNarrow ? 1 : hosts.length, height: MACHINE_HEADER + 2 * pitch },
+    { columns: isNarrow ? 1 : hosts.length, height: MACHINE_HEADER + pitches[0] + pitches[1] },
   );
   hosts.forEach(([host, lists], index) => {
     const box = cells[index];
     const room = drawMachine(canvas, host, box);
-    lists.forEach((list, row) => drawList(canvas, list, { ...room, y: room.y + row * pitch }));
+    lists.forEach((list, row) => drawList(canvas, list, { ...room, y: room.y + row * pitches[0] }));
     const isOpen = tables.caches?.[lists[0].address].is_connected;
     const side = port(box, 'left', 0.2).point;
     const points = isNarrow
@@ -146,7 +148,9 @@ export function drawCaches(input) {
     canvas.label(`caches/watch/${host}/label`, point, word, { size: 12, bold: true, color: 'tone', tone });
   });
   const backLabel = t('Whole cluster');
-  const corner = [area.x, bottomOf(cells.at(-1) ?? top) + 12];
+  const bottom = bottomOf(cells.at(-1) ?? top);
+  const corner = [area.x, isNarrow ? bottom + 12 : area.y];
   const options = { icon: ArrowLeft, act: 'scene:cluster:', label: backLabel };
-  return canvas.finish(bottomOf(drawChip(canvas, 'caches/back', corner, backLabel, options)));
+  const button = drawChip(canvas, 'caches/back', corner, backLabel, options);
+  return canvas.finish(Math.max(bottom, bottomOf(button)));
 }

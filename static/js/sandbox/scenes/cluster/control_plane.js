@@ -8,7 +8,7 @@ import { TONED } from '../kit/canvas.js';
 import { COMPONENTS } from '../kit/icons.js';
 import { drawComponent, drawMachine, machinesOf } from '../kit/machines.js';
 import { drawPodGrid } from '../kit/pods.js';
-import { drawArrow, drawCard, drawChip, IDLE_LINE } from '../kit/shapes.js';
+import { drawArrow, drawCard, drawChip, drawMarker, IDLE_LINE } from '../kit/shapes.js';
 import { otherPodsOn } from './static_pods.js';
 import { drawKubectl, isLatest } from './steps.js';
 
@@ -42,18 +42,16 @@ export const hasApiServer = (projection) => rowOf(projection, 'metrics', 'shop')
  * @returns {Plane}
  */
 export function drawControlPlane(canvas, steps) {
+  if (canvas.isMinimal) return drawAsRow(canvas, steps);
   const { area, isPhone, input } = canvas;
   const names = machinesOf(input.projection, 'control-plane');
   const isLow = isPhone || input.height < 560;
   const tileHeight = isPhone ? 34 : isLow ? 44 : 54;
   const rowGap = isLow ? 32 : clamp(input.height - 610, 40, 64);
   const pad = isPhone ? 8 : 18;
-  const hosts = names.filter((name) => otherPodsOn(input.projection, name).length);
-  const top = hosts.length ? 78 : 44;
+  const top = measureHeader(input.projection, names);
   const box = { ...area, height: top + 2 * tileHeight + rowGap + (isLow ? 12 : 18) };
-  if (names.length === 1) drawMachine(canvas, names[0], box, { note: t('control plane') });
-  else drawHeader(canvas, names, box);
-  drawPods(canvas, hosts, { x: box.x + pad, y: box.y + 42, width: box.width - 2 * pad });
+  drawFrame(canvas, names, box, pad);
 
   const width = Math.min((box.width - 2 * pad - (isPhone ? 12 : 40)) / 3, 236);
   /** @type {(x: number, row: number) => Box} */
@@ -86,6 +84,40 @@ export function drawControlPlane(canvas, steps) {
 
   drawLinks(canvas, names, { ...boxes, kubectl: kubectlBox }, steps, api.y - rowGap / 2 + 2);
   return { bottom: bottomOf(box), entrance: api, gap: 84 };
+}
+
+/**
+ * The components side by side, without their lines. Each has the number of its step.
+ *
+ * @type {(canvas: Canvas, steps: Steps) => Plane}
+ */
+function drawAsRow(canvas, steps) {
+  const { area, isPhone, input } = canvas;
+  const names = machinesOf(input.projection, 'control-plane');
+  const programs = ['controller-manager', 'scheduler', 'api-server', 'etcd'];
+  const room = { x: area.x + 8, y: area.y + measureHeader(input.projection, names) - 4, width: area.width - 16 };
+  const cells = grid(room, 4, { columns: isPhone ? 2 : 4, height: isPhone ? 28 : 44, gap: 6 });
+  const box = { ...area, height: bottomOf(cells[3]) + 8 - area.y };
+  drawFrame(canvas, names, box, 8);
+  programs.forEach((program, index) => {
+    const cell = cells[index];
+    drawMergedComponent(canvas, program, names, cell, steps);
+    if (steps[program])
+      drawMarker(canvas, `step/${program}`, [cell.x + 4, cell.y + 2], steps[program].number, program);
+  });
+  return { bottom: bottomOf(box), entrance: cells[2], gap: 0 };
+}
+
+/** @type {(projection: Projection, names: string[]) => number} */
+const measureHeader = (projection, names) =>
+  names.some((name) => otherPodsOn(projection, name).length) ? 78 : 44;
+
+/** @type {(canvas: Canvas, names: string[], box: Box, pad: number) => void} */
+function drawFrame(canvas, names, box, pad) {
+  const hosts = names.filter((name) => otherPodsOn(canvas.input.projection, name).length);
+  if (names.length === 1) drawMachine(canvas, names[0], box, { note: t('control plane') });
+  else drawHeader(canvas, names, box);
+  drawPods(canvas, hosts, { x: box.x + pad, y: box.y + 42, width: box.width - 2 * pad });
 }
 
 /**

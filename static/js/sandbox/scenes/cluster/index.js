@@ -5,7 +5,7 @@
 import { t } from '../../i18n.js';
 import { bottomOf, clamp } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
-import { drawPodGrid, POD_HEIGHT, POD_WIDTH, podsOn } from '../kit/pods.js';
+import { drawPodGrid, POD_HEIGHT, POD_HEIGHT_SMALL, POD_WIDTH, podsOn } from '../kit/pods.js';
 import { drawHeading } from '../kit/shapes.js';
 import { drawApiServer } from './api_server.js';
 import { drawCaches } from './caches.js';
@@ -24,11 +24,13 @@ import { drawWorkers } from './workers.js';
 /** @import { Steps } from './steps.js' */
 
 // In px. The gap between the control plane and the workers has room for the caption if the stage is tall.
-const PHONE_GAP = 26;
+const COMPACT_GAP = 22;
 const GAP_MIN = 30;
-const GAP_WITH_PODS = POD_HEIGHT + 38;
 const HEIGHT_WITHOUT_GAP = 560;
 const POD_SPACING = 6;
+
+/** @param {Canvas} canvas */
+const heightOfWaitingPods = ({ isMinimal }) => (isMinimal ? POD_HEIGHT_SMALL : POD_HEIGHT);
 
 /**
  * Draw the whole cluster, or the part that the focus opens.
@@ -85,9 +87,9 @@ function drawPlane(canvas, steps) {
  * @returns {Box}
  */
 function computeWorkersArea(canvas, plane, waitingPods) {
-  const { area, input, isPhone } = canvas;
-  const usualGap = isPhone ? PHONE_GAP : clamp(input.height - HEIGHT_WITHOUT_GAP, GAP_MIN, plane.gap);
-  const gap = waitingPods.length ? Math.max(usualGap, GAP_WITH_PODS) : usualGap;
+  const { area, input, isCompact } = canvas;
+  const usualGap = isCompact ? COMPACT_GAP : clamp(input.height - HEIGHT_WITHOUT_GAP, GAP_MIN, plane.gap);
+  const gap = Math.max(usualGap, waitingPods.length ? heightOfWaitingPods(canvas) + 38 : 0);
   const top = plane.bottom + gap;
   return { ...area, y: top, height: bottomOf(area) - top - heightOfVisitors(canvas) };
 }
@@ -104,7 +106,8 @@ function drawWaitingPods(canvas, plane, pods) {
   const rowWidth = pods.length * (POD_WIDTH + POD_SPACING) - POD_SPACING;
   const besideEntrance = plane.entrance ? plane.entrance.x - 20 : Infinity;
   const width = clamp(rowWidth, POD_WIDTH, Math.min(besideEntrance, area.width / 2));
+  const height = heightOfWaitingPods(canvas);
   drawHeading(canvas, 'waiting', [area.x, plane.bottom + 18], t('Pods without a node'));
-  drawPodGrid(canvas, 'waiting', pods, { x: area.x, y: plane.bottom + 30, width, height: POD_HEIGHT });
+  drawPodGrid(canvas, 'waiting', pods, { x: area.x, y: plane.bottom + 30, width, height });
   canvas.describe(t('Pods without a node: {count}.', { count: pods.length }));
 }

@@ -56,22 +56,24 @@ function statesDiffer(projection, names) {
  * @returns {Plane}
  */
 export function drawReplicas(canvas, steps) {
-  const { area, isPhone, input } = canvas;
+  const { area, isPhone, isCompact, input } = canvas;
   const { projection } = input;
   const names = machinesOf(projection, 'control-plane');
   const gap = isPhone ? 6 : 24;
   const columns = countColumns(area.width, names.length, 104, gap);
   const pitch = isPhone || input.height < 620 ? 30 : 36;
+  // Unless the machines are the subject, a minimal drawing has their components as a row of icons.
+  const rows = canvas.isMinimal && !isPhone && input.focus !== 'control-plane' ? 1 : PROGRAMS.length;
   const podsHeight = measurePodsHeight(projection, names, (area.width + gap) / columns - gap - 21);
   const boxes = grid(area, names.length, {
     columns,
     gap,
-    height: MACHINE_HEADER + 4 * pitch + 6 + podsHeight,
+    height: MACHINE_HEADER + rows * pitch + 4 + podsHeight,
   });
   const zones = new Set(names.map((name) => machineRow(projection, name).zone));
   const top = bottomOf(boxes[boxes.length - 1]) + (pitch > 30 ? 44 : 30);
-  const width = isPhone ? 150 : 200;
-  const entrance = { x: area.x + (area.width - width) / 2, y: top, width, height: isPhone ? 34 : 46 };
+  const width = isPhone ? 150 : isCompact && area.width > 700 ? 300 : 200;
+  const entrance = { x: area.x + (area.width - width) / 2, y: top, width, height: isPhone || isCompact ? 34 : 46 };
   /** @type {Record<string, Box>} */
   const tiles = {};
   let usedCount = 0;
@@ -81,14 +83,15 @@ export function drawReplicas(canvas, steps) {
     const room = drawMachine(canvas, name, boxes[index], { note });
     const isNarrow = boxes[index].width < NARROW_WIDTH;
     const inner = isNarrow ? { ...room, x: room.x - 6, width: room.width + 12 } : room;
-    PROGRAMS.forEach((program, row) => {
+    const cells = grid(inner, PROGRAMS.length, { columns: PROGRAMS.length / rows, height: pitch - 5, gap: 5 });
+    PROGRAMS.forEach((program, cell) => {
       const address = `${name}/${program}`;
-      tiles[address] = { ...inner, y: room.y + row * pitch, height: pitch - 5 };
+      tiles[address] = cells[cell];
       drawReplica(canvas, address, tiles[address], steps);
     });
     drawPodGrid(canvas, name, otherPodsOn(projection, name), {
       ...inner,
-      y: room.y + 4 * pitch,
+      y: room.y + rows * pitch,
       height: podsHeight - 6,
     });
     const server = rowOf(projection, 'components', `${name}/api-server`);
@@ -103,7 +106,7 @@ export function drawReplicas(canvas, steps) {
     if (!server?.left_out) usedCount += 1;
     if (!server?.left_out && !isAnswering) silentMachine = name;
   });
-  connectMembers(canvas, names.slice(0, columns), tiles);
+  if (rows > 1) connectMembers(canvas, names.slice(0, columns), tiles);
 
   const detail = silentMachine
     ? t('still sends to {machine}', { machine: silentMachine })
@@ -129,7 +132,7 @@ export function drawReplicas(canvas, steps) {
       anchor: 'end',
       width: entrance.x - rightOf(kubectlBox) - 20,
     });
-  drawLeases(canvas, rightOf(entrance) + 16, top - 2);
+  drawLeases(canvas, rightOf(entrance) + 16, bottomOf(entrance) - 48);
   if (input.focus === 'control-plane' && !statesDiffer(projection, names) && !isPhone)
     drawChip(canvas, 'show-replicas', [area.x, top - 26], t('Draw as one'), {
       icon: Minimize2,
@@ -150,6 +153,7 @@ function drawReplica(canvas, address, box, steps) {
   const word = isDeposed ? t('believes it leads') : describeReplica(projection, row);
   const step = steps[program]?.address === address ? steps[program] : null;
   drawComponent(canvas, address, box, {
+    ...(box.width < 90 && { title: [COMPONENTS[program].name, ''] }),
     detail: step && !isDeposed ? [step.result, word] : word,
     detailColor: isDeposed || word !== row?.word || WAITING_STATUSES.includes(word) ? 'wait' : 'soft',
     dimmed: row?.word === 'stands by' && !step,

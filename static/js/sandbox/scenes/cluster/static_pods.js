@@ -82,15 +82,14 @@ export function drawStaticPods(canvas) {
   const { area, input } = canvas;
   const { projection } = input;
   const names = machinesOf(projection, 'control-plane');
-  const columns = countColumns(area.width, names.length, 210, 10);
+  const columns = countColumns(area.width, names.length, canvas.isCompact ? 190 : 210, 10);
   const width = Math.floor((area.width + 10) / columns) - 10 - 2 * MACHINE_PADDING;
-  const tileColumns = width >= 500 ? 2 : 1;
-  const tileHeight = width >= 500 ? 52 : width >= 330 ? 28 : 44;
+  const { tileColumns, tileHeight } = chooseTiles(canvas, width);
   const sizes = {
     tileColumns,
     tileHeight,
     folder: TITLE_HEIGHT + (PROGRAMS.length / tileColumns) * (tileHeight + GAP),
-    programs: width >= 500 ? 46 : 28,
+    programs: width >= 500 && !canvas.isCompact ? 46 : 28,
     pods: measurePodsHeight(projection, names, width),
   };
   let y = area.y;
@@ -106,6 +105,18 @@ export function drawStaticPods(canvas) {
     y += height + 10;
   }
   return { bottom: y - 10, entrance: null, gap: names.length > 1 ? 30 : 64 };
+}
+
+/**
+ * The layout of the static pods in a machine of this width.
+ *
+ * @type {(canvas: Canvas, width: number) => Pick<Sizes, 'tileColumns' | 'tileHeight'>}
+ */
+function chooseTiles({ isCompact, isMinimal }, width) {
+  if (isCompact && width >= 800) return { tileColumns: 4, tileHeight: 44 };
+  if (isMinimal && width >= 240) return { tileColumns: 2, tileHeight: 28 };
+  if (width >= 500) return { tileColumns: 2, tileHeight: isCompact ? 44 : 52 };
+  return { tileColumns: 1, tileHeight: isCompact || width >= 330 ? 28 : 44 };
 }
 
 /**

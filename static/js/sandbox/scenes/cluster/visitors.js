@@ -16,8 +16,8 @@ import { drawArrow, drawChip } from '../kit/shapes.js';
  *
  * @param {Canvas} canvas
  */
-export const heightOfVisitors = ({ input }) =>
-  rowOf(input.projection, 'metrics', 'shop')?.answered === undefined ? 0 : 44;
+export const heightOfVisitors = ({ input, isBare }) =>
+  isBare || rowOf(input.projection, 'metrics', 'shop')?.answered === undefined ? 0 : 44;
 
 /**
  * Returns where the drawing ends.

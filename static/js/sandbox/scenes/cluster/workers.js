@@ -15,7 +15,7 @@ import {
   machineRow,
   machinesOf,
 } from '../kit/machines.js';
-import { drawPodGrid, measureMinGridHeight, POD_HEIGHT, podsOn } from '../kit/pods.js';
+import { drawPodGrid, measureMinGridHeight, POD_HEIGHT, POD_HEIGHT_SMALL, podsOn } from '../kit/pods.js';
 import { drawMeter, CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
 import { isLatest } from './steps.js';
 
@@ -53,18 +53,16 @@ export function drawWorkers(canvas, room, steps) {
   const podsWidth = (inner.width + gap) / columns - gap - 2 * MACHINE_PADDING - 1;
   /** @param {string} name */
   const podsHeight = (name) => measureMinGridHeight(podsOn(projection, name), podsWidth);
+  let podsHeightMax = canvas.isBare ? POD_HEIGHT_SMALL : PODS_HEIGHT_MAX;
+  if (canvas.input.viewer.showsSystem && !canvas.isMinimal) podsHeightMax += PODS_HEIGHT_MAX + GAP;
   /** @param {string} name */
   const measureMinHeight = (name) =>
     MACHINE_HEADER +
-    ROW_HEIGHT +
-    2 * GAP +
-    10 +
+    (showsComponents(canvas, name) ? ROW_HEIGHT + GAP : 0) +
     measureNotesHeight(canvas, name) +
-    clamp(
-      podsHeight(name),
-      POD_HEIGHT,
-      canvas.input.viewer.showsSystem ? 2 * PODS_HEIGHT_MAX + GAP : PODS_HEIGHT_MAX,
-    );
+    clamp(podsHeight(name), canvas.isCompact ? POD_HEIGHT_SMALL : POD_HEIGHT, podsHeightMax) +
+    MACHINE_PADDING +
+    2;
   const evenHeight = Math.min((inner.height - gap * (rows - 1)) / rows, HEIGHT_MAX);
   /** @type {Box[]} */
   const cells = [];
@@ -90,6 +88,20 @@ export function drawWorkers(canvas, room, steps) {
  * @param {string} name
  */
 export const isSilent = (projection, name) => rowOf(projection, 'nodes', name)?.ready === 'Unknown';
+
+/**
+ * A bare drawing has the components of a worker only if one of them is named, or has failed by itself.
+ *
+ * @type {(canvas: Canvas, name: string) => boolean}
+ */
+function showsComponents(canvas, name) {
+  const { projection } = canvas.input;
+  return PROGRAMS.some((program) => {
+    const row = rowOf(projection, 'components', `${name}/${program}`);
+    const hasFailed = row && (!row.running || row.frozen) && machineRow(projection, name).power;
+    return !canvas.isBare || hasFailed || canvas.isNamed(`components/${name}/${program}`);
+  });
+}
 
 /** @type {(canvas: Canvas, name: string) => ReturnType<typeof describeBeliefAndTaints>} */
 const notesOf = ({ input: { projection } }, name) =>
@@ -119,7 +131,8 @@ function drawWorker(canvas, name, box, mayStack, steps) {
   const notesHeight = measureNotesHeight(canvas, name);
   const isStacked =
     mayStack && room.height - STACK_HEIGHT - notesHeight >= POD_HEIGHT + GAP && !(belief && !row.power);
-  let y = room.y + drawComponents(canvas, name, room, isStacked, steps) + GAP;
+  let { y } = room;
+  if (showsComponents(canvas, name)) y += drawComponents(canvas, name, room, isStacked, steps) + GAP;
   if (belief) {
     drawBelief(canvas, name, { ...room, y, height: BELIEF_HEIGHT });
     y += BELIEF_HEIGHT + GAP;

@@ -31,7 +31,7 @@ export function draw(input) {
     }
     return y;
   };
-  const lowerHeight = logsHeight(model.members.length);
+  const lowerHeight = logsHeight(canvas, model.members.length);
   /** @param {number} y */
   const drawLower = (y) => {
     const box = { ...area, y, height: lowerHeight };
@@ -39,17 +39,18 @@ export function draw(input) {
     if (model.status.quota) return drawFiles(canvas, model, box) + GAP;
     return y;
   };
+  const cards = canvas.isCompact && model.snapshot ? [drawSnapshot] : [drawDatabase, drawSnapshot];
   let y = drawStack([drawMajority], area.y);
   if (model.revisions) {
     const belowHistory = drawHistory(canvas, model, isWide ? main : { ...main, y, height: 0 }) + GAP;
     const belowMember = drawRing(canvas, model, { ...side, y: isWide ? y : belowHistory, height: 0 }) + GAP;
-    y = Math.max(belowHistory, drawStack([drawDatabase, drawSnapshot], belowMember));
+    y = Math.max(belowHistory, drawStack(cards, belowMember));
   } else if (isWide) {
     const belowRing = drawRing(canvas, model, { ...main, height: area.height - lowerHeight - GAP }) + GAP;
-    y = drawLower(Math.max(belowRing, drawStack([drawDatabase, drawSnapshot], y)));
+    y = drawLower(Math.max(belowRing, drawStack(cards, y)));
   } else {
     y = drawRing(canvas, model, { ...main, y, height: 0 }) + GAP;
-    y = drawStack([drawSnapshot, drawDatabase], drawLower(y));
+    y = drawStack(cards.toReversed(), drawLower(y));
   }
   return canvas.finish(y - GAP);
 }

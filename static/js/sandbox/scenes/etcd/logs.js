@@ -22,11 +22,11 @@ const LOOKS = {
   replaced: { tone: 'fail', className: 'dashed', name: t('will be replaced') },
 };
 
-/** @type {(count: number) => number} */
-const rowHeight = (count) => (count > 3 ? 37 : 42);
+/** @type {(canvas: Canvas, count: number) => number} */
+const rowHeight = ({ isCompact }, count) => (isCompact || count > 3 ? 37 : 42);
 
-/** @type {(count: number) => number} */
-export const logsHeight = (count) => HEADER_HEIGHT + count * rowHeight(count) + 6;
+/** @type {(canvas: Canvas, count: number) => number} */
+export const logsHeight = (canvas, count) => HEADER_HEIGHT + count * rowHeight(canvas, count) + 6;
 
 /**
  * The alternative texts for the two lines of an entry.
@@ -59,7 +59,7 @@ export function drawLogs(canvas, { members, entries = {} }, box) {
   const step = room / columns;
   const allIndexes = new Set(Object.values(entries).map((entry) => entry.index));
   const indexes = [...allIndexes].sort((a, b) => a - b).slice(-columns);
-  const height = rowHeight(members.length);
+  const height = rowHeight(canvas, members.length);
   const title = canvas.isPhone ? t('The logs') : t('The log of each member');
   const note = [t('newest on the right; without Lease renewals and Events'), t('without Leases, Events')];
   const noteLeft = PAD + widthOf(title, { size: 14, bold: true }) + 10;
@@ -157,7 +157,7 @@ function drawEntry(canvas, member, key, entry, box) {
  * @param {Box} box
  */
 export function drawFiles(canvas, { members, status: { quota = 0 } }, box) {
-  const height = rowHeight(members.length);
+  const height = rowHeight(canvas, members.length);
   const room = box.width - 2 * PAD - NAMES_WIDTH;
   const largest = Math.max(quota, ...members.map((member) => member.size ?? 0));
   const x = PAD + NAMES_WIDTH;

@@ -1,6 +1,6 @@
 /** The members in a ring, their zones, and what they send each other. */
 import { t } from '../../i18n.js';
-import { computeBoundingBox, bottomOf, centreOf, clamp, inset, overlaps, pointAlong } from '../kit/boxes.js';
+import { computeBoundingBox, bottomOf, centreOf, clamp, grid, inset, overlaps, pointAlong, port, rightOf } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { CHIP_HEIGHT, drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 import { COMPACT_SIZE, drawMember, FULL_SIZE } from './member.js';
@@ -29,13 +29,15 @@ const RINGS = [
  *
  * @param {Box} area
  * @param {number} count
+ * @param {boolean} [isCompact]
  * @returns {Box[]}
  */
-export function layOutRing(area, count) {
+export function layOutRing(area, count, isCompact = false) {
+  if (isCompact && count === 3 && area.width >= 3 * COMPACT_SIZE.width + 24) return layOutFlatRing(area);
   const corners = RINGS[count] ?? Array.from({ length: count }, (_, index) => [index % 2, index >> 1]);
   const rows = Math.max(0, ...corners.map(([, row]) => row)) + 1;
-  const size =
-    count === 1 || (rows <= 2 && area.width >= 2 * FULL_SIZE.width + 40) ? FULL_SIZE : COMPACT_SIZE;
+  const hasRoom = count === 1 || (rows <= 2 && area.width >= 2 * FULL_SIZE.width + 40);
+  const size = hasRoom && !isCompact ? FULL_SIZE : COMPACT_SIZE;
   const width = count === 1 ? area.width : Math.min(size.width, (area.width - 30) / 2);
   const span = Math.min(area.width - width, 2 * width);
   const isNarrow = span * 0.6 < width + 30;
@@ -53,6 +55,18 @@ export function layOutRing(area, count) {
 }
 
 /**
+ * Three members as a flat triangle: the lower one reaches up between the others.
+ *
+ * @param {Box} area
+ */
+function layOutFlatRing(area) {
+  const { height } = COMPACT_SIZE;
+  const width = Math.min(Math.floor((area.width - 24) / 3), FULL_SIZE.width);
+  const [left, middle, right] = grid(area, 3, { height, gap: (area.width - 3 * width) / 2 });
+  return [left, right, { ...middle, y: area.y + clamp(area.height - height, height - 28, height + 48) }];
+}
+
+/**
  * Returns where the ring ends.
  *
  * @param {Canvas} canvas
@@ -63,10 +77,11 @@ export function drawRing(canvas, model, area) {
   const members = model.byZone;
   if (!members.length) return area.y;
   const zones = [...new Set(members.map((member) => member.zone))];
-  const hasFrames = zones.length > 1 && members.length <= 3 && !canvas.isPhone;
+  const hasFrames = zones.length > 1 && members.length <= 3 && !canvas.isPhone && !canvas.isCompact;
   const boxes = layOutRing(
     hasFrames ? inset(area, ZONE_PADDING, ZONE_PADDING + ZONE_LABEL) : area,
     members.length,
+    canvas.isCompact,
   );
   const frames = (hasFrames ? zones : []).map((zone) =>
     drawZoneFrame(
@@ -112,6 +127,9 @@ function drawZoneFrame(canvas, zone, inner, boxes) {
  * @type {(one: Box, other: Box) => Point[]}
  */
 function computeLinkLine(one, other) {
+  const isAbove = one.y < other.y && other.y - bottomOf(one) <= 48;
+  if (isAbove && (rightOf(one) < other.x || rightOf(other) < one.x))
+    return [port(one, 'bottom', 0.5).point, port(other, one.x < other.x ? 'left' : 'right', 0.7).point];
   /** @type {(box: Box, towards: Point) => Point} */
   const findEdgePoint = (box, [toX, toY]) => {
     const [x, y] = centreOf(box);

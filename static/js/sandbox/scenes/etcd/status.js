@@ -68,17 +68,20 @@ export function drawMajority(canvas, model, place) {
       icon(index < count ? Check : X, x - 6, 72, 12, 'on-badge'),
     );
   });
-  drawCard(canvas, 'etcd/majority', { ...place, height: 114 }, options, () => [
+  const height = canvas.isMinimal ? 62 : 114;
+  drawCard(canvas, 'etcd/majority', { ...place, height }, options, () => [
     tag('rect', { class: 'wash', x: 5, y: 5, width: width - 10, height: 52, rx: 8 }),
     icon(verdict.icon, PAD, 20, 22),
     canvas.text(46, 22, verdict.title, { size: 15, bold: true, color: 'tone', width: width - 54 }),
     canvas.text(46, 41, verdict.why, { size: 12, width: width - 54 }),
-    canvas.text(PAD, 78, title, { size: 15, bold: true }),
-    canvas.text(PAD, 98, quorumText, SOFT),
-    seats,
+    !canvas.isMinimal && [
+      canvas.text(PAD, 78, title, { size: 15, bold: true }),
+      canvas.text(PAD, 98, quorumText, SOFT),
+      seats,
+    ],
   ]);
   canvas.describe(`${options.label}.`);
-  return 114;
+  return height;
 }
 
 /** @type {SideCard} */

@@ -123,7 +123,14 @@ export class Canvas {
   constructor(input) {
     this.input = input;
     this.isPhone = input.width < PHONE_BELOW;
-    const margin = this.isPhone ? 10 : MARGIN;
+    const { compactness = 0 } = input;
+    /** Shapes are smaller and closer together. */
+    this.isCompact = compactness >= 1;
+    /** Parts of lesser importance are left out. */
+    this.isMinimal = compactness >= 2;
+    /** Only the subject of the scene is left. */
+    this.isBare = compactness >= 3;
+    const margin = this.isPhone || this.isCompact ? 10 : MARGIN;
     /** The area inside the margins. */
     this.area = { x: margin, y: 8, width: input.width - 2 * margin, height: input.height - 8 - margin / 2 };
   }
@@ -182,6 +189,11 @@ export class Canvas {
         parts,
       ),
     );
+  }
+
+  /** @param {string} reference */
+  isNamed(reference) {
+    return this.input.viewer.named?.some((pattern) => matchesReference(pattern, reference)) ?? false;
   }
 
   /** @param {string[]} references */

@@ -29,7 +29,7 @@ import { icon } from './icons.js';
 export const POD_WIDTH = 104; // px; the usual size
 export const POD_HEIGHT = 48;
 export const POD_HEIGHT_WITH_STATE = 62;
-const POD_HEIGHT_SMALL = 26;
+export const POD_HEIGHT_SMALL = 26;
 const GAP = 6;
 // In microseconds.
 const NEW_POD_DURATION = 3e6;

@@ -8,7 +8,7 @@ import { t } from '../../i18n.js';
 import { formatInstant } from '../../stage/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { bottomOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
-import { Canvas } from '../kit/canvas.js';
+import { Canvas, TONED } from '../kit/canvas.js';
 import { drawInvitation, INVITATION_WIDTH, isInvitedTo } from '../kit/invitation.js';
 import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { POD_HEIGHT, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
@@ -39,6 +39,7 @@ const ONE_COLUMN_BELOW = 680; // px of width
 const POD_WIDTH = 128;
 const TARGET_HEIGHT = MACHINE_HEADER + POD_HEIGHT_WITH_STATE + 10;
 const CAPTION_HEIGHT = 90;
+const SLICE_HEIGHT = 140; // with the buttons below it
 const EGRESS_ARROW_LENGTH = 40; // px
 
 /**
@@ -48,7 +49,7 @@ const EGRESS_ARROW_LENGTH = 40; // px
 export function draw(input) {
   const canvas = new Canvas(input);
   if (input.tables?.routes) return drawRoutes(canvas, input.tables.routes);
-  const { area } = canvas;
+  const { area, isCompact } = canvas;
   const path = input.tables?.path?.shown;
   const titleStyle = { size: 15, bold: true, width: area.width };
   if (!path) {
@@ -63,29 +64,33 @@ export function draw(input) {
   const hops = buildHops(path);
   /** @type {HopNumber} */
   const hopNumber = (kind) => hops.findIndex((hop) => hop.kind === kind) + 1;
-  const top = drawHops(canvas, hops, area.y + 30) + 16;
+  const top = drawHops(canvas, hops, area.y + 28) + (isCompact ? 10 : 16);
 
-  const isNarrow = input.width < ONE_COLUMN_BELOW;
+  const isNarrow = input.width < (canvas.isBare ? 640 : ONE_COLUMN_BELOW);
   const left = { x: area.x, y: top, width: isNarrow ? area.width : clamp(area.width * 0.48, 330, 560) };
   const source = drawSource(canvas, path, left, hopNumber);
-  const width = isNarrow ? area.width : clamp(area.width * 0.34, 230, 400);
+  const width = isNarrow ? area.width : clamp(area.width * (isCompact ? 0.4 : 0.34), 230, 400);
   const gap = path.is_egress ? 12 : 44; // an arrow needs room, unless egress is denied
   const right = { x: rightOf(area) - width, y: isNarrow ? bottomOf(source.box) + gap : top, width };
   /** @param {OpenBox} place */
   const drawLookupAt = (place) => bottomOf(drawLookup(canvas, path, place, source, hopNumber));
   const stopsAtDns = ['no_dns', 'no_name'].includes(path.fault);
   if (path.name && (!isNarrow || stopsAtDns)) right.y = drawLookupAt(right) + 12;
-  else if (!isNarrow) right.y = source.box.y;
+  else if (!isNarrow && !isCompact) right.y = source.box.y;
   let bottom = drawTargets(canvas, path, right, source, hopNumber);
   if (path.name && isNarrow && !stopsAtDns) bottom = drawLookupAt({ ...right, y: bottom + 12 });
   if (path.service) {
-    const slice = drawSlice(canvas, path, { ...left, y: isNarrow ? bottom + 12 : bottomOf(source.box) + 34 });
+    let place = { ...left, y: bottomOf(source.box) + 34 };
+    if (isNarrow) place = { ...left, y: bottom + 12 };
+    else if (isCompact) place = { ...right, y: Math.max(bottom + 12, source.proxy.y - 32) };
+    const slice = drawSlice(canvas, path, place);
     if (!isNarrow) drawWatch(canvas, path, slice, source.proxy);
     bottom = Math.max(bottom, bottomOf(slice));
   }
   bottom = Math.max(bottom, bottomOf(source.box));
   if (path.unreached) bottom = drawUnreached(canvas, path.unreached, bottom + 16);
-  return canvas.finish(drawServices(canvas, path, bottom + 12));
+  if (!canvas.isMinimal || isNarrow) bottom = drawServices(canvas, path, bottom + 10);
+  return canvas.finish(bottom);
 }
 
 /**
@@ -102,12 +107,12 @@ function drawSource(canvas, path, place, hopNumber) {
   const localEndpoints = path.rule.filter(([, , host]) => host === node);
   const localEndpoint = localEndpoints.find(([ip]) => ip === path.ip) ?? localEndpoints[0];
   const hasRules = Boolean(path.service) && path.fault !== 'no_entry';
-  const podsHeight = path.client || localEndpoint ? POD_HEIGHT + (hasRules ? 26 : 10) : 0;
-  const rulesHeight = hasRules ? heightOfRules(path) + 8 : 0;
+  const podsHeight = path.client || localEndpoint ? POD_HEIGHT + (hasRules && !canvas.isCompact ? 26 : 14) : 0;
+  const rulesHeight = hasRules ? heightOfRules(canvas, path) + 8 : 0;
   const policyHeight = path.is_egress ? EGRESS_ARROW_LENGTH + POLICY_HEIGHT : 0;
   const box = {
     ...place,
-    y: place.y + (isFromOutside ? 58 : 0),
+    y: place.y + (isFromOutside ? (canvas.isCompact ? 46 : 58) : 0),
     height: MACHINE_HEADER + podsHeight + rulesHeight + policyHeight + 56,
   };
   const room = drawMachine(canvas, node, box);
@@ -184,7 +189,7 @@ function drawSource(canvas, path, place, hopNumber) {
     drawMarker(
       canvas,
       'network/chosen',
-      [rightOf(chosen) - 17, chosen.y + 15],
+      [rightOf(chosen) - 17, chosen.y + chosen.height / 2],
       hopNumber('rule'),
       'kube-proxy',
     );
@@ -269,7 +274,7 @@ function drawTargets(canvas, path, place, source, hopNumber) {
     (one, other) => Number(other[0] === path.ip) - Number(one[0] === path.ip),
   );
   const capacity = isBeside
-    ? Math.floor((bottomOf(canvas.area) - CAPTION_HEIGHT - y) / (TARGET_HEIGHT + 12))
+    ? Math.floor((bottomOf(canvas.area) - (canvas.isCompact ? SLICE_HEIGHT : CAPTION_HEIGHT) - y) / (TARGET_HEIGHT + 12))
     : 1;
   const hosts = [...new Set(chosenFirst.map(([, , host]) => host))].slice(0, Math.max(capacity, 1)).sort();
   for (const host of hosts) {
@@ -305,14 +310,16 @@ function drawTargets(canvas, path, place, source, hopNumber) {
  * @type {(canvas: Canvas, path: PathRow, slice: Box, proxy: Box) => void}
  */
 function drawWatch(canvas, path, slice, proxy) {
-  const [x, y] = port(slice, 'top').point;
-  const points = [
-    [x, y],
-    [x, bottomOf(proxy)],
-  ];
+  const isBeside = slice.x > rightOf(proxy);
+  const points = isBeside
+    ? curve(port(slice, 'left'), port(proxy, 'right'))
+    : [port(slice, 'top').point, port(proxy, 'bottom').point];
+  const [x, y] = points[0];
   const tone = path.is_stale ? 'wait' : 'kube-proxy';
   drawArrow(canvas, 'network/watch', points, { tone, dashed: true });
-  const text = path.is_stale ? t('change not applied') : t('watch');
-  canvas.label('network/watch/label', [x + 10, y - 16], text, { size: 12, bold: true, color: 'tone', tone });
+  const text = path.is_stale ? [t('change not applied'), t('not applied'), ''] : [t('watch'), ''];
+  const style = { ...TONED, tone, width: isBeside ? x - rightOf(proxy) - 20 : Infinity };
+  const point = isBeside ? [x - 6, y + 14] : [x + 10, y - 16];
+  canvas.label('network/watch/label', point, text, { ...style, anchor: isBeside ? 'end' : 'start' });
   canvas.route('*/api-server', `${path.node}/kube-proxy`, points);
 }

@@ -7,7 +7,7 @@ import { bottomOf, grid } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { machinesOf } from '../kit/machines.js';
-import { drawPod, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
+import { drawPod, POD_HEIGHT_SMALL, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawCard, drawChip, drawMarker } from '../kit/shapes.js';
 import { nameOf } from './hops.js';
 
@@ -16,7 +16,6 @@ import { nameOf } from './hops.js';
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Hop } from './hops.js' */
 
-const ROW_HEIGHT = 36; // px from one rule to the next
 const LINE_HEIGHT = 19;
 const DNS_POD_PREFIX = 'kube-system/coredns-';
 
@@ -30,7 +29,7 @@ const DNS_POD_PREFIX = 'kube-system/coredns-';
 export function drawHops(canvas, hops, y) {
   const { x, width } = canvas.area;
   const columns = width >= Math.max(hops.length, 3) * 190 ? Math.max(hops.length, 3) : width >= 460 ? 2 : 1;
-  const height = columns === 1 ? 38 : 46;
+  const height = columns === 1 || canvas.isCompact ? 38 : 46;
   const cells = grid({ x: x + 12, y: y + 7, width: width - 24 }, hops.length, { columns, height, gap: 0 });
   const bottom = bottomOf(cells[cells.length - 1]) + 7;
   drawCard(canvas, 'network/hops', { x, y, width, height: bottom - y }, { layer: 'back' });
@@ -52,9 +51,12 @@ export function drawHops(canvas, hops, y) {
   return bottom;
 }
 
-/** @type {(path: PathRow) => number} */
-export const heightOfRules = (path) =>
-  44 + ROW_HEIGHT * Math.max(path.rule.length, 1) + (path.rule_size > path.rule.length ? LINE_HEIGHT : 0);
+/** @type {(canvas: Canvas) => number} The px from one rule to the next. */
+const rulePitch = ({ isCompact }) => (isCompact ? 29 : 36);
+
+/** @type {(canvas: Canvas, path: PathRow) => number} */
+export const heightOfRules = (canvas, path) =>
+  44 + rulePitch(canvas) * Math.max(path.rule.length, 1) + (path.rule_size > path.rule.length ? LINE_HEIGHT : 0);
 
 /**
  * The rule of the Service in the kernel. Returns the box of each address.
@@ -88,11 +90,12 @@ export function drawRules(canvas, path, box) {
   path.rule.forEach(([ip, , host, isListed], index) => {
     const row = {
       x: box.x + 10,
-      y: box.y + 38 + index * ROW_HEIGHT,
+      y: box.y + 38 + index * rulePitch(canvas),
       width: box.width - 20,
-      height: ROW_HEIGHT - 5,
+      height: rulePitch(canvas) - 5,
     };
     boxes[ip] = row;
+    const y = row.height / 2;
     const isOutdated = !isListed && path.is_stale;
     const look = {
       tone: isOutdated ? 'fail' : 'kube-proxy',
@@ -100,9 +103,9 @@ export function drawRules(canvas, path, box) {
       radius: 8,
     };
     drawCard(canvas, `network/rules/${ip}`, row, look, () => [
-      canvas.text(10, 16, t('1 in {count}', { count: path.rule_size }), { size: 12, color: 'soft' }),
-      canvas.text(72, 16, ip, { mono: true, bold: true }),
-      canvas.text(row.width - 36, 16, isOutdated ? t('outdated') : host, {
+      canvas.text(10, y, t('1 in {count}', { count: path.rule_size }), { size: 12, color: 'soft' }),
+      canvas.text(72, y, ip, { mono: true, bold: true }),
+      canvas.text(row.width - 36, y, isOutdated ? t('outdated') : host, {
         size: 12,
         anchor: 'end',
         bold: isOutdated,
@@ -161,7 +164,7 @@ function drawMissingPod(canvas, ip, key, box) {
  */
 export function drawSlice(canvas, path, place) {
   const cells = grid({ x: 12, y: 56, width: place.width - 24 }, path.ready.length, {
-    columns: Math.max(Math.floor(place.width / 118), 1),
+    columns: Math.max(Math.floor(place.width / 112), 1),
     height: LINE_HEIGHT,
     gap: 0,
   });
@@ -226,10 +229,11 @@ export function drawDns(canvas, path, place) {
     .slice(0, 2)
     .map(([key]) => key);
   const isDown = path.has_dns_pods && !pods.some(([, row]) => row.ready);
+  const podHeight = canvas.isCompact ? POD_HEIGHT_SMALL : POD_HEIGHT_WITH_STATE;
   const box = {
     ...place,
     height:
-      44 + (servers.length ? POD_HEIGHT_WITH_STATE + 8 : isDown ? 26 : 0) + triedNames.length * LINE_HEIGHT,
+      44 + (servers.length ? podHeight + 8 : isDown ? 26 : 0) + triedNames.length * LINE_HEIGHT,
   };
   const isUnreached = path.fault === 'no_dns' && path.is_egress;
   const top = box.height - triedNames.length * LINE_HEIGHT;
@@ -263,7 +267,7 @@ export function drawDns(canvas, path, place) {
     }),
   ]);
   const cells = grid({ x: box.x + 10, y: box.y + 38, width: box.width - 20 }, 2, {
-    height: POD_HEIGHT_WITH_STATE,
+    height: podHeight,
     gap: 6,
   });
   servers.forEach((key, index) => drawPod(canvas, key, cells[index], { key: `network/dns/${key}` }));

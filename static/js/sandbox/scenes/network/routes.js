@@ -13,10 +13,11 @@ import { drawArrow, drawCard, drawChip, drawTile, LOST_MESSAGE } from '../kit/sh
 /** @import { Canvas, ShapeOptions } from '../kit/canvas.js' */
 
 const ONE_COLUMN_BELOW = 740; // px of width
-const PODS_SHOWN = 4;
 const POD_PITCH = POD_HEIGHT_WITH_STATE + 6;
 const TILE_HEIGHT = 46;
-const NODE_HEIGHT = MACHINE_HEADER + 26 + PODS_SHOWN * POD_PITCH + 2 * TILE_HEIGHT + 24;
+
+/** @param {Canvas} canvas */
+const countShownPods = ({ input }) => 4 - (input.compactness ?? 0);
 
 /**
  * One line of a routing table.
@@ -46,15 +47,16 @@ function drawNode(canvas, [name, own], [otherName, other], box, isMirrored) {
   canvas.label(`routes/${name}`, [room.x + 2, room.y + 6], addresses, { size: 12, color: 'soft' });
   canvas.describe(`${name}: ${addresses}.`);
   const pods = podsOn(canvas.input.projection, name).filter(([, row]) => row.ip);
-  if (pods.length > PODS_SHOWN) {
-    const more = t('{count} more', { count: pods.length - PODS_SHOWN });
+  const count = countShownPods(canvas);
+  if (pods.length > count) {
+    const more = t('{count} more', { count: pods.length - count });
     canvas.label(`routes/${name}/more`, [room.x + room.width, room.y + 6], more, {
       size: 12,
       color: 'soft',
       anchor: 'end',
     });
   }
-  pods.slice(0, PODS_SHOWN).forEach(([key, { ip, ready }], index) => {
+  pods.slice(0, count).forEach(([key, { ip, ready }], index) => {
     const y = room.y + 26 + index * POD_PITCH;
     const cells = grid({ ...room, y }, 2, { height: POD_HEIGHT_WITH_STATE, gap: 28 });
     const [place, route] = isMirrored ? cells.toReversed() : cells;
@@ -101,7 +103,7 @@ export function drawRoutes(canvas, routes) {
   });
   const boxes = grid({ ...area, y: area.y + 34 }, 2, {
     columns: isNarrow ? 1 : 2,
-    height: NODE_HEIGHT,
+    height: MACHINE_HEADER + 26 + countShownPods(canvas) * POD_PITCH + 2 * TILE_HEIGHT + 24,
     gap: isNarrow ? 50 : area.width * 0.14,
   });
   const remote = nodes.map((node, index) =>

@@ -30,16 +30,18 @@ const WIDE_FROM = 720; // px
  * @param {Canvas} canvas
  * @param {Subject} subject
  */
-function computeWideLayout({ area }, subject) {
+function computeWideLayout({ area, isCompact, isMinimal }, subject) {
   const width = clamp(Math.round(area.width * 0.26), 200, 280);
   const x = area.x + 18;
-  const top = area.y + TILE_HEIGHT + 34;
-  const y = top + 46;
-  const minPodHeight = 272 + rowsHeight(subject);
-  const bottom = Math.max(Math.min(bottomOf(area), 860), y + minPodHeight + FOOTER_HEIGHT + 30);
-  const footerY = bottom - FOOTER_HEIGHT - 14;
+  const top = area.y + TILE_HEIGHT + (isCompact ? 24 : 34);
+  const y = top + (isCompact ? 40 : 46);
+  const gap = isCompact ? 9 : 15;
+  const footer = isMinimal ? 0 : isCompact ? 46 : FOOTER_HEIGHT;
+  const minPodHeight = (isCompact ? 256 : 272) + rowsHeight(subject);
+  const bottom = Math.max(Math.min(bottomOf(area), 860), y + minPodHeight + footer + 2 * gap);
+  const footerY = bottom - footer - gap;
   const right = { x: x + width + GUTTER, width: area.width - width - GUTTER - 36 };
-  const height = Math.max(footerY - y - 100, minPodHeight);
+  const height = Math.max(footerY - y - (isCompact ? gap : 100), minPodHeight);
   const step = (height - rowsHeight(subject) - 64 - TILE_HEIGHT) / 2;
   /** @param {number} index */
   const program = (index) => ({ x, y: y + (index && 44) + step * index, width, height: TILE_HEIGHT });
@@ -57,8 +59,8 @@ function computeWideLayout({ area }, subject) {
     kernel: program(2),
     proxy: { x, y: bottomOf(program(2)) + 18, width, height: 34 },
     pod: { ...right, y, height },
-    memory: { x, y: footerY, width, height: FOOTER_HEIGHT },
-    pods: { ...right, y: footerY, height: FOOTER_HEIGHT },
+    memory: { x, y: footerY, width, height: footer },
+    pods: { ...right, y: footerY, height: footer },
   };
 }
 
@@ -73,7 +75,7 @@ function computeNarrowLayout({ area }, subject) {
   const top = area.y + 60 + (hasOutside ? TILE_HEIGHT + 6 : 0);
   const column = { x: area.x + 8, width: area.width - 16 };
   const [kubelet, runtime] = grid({ ...column, y: top + 40 }, 2, { height: 46, gap: 18 });
-  const pod = { ...column, y: top + 94, height: 262 + rowsHeight(subject) };
+  const pod = { ...column, y: top + 94, height: 256 + rowsHeight(subject) };
   const footerY = bottomOf(pod) + 100;
   return {
     api: { ...area, y: top - 60, height: 36 },
@@ -94,7 +96,7 @@ export function draw(input) {
   const canvas = new Canvas(input);
   const subject = buildSubject(input);
   if (!subject.machine) return canvas.finish(0);
-  const isWide = input.width >= WIDE_FROM;
+  const isWide = input.width >= (canvas.isBare ? 640 : WIDE_FROM);
   const layout = isWide ? computeWideLayout(canvas, subject) : computeNarrowLayout(canvas, subject);
   const activity = describeActivity(subject);
   drawMachine(canvas, subject.machine, layout.host, { note: isWide ? undefined : '' });
@@ -121,8 +123,8 @@ export function draw(input) {
       size: 14,
       anchor: 'middle',
     });
-  drawMachineMemory(canvas, layout.memory, subject);
-  drawOtherPods(canvas, layout.pods, subject);
+  if (layout.memory.height) drawMachineMemory(canvas, layout.memory, subject);
+  if (layout.pods.height) drawOtherPods(canvas, layout.pods, subject);
   return canvas.finish(bottomOf(layout.host));
 }
 

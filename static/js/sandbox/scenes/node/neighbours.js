@@ -21,17 +21,18 @@ export function drawMachineMemory(canvas, box, { memory, tone }) {
   /** @param {number} size */
   const widthFor = (size) => Math.min(size / memory.total, 1) * box.width;
   const rest = widthFor(memory.system + memory.others);
+  const bar = Math.min(box.height - 38, 24);
   drawHeading(canvas, 'memory/title', [box.x, box.y + 6], t('Memory of this node'));
-  canvas.shape('memory', { ...box, y: box.y + 20, height: 46 }, {}, () => [
-    drawBlock(0, 0, box.width, 24, 'track'),
-    withTone('plain', drawBlock(0, 0, rest, 24)),
+  canvas.shape('memory', { ...box, y: box.y + 18, height: bar + 22 }, {}, () => [
+    drawBlock(0, 0, box.width, bar, 'track'),
+    withTone('plain', drawBlock(0, 0, rest, bar)),
     memory.pod > 0 &&
-      withTone(tone, drawBlock(rest + 1, 0, Math.min(widthFor(memory.pod), box.width - rest), 24, 'level')),
-    canvas.text(0, 38, words, SOFT),
+      withTone(tone, drawBlock(rest + 1, 0, Math.min(widthFor(memory.pod), box.width - rest), bar, 'level')),
+    canvas.text(0, bar + 14, words, SOFT),
     memory.pod > 0 &&
       withTone(
         tone,
-        canvas.text(box.width, 38, t('pod {size}', { size: formatMemory(memory.pod) }), {
+        canvas.text(box.width, bar + 14, t('pod {size}', { size: formatMemory(memory.pod) }), {
           ...TONED,
           anchor: 'end',
         }),
@@ -62,7 +63,8 @@ export function drawOtherPods(canvas, box, { machine, key, host }) {
   canvas.shape('pods/title', { ...box, height: 12 }, { className: host.power ? '' : 'unpowered' }, () => [
     canvas.text(0, 6, words, { ...SOFT, bold: true }),
   ]);
-  grid({ ...box, y: box.y + 20 }, shown.length, { columns, height: 62, gap: 6 }).forEach((cell, index) => {
+  const height = box.height - 20;
+  grid({ ...box, y: box.y + 20 }, shown.length, { columns, height, gap: 6 }).forEach((cell, index) => {
     drawPod(canvas, shown[index], cell, { act: `scene:node:pods/${shown[index]}` });
   });
   canvas.describe(`${t('Other pods on this node')}: ${others.length}.`);

@@ -16,7 +16,7 @@ import { drawTree } from './tree.js';
 /** @import { TextStyle } from '../kit/canvas.js' */
 /** @import { Item } from './model.js' */
 
-const HEADING_HEIGHT = 30; // px
+const HEADING_HEIGHT = 28; // px
 const DIVIDER_HEIGHT = 42; // from the stored objects to the machines
 
 /** @param {Input} input */
@@ -33,13 +33,17 @@ export function draw(input) {
 
   let top = area.y;
   const manager = findManager(input);
-  const room = input.height - area.x / 2 - machines.height - DIVIDER_HEIGHT;
-  const isNamed = input.viewer.named?.some((pattern) => pattern.endsWith('/controller-manager'));
-  // On a phone, omit the controllers to save space, unless one is down or the caption names them.
-  if (manager && (!canvas.isPhone || !manager.works || manager.off.length || isNamed)) {
+  // To save space, the machines are left out first if nothing happens there, and else the controllers.
+  const needsMachines = machines.isNotable || root?.kind === 'DaemonSet';
+  const showsMachines = !canvas.isMinimal || needsMachines;
+  const savesRow = canvas.isPhone || canvas.isBare || (canvas.isMinimal && needsMachines);
+  const divider = canvas.isCompact ? DIVIDER_HEIGHT - 6 : DIVIDER_HEIGHT;
+  const room = bottomOf(area) - (showsMachines ? machines.height + divider : 0);
+  const isNamed = manager?.aliases.some((reference) => canvas.isNamed(reference));
+  if (manager && (!savesRow || !manager.works || manager.off.length || isNamed)) {
     const items = [...roots, ...roots.flatMap((item) => item.children), ...related, ...terminatingNamespaces];
     drawControllers(canvas, manager, items, top);
-    top += CONTROLLER_HEIGHT + 10;
+    top += CONTROLLER_HEIGHT + 8;
   }
   drawStoreHeading(
     canvas,
@@ -58,11 +62,12 @@ export function draw(input) {
     ? drawTree(canvas, model, root, top, room - top)
     : drawOverview(canvas, model, namespaces, top, room - top);
 
-  const machinesTop = Math.max(bottom, room) + DIVIDER_HEIGHT;
+  if (!showsMachines) return canvas.finish(bottom);
+  const machinesTop = Math.max(bottom, room) + divider;
   drawArrow(
     canvas,
     'divider',
-    [area.x, rightOf(area)].map((x) => [x, machinesTop - 30]),
+    [area.x, rightOf(area)].map((x) => [x, machinesTop - 28]),
     { end: 'none', dashed: true },
   );
   drawHeading(canvas, 'heading/runs', [area.x, machinesTop - 14], t('What runs on the machines'));

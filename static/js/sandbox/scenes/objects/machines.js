@@ -1,9 +1,10 @@
 /** The nodes: the pods that run on each, its disks, and why it accepts no new pods. */
 import { Ban, HardDrive } from 'lucide';
 import { t } from '../../i18n.js';
+import { machineState } from '../../stage/states.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { countColumns, grid } from '../kit/boxes.js';
-import { drawMachine, hostsOf, MACHINE_HEADER, MACHINE_PADDING } from '../kit/machines.js';
+import { drawMachine, hostsOf, MACHINE_HEADER, MACHINE_PADDING, machineRow } from '../kit/machines.js';
 import { drawPod, drawPodGrid, measureLongestName, podsOn } from '../kit/pods.js';
 import { CHIP_HEIGHT, drawChip } from '../kit/shapes.js';
 
@@ -46,7 +47,8 @@ export function measureMachines(canvas, focusedPods, claims) {
   const { projection } = canvas.input;
   const maxPods = Math.max(0, ...hostsOf(projection).map((name) => podsOn(projection, name).length));
   const isLong = measureLongestName(rowsOf(projection, 'pods')) > 56;
-  const allHeight = maxPods > (isLong ? 2 : 4) ? 3 * ROW_HEIGHT : 68;
+  const allHeight = maxPods > (isLong ? 2 : 4) && !canvas.isCompact ? 3 * ROW_HEIGHT : 68;
+  const podHeight = canvas.isCompact ? ROW_HEIGHT : 54;
   const byKey = new Map(focusedPods?.map((pod) => [pod.key, pod]));
   const hosts = hostsOf(projection).map((name) => {
     const unfinished = podsOn(projection, name).filter(([, row]) => !/^(Succeeded|Failed)$/.test(row.phase));
@@ -60,9 +62,11 @@ export function measureMachines(canvas, focusedPods, claims) {
       : !focusedPods
         ? allHeight
         : shown.length
-          ? 54
+          ? podHeight
           : 0;
-    const others = unfinished.filter((entry) => !shown.includes(entry));
+    const others = unfinished.filter(
+      (entry) => !shown.includes(entry) && (!canvas.isCompact || canvas.isNamed(`pods/${entry[0]}`)),
+    );
     const height = shownHeight + (others.length ? ROW_HEIGHT : 0) + chips.length * CHIP_STEP;
     return {
       name,
@@ -75,8 +79,15 @@ export function measureMachines(canvas, focusedPods, claims) {
     };
   });
   const columns = countColumns(canvas.area.width, hosts.length, 140);
-  const hostHeight = Math.max(54, ...hosts.map((host) => host.height)) + MACHINE_HEADER + MACHINE_PADDING - 6;
-  return { hosts, columns, hostHeight, height: Math.ceil(hosts.length / columns) * (hostHeight + 12) - 12 };
+  const hostHeight = Math.max(podHeight, ...hosts.map((host) => host.height)) + MACHINE_HEADER + MACHINE_PADDING - 6;
+  const isNotable = hosts.some(
+    ({ name, chips, readers }) =>
+      chips.length ||
+      readers ||
+      canvas.isNamed(`machines/${name}`) ||
+      machineState(projection, name, machineRow(projection, name)).lost,
+  );
+  return { hosts, columns, hostHeight, isNotable, height: Math.ceil(hosts.length / columns) * (hostHeight + 12) - 12 };
 }
 
 /**

@@ -140,7 +140,7 @@ export function drawTree(canvas, model, root, top, height) {
   );
   const hasNotes = owners.some((owner) => /^(DaemonSet|Job)$/.test(owner.kind));
   const podsHeight = isCrowded.includes(true)
-    ? CROWD_HEIGHT
+    ? CROWD_HEIGHT - (canvas.isCompact ? 32 : 0)
     : POD_HEIGHT_WITH_STATE + (hasNotes ? NOTE_HEIGHT : 0);
   const levels = [
     measureTallest([rootCard, ...sideCards]),
@@ -149,7 +149,7 @@ export function drawTree(canvas, model, root, top, height) {
     measureTallest(linkedCards),
   ].filter(Boolean);
   const spare = height - levels.reduce((a, b) => a + b) - (others.length ? 90 : 0);
-  const gap = Math.floor(clamp(spare / (levels.length - 1), 24, 76));
+  const gap = Math.floor(clamp(spare / (levels.length - 1), canvas.isCompact ? 18 : 24, 76));
 
   // Move a short tree down, so that the free space is not all below it.
   if (!isPhone) top += Math.floor(clamp((spare - gap * (levels.length - 1)) / 3, 0, 60));

@@ -1,4 +1,5 @@
 /** The Scheduler scene: the queue, the nodes as bins, and why a pod got its node or none. The focus is a pod. */
+import { bottomOf, rightOf } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { buildModel } from './model.js';
 import { drawNodes } from './nodes.js';
@@ -7,7 +8,7 @@ import { drawQueue, drawScheduler, drawSubject, QUEUE_HEIGHT, SUBJECT_HEIGHT } f
 /** @import { Input } from '../index.js' */
 
 const GAP = 10;
-const MANUAL_QUEUE_WIDTH = 400;
+const SUBJECT_WIDTH = 420; // px, at least
 const CAPTION_WIDTH = 350; // px reserved beside the subject
 
 /** @param {Input} input */
@@ -15,25 +16,21 @@ export function draw(input) {
   const canvas = new Canvas(input);
   const model = buildModel(input);
   const { area, isPhone } = canvas;
-  const schedulerWidth = isPhone ? 160 : 222;
+  const isOneRow = area.width > 800 && (model.isManual || canvas.isCompact);
+  const schedulerWidth = isPhone || isOneRow ? 176 : 222;
+  const subjectWidth = isOneRow ? Math.max(area.width * 0.45, SUBJECT_WIDTH) : 0;
   const top = { ...area, height: QUEUE_HEIGHT };
   let y = area.y + QUEUE_HEIGHT + GAP;
-  const finishWithNodes = () =>
-    canvas.finish(drawNodes(canvas, model, { ...area, y, height: area.y + area.height - y }));
-  if (model.isManual && area.width > 800) {
-    // The learner's panel stands for the scheduler, and needs the height of a row.
-    drawQueue(canvas, model, { ...top, width: MANUAL_QUEUE_WIDTH });
-    const subjectOffset = MANUAL_QUEUE_WIDTH + GAP;
-    drawSubject(canvas, model, { ...top, x: area.x + subjectOffset, width: area.width - subjectOffset });
-    return finishWithNodes();
-  }
+  // A learner who does the scheduler's work takes its place.
   const queueOffset = model.isManual ? 0 : schedulerWidth + GAP;
   if (queueOffset) drawScheduler(canvas, model, { ...top, width: schedulerWidth });
-  drawQueue(canvas, model, { ...top, x: area.x + queueOffset, width: area.width - queueOffset });
-  if (model.subject || !isPhone) {
+  const queueWidth = area.width - queueOffset - (isOneRow ? subjectWidth + GAP : 0);
+  drawQueue(canvas, model, { ...top, x: area.x + queueOffset, width: queueWidth });
+  if (isOneRow) drawSubject(canvas, model, { ...top, x: rightOf(area) - subjectWidth, width: subjectWidth });
+  else if (model.subject || !(isPhone || canvas.isCompact)) {
     const width = area.width > 800 ? area.width - CAPTION_WIDTH : area.width;
     drawSubject(canvas, model, { ...area, y, width, height: SUBJECT_HEIGHT });
     y += SUBJECT_HEIGHT + GAP;
   }
-  return finishWithNodes();
+  return canvas.finish(drawNodes(canvas, model, { ...area, y, height: bottomOf(area) - y }));
 }

@@ -18,7 +18,7 @@ import { drawVerdict, buildVerdict } from './verdicts.js';
 /** @type {Resource[]} */
 const RESOURCES = ['cpu', 'memory'];
 const NAMES = { cpu: 'CPU', memory: t('Memory') };
-const UPRIGHT_WIDTH = 210; // px, at least
+const UPRIGHT_WIDTH = 204; // px, at least
 const ZONE_HEIGHT = 28;
 const VERDICT_HEIGHT = 64;
 const CHIP_STEP = CHIP_HEIGHT + 4;
@@ -40,7 +40,8 @@ export function drawNodes(canvas, model, area) {
   for (const node of nodes) describeNode(canvas, model, node);
   if (!isUpright) return drawFlatNodes(canvas, model, area, hasZones);
   const top = area.y + (hasZones ? ZONE_HEIGHT : 0);
-  const height = clamp(bottomOf(area) - top - VERDICT_HEIGHT - 8, 250 + chipRows * CHIP_STEP, 560);
+  const minHeight = (canvas.isCompact ? 190 : 250) + chipRows * CHIP_STEP;
+  const height = clamp(bottomOf(area) - top - VERDICT_HEIGHT - 8, minHeight, 560);
   const width = Math.min(area.width, nodes.length * 480);
   const boxes = grid({ ...area, y: top, width }, nodes.length, { height });
   nodes.forEach((node, index) => {
@@ -128,13 +129,13 @@ function drawUprightBins(canvas, model, node, room) {
 /** @type {(canvas: Canvas, model: Model, area: Box, hasZones: boolean) => number} */
 function drawFlatNodes(canvas, model, area, hasZones) {
   const { nodes } = model;
-  const columns = countColumns(area.width, nodes.length, 290);
+  const columns = countColumns(area.width, nodes.length, canvas.isMinimal ? 190 : 290);
   let y = area.y;
   for (let first = 0; first < nodes.length; first += columns) {
     const row = nodes.slice(first, first + columns);
     const chipsHeight = Math.max(...row.map((node) => listChips(model, node).length)) * CHIP_STEP;
     const verdicts = row.map((node) => buildVerdict(model, node));
-    const podsHeight = row.some((node) => node.pods.length > 2) ? 58 : 26;
+    const podsHeight = !canvas.isCompact && row.some((node) => node.pods.length > 2) ? 58 : 26;
     const height = 100 + podsHeight + chipsHeight + (verdicts.some(Boolean) ? 52 : 0);
     grid({ ...area, y }, row.length, { columns, height }).forEach((box, index) => {
       const [node, verdict] = [row[index], verdicts[index]];

@@ -1,0 +1,78 @@
+/** Fits a scene into its space. Pure. */
+import { computeBoundingBox } from '../scenes/kit/boxes.js';
+import { matchesReference } from '../scenes/kit/references.js';
+import { tag } from './tag.js';
+
+/** @import { Drawing, Input, Scene } from '../scenes/index.js' */
+/** @import { Box } from '../scenes/kit/boxes.js' */
+
+const SCALE_MIN = 11 / 12; // the smallest text of a scene has 12 px
+
+/** What to try if the full drawing is too tall, in order. */
+const REDUCTIONS = [
+  { compactness: 1, scale: 1 },
+  { compactness: 1, scale: SCALE_MIN },
+  { compactness: 2, scale: 1 },
+  { compactness: 2, scale: SCALE_MIN },
+  { compactness: 3, scale: SCALE_MIN },
+];
+
+/**
+ * The richest drawing that fits the height, or else the smallest, which has to scroll. It never leaves out
+ * what is named or can be picked.
+ *
+ * @param {Scene['draw']} draw
+ * @param {Input} input
+ * @returns {Drawing}
+ */
+export function fitScene(draw, input) {
+  const { named = [], picks } = input.viewer;
+  const full = draw(input);
+  const needed = [...named, ...(picks?.among ?? [])].filter((pattern) => boxAround(full, [pattern]));
+  let best = { drawing: full, scale: 1 };
+  for (const { compactness, scale } of REDUCTIONS) {
+    if (best.drawing.height * best.scale <= input.height) break;
+    const [width, height] = [input.width, input.height].map((length) => Math.floor(length / scale));
+    const drawing = draw({ ...input, width, height, compactness });
+    if (needed.every((pattern) => boxAround(drawing, [pattern]))) best = { drawing, scale };
+  }
+  return scaleDrawing(best.drawing, best.scale);
+}
+
+/** @type {(drawing: Drawing, scale: number) => Drawing} */
+function scaleDrawing(drawing, scale) {
+  /** @type {<T extends Box>(box: T) => T} */
+  const scaleBox = (box) => ({
+    ...box,
+    x: box.x * scale,
+    y: box.y * scale,
+    width: box.width * scale,
+    height: box.height * scale,
+  });
+  return {
+    ...drawing,
+    trees: [tag('g', { key: 'scaled', transform: `scale(${scale})` }, drawing.trees)],
+    height: Math.floor(drawing.height * scale),
+    places: mapValues(drawing.places, scaleBox),
+    texts: drawing.texts.map(scaleBox),
+    occupied: drawing.occupied.map(scaleBox),
+    routes: mapValues(drawing.routes, (points) => points.map(([x, y]) => [x * scale, y * scale])),
+  };
+}
+
+/** @type {<T>(record: Record<string, T>, change: (value: T) => T) => Record<string, T>} */
+const mapValues = (record, change) =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
+
+/**
+ * The box around the things that match some patterns, or null if none is drawn.
+ *
+ * @param {Drawing} drawing
+ * @param {string[]} patterns
+ */
+export function boxAround({ places }, patterns) {
+  const boxes = Object.entries(places)
+    .filter(([reference]) => patterns.some((pattern) => matchesReference(pattern, reference)))
+    .map(([, box]) => box);
+  return boxes.length ? computeBoundingBox(boxes) : null;
+}

@@ -2,12 +2,13 @@
 import { drawOverview } from '../../static/js/sandbox/scenes/cluster/overview.js';
 import { SCENES } from '../../static/js/sandbox/scenes/index.js';
 import { matchesReference } from '../../static/js/sandbox/scenes/kit/references.js';
+import { fitScene } from '../../static/js/sandbox/stage/fit.js';
 import { measureLetters } from '../../static/js/sandbox/stage/letter_widths.js';
 import { render } from '../../static/js/sandbox/stage/svg.js';
 import { setLetterWidths } from '../../static/js/sandbox/stage/tag.js';
 import { withSystemRows } from '../../static/js/sandbox/state/projection.js';
 
-const DESKTOP = 900; // px of width from which nothing may need scrolling
+const DESKTOP = 896; // px of width from which nothing may need scrolling
 const SLACK = 1.5; // px
 
 /** The box of a text without the space above and below its letters. */
@@ -48,7 +49,7 @@ globalThis.sceneProblems = async (sample, width, height) => {
   setLetterWidths(measureLetters(document.body));
   const draw = sample.focus === 'overview' ? drawOverview : (await SCENES[sample.scene].load()).draw;
   const projection = withSystemRows(sample.projection, sample.tables);
-  const drawing = draw({
+  const drawing = fitScene(draw, {
     ...sample,
     projection,
     width,

@@ -8,8 +8,9 @@ import { tag } from './tag.js';
 
 const SCALE_MIN = 11 / 12; // the smallest text of a scene has 12 px
 
-/** What to try if the full drawing is too tall, in order. */
+/** The ways to draw a scene, from the richest to the smallest. */
 const REDUCTIONS = [
+  { compactness: 0, scale: 1 },
   { compactness: 1, scale: 1 },
   { compactness: 1, scale: SCALE_MIN },
   { compactness: 2, scale: 1 },
@@ -23,20 +24,28 @@ const REDUCTIONS = [
  *
  * @param {Scene['draw']} draw
  * @param {Input} input
- * @returns {Drawing}
+ * @param {number} [first] The `reduction` of the previous drawing, so that details do not come and go.
+ * @returns {Drawing & {reduction: number}}
  */
-export function fitScene(draw, input) {
+export function fitScene(draw, input, first = 0) {
   const { named = [], picks } = input.viewer;
-  const full = draw(input);
-  const needed = [...named, ...(picks?.among ?? [])].filter((pattern) => boxAround(full, [pattern]));
-  let best = { drawing: full, scale: 1 };
-  for (const { compactness, scale } of REDUCTIONS) {
-    if (best.drawing.height * best.scale <= input.height) break;
-    const [width, height] = [input.width, input.height].map((length) => Math.floor(length / scale));
-    const drawing = draw({ ...input, width, height, compactness });
-    if (needed.every((pattern) => boxAround(drawing, [pattern]))) best = { drawing, scale };
+  const patterns = [...named, ...(picks?.among ?? [])];
+  /** @param {Drawing} drawing */
+  const countShown = (drawing) => patterns.filter((pattern) => boxAround(drawing, [pattern])).length;
+  let best = drawReduced(draw, input, first);
+  if (first > 0 && countShown(best) < patterns.length) return fitScene(draw, input);
+  for (let next = first + 1; next < REDUCTIONS.length && best.height > input.height; next += 1) {
+    const smaller = drawReduced(draw, input, next);
+    if (countShown(smaller) >= countShown(best)) best = smaller;
   }
-  return scaleDrawing(best.drawing, best.scale);
+  return best;
+}
+
+/** @type {(draw: Scene['draw'], input: Input, reduction: number) => Drawing & {reduction: number}} */
+function drawReduced(draw, input, reduction) {
+  const { compactness, scale } = REDUCTIONS[reduction];
+  const [width, height] = [input.width, input.height].map((length) => Math.floor(length / scale));
+  return { ...scaleDrawing(draw({ ...input, width, height, compactness }), scale), reduction };
 }
 
 /** @type {(drawing: Drawing, scale: number) => Drawing} */

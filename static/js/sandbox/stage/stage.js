@@ -1,25 +1,29 @@
-/** Draws the open scene with its tabs, its caption and its text form. */
+/** Draws the open scene with its menu, its caption and its text form. */
+import { ChevronDown } from 'lucide';
 import { t } from '../i18n.js';
 import { SCENES } from '../scenes/index.js';
-import { computeBoundingBox } from '../scenes/kit/boxes.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
-import { matchesReference } from '../scenes/kit/references.js';
 import { findLearnerProgram } from '../scenes/kit/roles.js';
 import { hasNodes, rowOf, withSystemRows } from '../state/projection.js';
 import { findCurrentTurningPoint } from '../state/turning_points.js';
 import { placeCaption, showCaption } from './caption.js';
+import { boxAround, fitScene } from './fit.js';
 import { prefersReducedMotion } from './motion.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
 
 /** @import { MachineRow } from '../connection/protocol.js' */
-/** @import { Drawing, Scene, Viewer } from '../scenes/index.js' */
+/** @import { Scene, Viewer } from '../scenes/index.js' */
 /** @import { Box } from '../scenes/kit/boxes.js' */
 /** @import { Page } from '../state/page.js' */
 
 /** @typedef {{width: number, height: number}} Size In px. */
 
 const RETRY_AFTER = 3000; // milliseconds
+const STEADY_FOR = 30e6; // microseconds of cluster time
+
+/** How far the last drawing was reduced, and for which period that holds. */
+const steady = { period: '', reduction: 0 };
 
 /** @type {Record<string, Scene | null>} */
 const loadedScenes = {};
@@ -53,10 +57,7 @@ export function drawStage(page, now, { width, height }) {
   const { part, playback, selection } = page;
   const { name, focus, tables } = page.scene;
   const projection = withSystemRows(page.projection, tables);
-  render(part('scenes'), drawSceneTabs(name));
-  part('system').ariaPressed = String(page.scene.system);
-  part('system').hidden =
-    page.isStill || page.scene.isSystemFixed || page.variant === 'home' || name === 'etcd';
+  render(part('scenes'), drawSceneMenu(page));
   if (tables?.role && !page.drawRole && !page.isStill) loadRole(page);
   page.drawRole?.();
   const scene = getOrLoadScene(page, name);
@@ -64,11 +65,7 @@ export function drawStage(page, now, { width, height }) {
   if (!width || !height || !scene) return; // hidden, or not loaded yet
   const point = page.hasProjection && !selection.menu ? findCurrentTurningPoint(page) : null;
   playback.currentPoint = point?.number ?? '';
-  if (!point) playback.hiddenPoint = '';
-  const captionedPoint = point?.number === playback.hiddenPoint ? null : point;
-  const subjects = captionedPoint
-    ? (captionedPoint.names ?? [captionedPoint.of])
-    : [tables?.role?.now.turn?.subject ?? ''];
+  const subjects = point ? (point.names ?? [point.of]) : [tables?.role?.now.turn?.subject ?? ''];
   const namedReferences = subjects.filter(Boolean);
   const input = {
     projection,
@@ -80,30 +77,34 @@ export function drawStage(page, now, { width, height }) {
     viewer: describeViewer(page, namedReferences),
   };
 
-  const isNewCaption = showCaption(page, captionedPoint);
-  if (isNewCaption && page.variant === 'lesson') shrinkDrawerForCaption(page);
-  let drawing = scene.draw(input);
-  const captionHeight = captionedPoint
+  const isNewCaption = showCaption(page, point);
+  const subject = `${name} ${focus} ${width} ${tables !== null}`;
+  // While the clock runs, details that were dropped return only now and then.
+  const period = playback.playhead.paused ? '' : `${subject} ${height} ${Math.floor(now / STEADY_FOR)}`;
+  let drawing = fitScene(scene.draw, input, period && period === steady.period ? steady.reduction : 0);
+  Object.assign(steady, { period, reduction: drawing.reduction });
+  const captionHeight = point
     ? placeCaption(part('turning'), drawing, boxAround(drawing, namedReferences), input)
     : 0;
-  if (captionHeight) drawing = scene.draw({ ...input, height: height - captionHeight });
+  if (captionHeight) drawing = fitScene(scene.draw, { ...input, height: height - captionHeight }, drawing.reduction);
   const scroller = part('scroller');
   const picture = part('picture');
   scroller.style.bottom = `${captionHeight}px`;
   picture.setAttribute('width', String(width));
   picture.setAttribute('height', String(Math.max(drawing.height, height - captionHeight)));
   picture.setAttribute('viewBox', `0 0 ${width} ${picture.getAttribute('height')}`); // to scale it on paper
-  const subject = `${name} ${focus} ${width} ${tables !== null}`;
   const hasSubjectChanged = picture.dataset.subject !== subject;
+  const named = `${namedReferences} ${height}`;
+  const hasNamedChanged = picture.dataset.named !== named;
   if (hasSubjectChanged) part('messages').replaceChildren(); // their routes no longer match
-  Object.assign(picture.dataset, { scene: name, subject });
+  Object.assign(picture.dataset, { scene: name, subject, named });
   page.drawing = drawing;
   render(part('things'), drawing.trees);
   render(
     part('description'),
     drawing.description.map((sentence) => tag('li', null, sentence)),
   );
-  if (isNewCaption || hasSubjectChanged)
+  if (isNewCaption || hasSubjectChanged || hasNamedChanged)
     bringIntoView(scroller, boxAround(drawing, namedReferences) ?? boxAround(drawing, [focus]));
 }
 
@@ -119,18 +120,6 @@ async function loadRole(page) {
 }
 
 /**
- * At a stop, the picture matters more than the terminal. A phone has room for only one of them.
- *
- * @param {Page} page
- */
-function shrinkDrawerForCaption(page) {
-  const { drawer } = page;
-  if (page.part('panel').querySelector('.editor:not([hidden])')) return;
-  drawer.shrinkAgain();
-  if (page.isPhone() && drawer.tab === 'kubectl') drawer.tab = '';
-}
-
-/**
  * Remove the picture while something else takes its place.
  *
  * @param {Page} page
@@ -140,22 +129,38 @@ export function clearStage(page) {
   showCaption(page, null);
 }
 
-/** @param {string} openScene */
-const drawSceneTabs = (openScene) =>
-  Object.entries(SCENES).map(([name, { title, icon }]) =>
+/** @param {Page} page */
+function drawSceneMenu({ scene, isStill, variant }) {
+  const { title, icon } = SCENES[scene.name];
+  const hasSystemSwitch = !isStill && !scene.isSystemFixed && variant !== 'home' && scene.name !== 'etcd';
+  return [
     tag(
-      'button',
-      {
-        key: name,
-        type: 'button',
-        'data-act': `scene:${name}`,
-        'aria-pressed': String(name === openScene),
-        title,
-      },
+      'summary',
+      { class: 'control', title: t('Choose a scene') },
       inlineIcon(icon),
       tag('span', null, title),
+      inlineIcon(ChevronDown, 14),
     ),
-  );
+    tag(
+      'div',
+      { class: 'sheet' },
+      Object.entries(SCENES).map(([name, choice]) =>
+        tag(
+          'button',
+          { key: name, type: 'button', 'data-act': `scene:${name}`, 'aria-current': name === scene.name && 'true' },
+          inlineIcon(choice.icon),
+          tag('span', null, choice.title),
+        ),
+      ),
+      hasSystemSwitch &&
+        tag(
+          'button',
+          { type: 'button', class: 'system-switch', 'data-act': 'system', 'aria-pressed': String(scene.system) },
+          t('System pods'),
+        ),
+    ),
+  ];
+}
 
 /**
  * @param {Page} page
@@ -173,19 +178,6 @@ const describeViewer = (page, namedReferences) => ({
   showsSystem: page.scene.system || page.scene.isSystemFixed,
   isMoving: !page.playback.playhead.paused && !prefersReducedMotion(),
 });
-
-/**
- * The box around the things that match some patterns, or null if none is drawn.
- *
- * @param {Drawing} drawing
- * @param {string[]} patterns
- */
-export function boxAround({ places }, patterns) {
-  const boxes = Object.entries(places)
-    .filter(([reference]) => patterns.some((pattern) => matchesReference(pattern, reference)))
-    .map(([, box]) => box);
-  return boxes.length ? computeBoundingBox(boxes) : null;
-}
 
 /**
  * @param {Element} scroller

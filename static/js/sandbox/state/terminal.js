@@ -16,7 +16,6 @@ import { readStored, store } from './storage.js';
  * @property {string} [directory] After a line of an ssh session; empty if the connection is lost.
  * @property {string} [hint] Advice of the page, shown apart from the output.
  * @property {boolean} isDone
- * @property {boolean} [isReadOnly]
  * @property {number} since When it was entered (`performance.now()`).
  * @property {'play' | 'pause'} [onFailure] The request that restores the clock if the command fails.
  */

@@ -256,7 +256,7 @@ function drawMergedComponent(canvas, program, names, box, steps) {
   const result = steps[program]?.result;
   let detail = JOBS[program];
   if (refusesWrites) detail = [t('cannot write'), ''];
-  else if (result) detail = [result, result.split(' ')[0], ''];
+  else if (result) detail = [result, ...detail];
   drawComponent(canvas, address, box, {
     key: `merged/${program}`,
     aliases: names.map((name) => `components/${name}/${program}`),

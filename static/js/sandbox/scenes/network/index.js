@@ -66,7 +66,7 @@ export function draw(input) {
   const hopNumber = (kind) => hops.findIndex((hop) => hop.kind === kind) + 1;
   const top = drawHops(canvas, hops, area.y + 28) + (isCompact ? 10 : 16);
 
-  const isNarrow = input.width < (canvas.isBare ? 640 : ONE_COLUMN_BELOW);
+  const isNarrow = input.width < ONE_COLUMN_BELOW;
   const left = { x: area.x, y: top, width: isNarrow ? area.width : clamp(area.width * 0.48, 330, 560) };
   const source = drawSource(canvas, path, left, hopNumber);
   const width = isNarrow ? area.width : clamp(area.width * (isCompact ? 0.4 : 0.34), 230, 400);
@@ -270,13 +270,14 @@ function drawTargets(canvas, path, place, source, hopNumber) {
   const remoteEndpoints = path.rule.filter(
     ([ip, , host]) => source.rows[ip] && host !== path.node && rowOf(projection, 'machines', host),
   );
-  const chosenFirst = remoteEndpoints.toSorted(
-    (one, other) => Number(other[0] === path.ip) - Number(one[0] === path.ip),
-  );
+  /** @param {PathRow['rule'][number]} endpoint */
+  const rank = ([ip, key]) => (ip === path.ip ? 2 : Number(canvas.isNamed(`pods/${key}`)));
+  const chosenFirst = remoteEndpoints.toSorted((one, other) => rank(other) - rank(one));
   const capacity = isBeside
     ? Math.floor((bottomOf(canvas.area) - (canvas.isCompact ? SLICE_HEIGHT : CAPTION_HEIGHT) - y) / (TARGET_HEIGHT + 12))
     : 1;
-  const hosts = [...new Set(chosenFirst.map(([, , host]) => host))].slice(0, Math.max(capacity, 1)).sort();
+  const count = Math.max(capacity, chosenFirst.filter(rank).length, 1);
+  const hosts = [...new Set(chosenFirst.map(([, , host]) => host))].slice(0, count).sort();
   for (const host of hosts) {
     const [first, second] = chosenFirst.filter((endpoint) => endpoint[2] === host);
     const isChosen = first[0] === path.ip && !path.is_egress;

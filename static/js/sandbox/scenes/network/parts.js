@@ -189,7 +189,7 @@ export function drawSlice(canvas, path, place) {
     () => [
       icon(List, 12, 11, 17),
       canvas.text(36, 20, 'EndpointSlice', { size: 14, bold: true }),
-      canvas.text(box.width - 12, 20, path.slice, {
+      canvas.text(box.width - 12, 20, [path.slice, ''], {
         size: 12,
         mono: true,
         color: 'soft',

@@ -96,7 +96,7 @@ export function draw(input) {
   const canvas = new Canvas(input);
   const subject = buildSubject(input);
   if (!subject.machine) return canvas.finish(0);
-  const isWide = input.width >= (canvas.isBare ? 640 : WIDE_FROM);
+  const isWide = input.width >= WIDE_FROM;
   const layout = isWide ? computeWideLayout(canvas, subject) : computeNarrowLayout(canvas, subject);
   const activity = describeActivity(subject);
   drawMachine(canvas, subject.machine, layout.host, { note: isWide ? undefined : '' });

@@ -144,7 +144,7 @@ function drawReaders(canvas, readers, room) {
       canvas.label(
         `reads/${key}/${read.how}/${read.name}`,
         [room.x + 2, y + 6],
-        [`${how} ${marked}`, marked],
+        [`${how} ${marked}`, marked, marked.replace(/^[^=:]+/, '…')],
         style,
       );
       canvas.describe(`${key}: ${how} ${marked}.`);

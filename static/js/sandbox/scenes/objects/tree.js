@@ -108,7 +108,9 @@ export function drawTree(canvas, model, root, top, height) {
   /** @param {Item} item */
   const isLinked = (item) => (hasUses ? !item.targets : item.kind === 'Service');
   const linked = pairedClaims.length ? pairedClaims : related.filter(isLinked).slice(0, isPhone ? 2 : 3);
-  const others = [...quotas, ...related.filter((item) => !linked.includes(item))];
+  /** @param {Item} item */
+  const isNeeded = (item) => !canvas.isBare || item.kind !== 'Service' || canvas.isNamed(item.reference);
+  const others = [...quotas, ...related.filter((item) => !linked.includes(item) && isNeeded(item))];
   const rootWidth = isPhone ? area.width : 340;
   const sideWidth = Math.min((area.width - rootWidth) / 2 - 24, 290);
   const sideCards = others

@@ -40,7 +40,7 @@ export function drawNodes(canvas, model, area) {
   for (const node of nodes) describeNode(canvas, model, node);
   if (!isUpright) return drawFlatNodes(canvas, model, area, hasZones);
   const top = area.y + (hasZones ? ZONE_HEIGHT : 0);
-  const minHeight = (canvas.isCompact ? 190 : 250) + chipRows * CHIP_STEP;
+  const minHeight = (canvas.isMinimal ? 170 : canvas.isCompact ? 190 : 250) + chipRows * CHIP_STEP;
   const height = clamp(bottomOf(area) - top - VERDICT_HEIGHT - 8, minHeight, 560);
   const width = Math.min(area.width, nodes.length * 480);
   const boxes = grid({ ...area, y: top, width }, nodes.length, { height });
@@ -129,7 +129,7 @@ function drawUprightBins(canvas, model, node, room) {
 /** @type {(canvas: Canvas, model: Model, area: Box, hasZones: boolean) => number} */
 function drawFlatNodes(canvas, model, area, hasZones) {
   const { nodes } = model;
-  const columns = countColumns(area.width, nodes.length, canvas.isMinimal ? 190 : 290);
+  const columns = countColumns(area.width, nodes.length, 290);
   let y = area.y;
   for (let first = 0; first < nodes.length; first += columns) {
     const row = nodes.slice(first, first + columns);
@@ -179,7 +179,7 @@ function drawFlatBin(canvas, model, node, resource, { x, y, width }) {
 function listChips({ subject }, { row }) {
   const taints = (row?.taints ?? []).map((taint) => {
     const isTolerated = subject?.decision.tolerates?.includes(taint);
-    const wordings = [t('taint {taint}', { taint }), taint, taint.replace(/:\w+$/, '')];
+    const wordings = [t('taint {taint}', { taint }), taint, taint.replace(/:\w+$/, ''), taint.replace(/^.*\/|[=:].*/g, '')];
     return { wordings, icon: isTolerated ? Check : Ban, tone: 'wait' };
   });
   const labels = (row?.labels ?? []).map((label) => ({

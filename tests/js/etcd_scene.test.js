@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { draw } from '../../static/js/sandbox/scenes/etcd/index.js';
 import { layOutRing } from '../../static/js/sandbox/scenes/etcd/ring.js';
 import { overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
-import { HEALTHY } from './support.js';
+import { assertFits, HEALTHY } from './support.js';
 
 const drawWith = (tables, width = 960) =>
   draw({ projection: HEALTHY, tables, focus: '', now: 40e6, width, height: 690, viewer: {} });
@@ -11,13 +11,21 @@ const wordsOf = (drawing) => drawing.texts.map(({ text }) => text);
 
 test('members never overlap or leave their area', () => {
   for (const width of [320, 480, 600, 1200])
-    for (const count of [1, 2, 3, 4, 5]) {
-      const boxes = layOutRing({ x: 0, y: 0, width, height: 400 }, count);
+    for (const [count, isCompact] of [[1], [2], [3], [3, true], [4], [5]]) {
+      const boxes = layOutRing({ x: 0, y: 0, width, height: 200 }, count, isCompact);
       boxes.forEach((box, index) => {
         assert.ok(box.x >= 0 && rightOf(box) <= width);
         assert.ok(!boxes.slice(0, index).some((other) => overlaps(box, other)), `${count} in ${width}`);
       });
     }
+});
+
+test('three members and their logs fit a laptop', () => {
+  const tables = {
+    status: { etcd: { leader: 'cp-1', connected: ['cp-1', 'cp-2', 'cp-3'], quota: 2e9 } },
+    entries: { 7: { index: 7, term: 2, verb: 'empty' } },
+  };
+  assertFits(draw, { projection: HEALTHY, tables, focus: '', now: 40e6, viewer: {} });
 });
 
 test('before its rows arrive, the scene has the members and the routes between them', () => {

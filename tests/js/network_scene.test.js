@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { draw as drawCluster } from '../../static/js/sandbox/scenes/cluster/index.js';
 import { overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { draw } from '../../static/js/sandbox/scenes/network/index.js';
-import { HEALTHY } from './support.js';
+import { assertFits, HEALTHY } from './support.js';
 
 const podsOf = (app) => Object.entries(HEALTHY.tables.pods).filter(([, row]) => row.app === app);
 const [[CLIENT, { node }]] = podsOf('web');
@@ -94,6 +94,8 @@ function assertReadable({ texts }, width) {
       assert.ok(!overlaps(text, other), `${text.text} | ${other.text}`);
   });
 }
+
+test('the path of a request fits a laptop', () => assertFits(draw, inputOf({ path: { shown: PATH } })));
 
 for (const width of [340, 700, 960, 1600])
   test(`all texts are readable at ${width} px`, () => {

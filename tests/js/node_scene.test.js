@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { draw } from '../../static/js/sandbox/scenes/node/index.js';
 import { listProbeResults } from '../../static/js/sandbox/scenes/node/probes.js';
 import { overlaps } from '../../static/js/sandbox/scenes/kit/boxes.js';
-import { HEALTHY, NODE_LOST } from './support.js';
+import { assertFits, HEALTHY, NODE_LOST } from './support.js';
 
 const [KEY, POD] = Object.entries(HEALTHY.tables.pods).find(([, row]) => row.node === 'worker-2');
 const CONTAINER = {
@@ -115,7 +115,8 @@ test('no text is cut, outside or overlapped, whatever the topic and the width', 
 });
 
 test('it fits the stage of a laptop', () => {
-  assert.ok(drawn({ tables: tablesFor('memory'), width: 1100, height: 640 }).height <= 640);
+  for (const topic of TOPICS)
+    assertFits(draw, { projection: HEALTHY, tables: tablesFor(topic), focus: '', now: 40e6, viewer: {} });
 });
 
 test('before its rows arrive, it shows the machine of the focused pod', () => {

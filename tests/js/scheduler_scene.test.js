@@ -4,7 +4,7 @@ import { overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { layOutBlocks } from '../../static/js/sandbox/scenes/scheduler/bins.js';
 import { draw } from '../../static/js/sandbox/scenes/scheduler/index.js';
 import { buildModel } from '../../static/js/sandbox/scenes/scheduler/model.js';
-import { HEALTHY, withTables } from './support.js';
+import { assertFits, HEALTHY, withTables } from './support.js';
 
 /** A cluster with a pod of 250 millicores on each worker in turn, and one that waits with `cpu`. */
 function inputWith({ workers = 4, pods = 4, cpu = 4000, width = 960 }) {
@@ -53,6 +53,8 @@ test('no text overlaps or leaves the drawing, whatever the size of the cluster',
         });
       }
 });
+
+test('four nodes with their taints and verdicts fit a laptop', () => assertFits(draw, inputWith({})));
 
 test('before its rows arrive, the scene has the nodes and the waiting pod', () => {
   const { places } = draw({ ...inputWith({}), tables: null });

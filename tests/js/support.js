@@ -1,5 +1,8 @@
 /** Recorded projections, and helpers that read the trees of `stage/tag.js`. */
+import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { inset, overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
+import { fitScene } from '../../static/js/sandbox/stage/fit.js';
 
 export const readJson = (path) => JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'));
 
@@ -13,6 +16,25 @@ export const withTables = (projection, tables) => ({
   ...projection,
   tables: { ...projection.tables, ...tables },
 });
+
+/** The picture of a lesson and of a sandbox in a window of 1366x650. */
+const LAPTOP_SIZES = [
+  { width: 896, height: 490 },
+  { width: 1366, height: 450 },
+];
+
+/** Assert that a scene needs no scrolling at these sizes, and that all its texts can be read. */
+export function assertFits(draw, input, sizes = LAPTOP_SIZES) {
+  for (const size of sizes) {
+    const { height, texts } = fitScene(draw, { ...input, ...size });
+    assert.ok(height <= size.height, `${height} px in ${size.width}x${size.height}`);
+    texts.forEach((one, index) => {
+      const where = `${one.text} in ${size.width}x${size.height}`;
+      assert.ok(one.height >= 11 && !one.text.endsWith('…') && rightOf(one) <= size.width, where);
+      assert.ok(!texts.slice(0, index).some((other) => overlaps(inset(one, 0.5), other)), where);
+    });
+  }
+}
 
 /** These trees and all their descendants, without texts. */
 export const elementsOf = (trees) =>

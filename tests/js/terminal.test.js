@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { suggestPodName } from '../../static/js/sandbox/terminal/hints.js';
 import { LineEditor } from '../../static/js/sandbox/terminal/line_editor.js';
 import {
   coloured,
@@ -15,6 +16,14 @@ const typed = (...keys) => {
   for (const key of keys) line.press(key);
   return `${line.before}|${line.after}`;
 };
+
+test('the short name of a pod gets a hint with its full name', () => {
+  const projection = { tables: { pods: { 'shop/web-5cc768c749-rlkg7': { app: 'web' } } } };
+  const hintFor = (name) => suggestPodName(`Error from server (NotFound): pods "${name}" not found`, projection);
+
+  assert.equal(hintFor('web-rlkg7'), 'Hint: did you mean web-5cc768c749-rlkg7 -n shop?');
+  assert.equal(hintFor('web-x7k2p'), '');
+});
 
 test('the keys of Readline move, cut and paste', () => {
   assert.equal(typed('get pods', '\x01', 'k '), 'k |get pods');

@@ -186,8 +186,9 @@ const describeViewer = (page, namedReferences) => ({
 export function bringIntoView(scroller, box) {
   if (!box) return;
   const { scrollTop, clientHeight } = scroller;
+  // Causes are drawn above their effects, so keep as much as possible of what is above.
   if (box.y < scrollTop || box.y + box.height > scrollTop + clientHeight)
-    scroller.scrollTop = box.y - Math.max((clientHeight - box.height) / 2, 6);
+    scroller.scrollTop = Math.min(box.y + box.height + 12 - clientHeight, box.y - 6);
 }
 
 /**

@@ -94,7 +94,7 @@ export function drawControlPlane(canvas, steps) {
 function drawAsRow(canvas, steps) {
   const { area, isPhone, input } = canvas;
   const names = machinesOf(input.projection, 'control-plane');
-  const programs = ['controller-manager', 'scheduler', 'api-server', 'etcd'];
+  const programs = ['controller-manager', 'scheduler', ...(isPhone ? ['etcd', 'api-server'] : ['api-server', 'etcd'])];
   const room = { x: area.x + 8, y: area.y + measureHeader(input.projection, names) - 4, width: area.width - 16 };
   const cells = grid(room, 4, { columns: isPhone ? 2 : 4, height: isPhone ? 28 : 44, gap: 6 });
   const box = { ...area, height: bottomOf(cells[3]) + 8 - area.y };
@@ -105,7 +105,7 @@ function drawAsRow(canvas, steps) {
     if (steps[program])
       drawMarker(canvas, `step/${program}`, [cell.x + 4, cell.y + 2], steps[program].number, program);
   });
-  return { bottom: bottomOf(box), entrance: cells[2], gap: 0 };
+  return { bottom: bottomOf(box), entrance: cells[programs.indexOf('api-server')], gap: 0 };
 }
 
 /** @type {(projection: Projection, names: string[]) => number} */

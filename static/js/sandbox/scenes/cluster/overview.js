@@ -42,20 +42,20 @@ const isIntroduced = (canvas, name) => canvas.input.viewer.introduced?.includes(
  *
  * @param {Canvas} canvas
  */
-function computeSizes({ input, isPhone, isMinimal }) {
+function computeSizes({ input, isPhone, isMinimal, isBare }) {
   const fraction = isPhone ? 0 : clamp((input.height - 510) / 250, 0, 1);
   /** @type {(min: number, max: number) => number} */
   const interpolate = (min, max) => Math.round(min + fraction * (max - min));
   return {
     pad: isPhone ? 5 : 12,
     gap: isPhone ? 6 : 18,
-    header: interpolate(28, 42),
-    tile: interpolate(isPhone ? 34 : 44, 58),
+    header: interpolate(isBare ? 24 : 28, 42),
+    tile: interpolate(isPhone ? 30 : 44, 58),
     link: interpolate(26, 52),
-    lane: interpolate(38, 72),
+    lane: interpolate(isBare ? 34 : 38, 72),
     row: interpolate(isPhone || isMinimal ? 27 : 50, 56),
     pod: interpolate(40, 62),
-    requests: interpolate(26, 64),
+    requests: interpolate(isBare ? 16 : 26, 64),
     visitors: interpolate(44, 56),
   };
 }

@@ -32,7 +32,8 @@ export function drawLevels(canvas, levels, y, isNarrow) {
     t('Priority levels on {server}', { server: levels[0][1].server }),
   );
   /** @param {[string, PriorityLevelRow]} entry */
-  const rank = ([name, level]) => (canvas.isNamed(`levels/${name}`) ? 1e9 : level.waiting + level.used);
+  const rank = ([name, { waiting, used, rejected }]) =>
+    canvas.isNamed(`levels/${name}`) ? Number.MAX_VALUE : waiting + used + rejected;
   const busiest = levels.toSorted((one, other) => rank(other) - rank(one));
   const shown = canvas.isMinimal && !isNarrow ? busiest.slice(0, 4) : levels;
   const cells = grid({ ...area, y: y + 12 }, shown.length, {

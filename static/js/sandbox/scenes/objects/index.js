@@ -59,7 +59,7 @@ export function draw(input) {
     });
   top += HEADING_HEIGHT;
   const bottom = root
-    ? drawTree(canvas, model, root, top, room - top)
+    ? drawTree(canvas, model, root, top, room - top, canvas.isBare && needsMachines)
     : drawOverview(canvas, model, namespaces, top, room - top);
 
   if (!showsMachines) return canvas.finish(bottom);

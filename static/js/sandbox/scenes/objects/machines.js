@@ -32,7 +32,7 @@ function listChips(projection, name, claims) {
   const disks = claims.filter(({ disk }) => disk?.node === name).slice(0, 2);
   return [
     ...marks.map((words) => ({ words, icon: Ban, tone: 'wait' })),
-    ...disks.map((claim) => ({ words: [claim.name], icon: HardDrive, tone: 'etcd' })),
+    ...disks.map((claim) => ({ words: [claim.name, claim.name.replace(/^[^-]+-/, '…')], icon: HardDrive, tone: 'etcd' })),
   ];
 }
 

@@ -76,16 +76,22 @@ function describeSlot(owner, slots, index) {
 /**
  * Draw the tree from `top`, as close to `height` as possible. Returns where it ends.
  *
- * @type {(canvas: Canvas, model: Model, root: Item, top: number, height: number) => number}
+ * @param {Canvas} canvas
+ * @param {Model} model
+ * @param {Item} root
+ * @param {number} top
+ * @param {number} height
+ * @param {boolean} isShort Whether to leave out the owners between the root and its pods, unless one is named.
  */
-export function drawTree(canvas, model, root, top, height) {
+export function drawTree(canvas, model, root, top, height, isShort) {
   const { area, isPhone } = canvas;
   const related = findRelatedObjects(model, root);
   const quotas = model.items.filter(
     (item) => item.kind === 'ResourceQuota' && item.namespace === root.namespace,
   );
   const claims = related.filter((item) => item.kind === 'PersistentVolumeClaim');
-  const children = chooseOwners(root, area.width < 860 ? 2 : 3);
+  const showsOwners = !isShort || root.children.some(({ reference }) => canvas.isNamed(reference));
+  const children = showsOwners ? chooseOwners(root, area.width < 860 ? 2 : 3) : [];
   const owners = children.length ? children : [root];
   const slots = owners.map((owner) => buildSlots(owner, root.claims?.length ? claims : []));
   const columnGap = isPhone ? 8 : 28;

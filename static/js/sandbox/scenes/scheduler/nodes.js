@@ -135,7 +135,9 @@ function drawFlatNodes(canvas, model, area, hasZones) {
     const row = nodes.slice(first, first + columns);
     const chipsHeight = Math.max(...row.map((node) => listChips(model, node).length)) * CHIP_STEP;
     const verdicts = row.map((node) => buildVerdict(model, node));
-    const podsHeight = !canvas.isCompact && row.some((node) => node.pods.length > 2) ? 58 : 26;
+    const isPodNamed = row.some((node) => node.pods.some(([key]) => canvas.isNamed(`pods/${key}`)));
+    let podsHeight = !canvas.isCompact && row.some((node) => node.pods.length > 2) ? 58 : 26;
+    if (canvas.isBare && !isPodNamed) podsHeight = 0; // the bins show them
     const height = 100 + podsHeight + chipsHeight + (verdicts.some(Boolean) ? 52 : 0);
     grid({ ...area, y }, row.length, { columns, height }).forEach((box, index) => {
       const [node, verdict] = [row[index], verdicts[index]];
@@ -144,13 +146,8 @@ function drawFlatNodes(canvas, model, area, hasZones) {
         RESOURCES.forEach((resource, line) =>
           drawFlatBin(canvas, model, node, resource, { ...room, y: room.y + line * 24 }),
         );
-      drawPodGrid(
-        canvas,
-        node.name,
-        node.pods,
-        { ...room, y: room.y + 50, height: podsHeight },
-        { isDimmed: model.isDimmed },
-      );
+      const list = { ...room, y: room.y + 50, height: podsHeight };
+      if (podsHeight) drawPodGrid(canvas, node.name, node.pods, list, { isDimmed: model.isDimmed });
       drawChips(canvas, model, node, { ...room, y: room.y + 54 + podsHeight });
       if (verdict) drawVerdict(canvas, node, verdict, { ...room, y: bottomOf(room) - 46, height: 46 });
     });

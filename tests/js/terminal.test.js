@@ -19,7 +19,8 @@ const typed = (...keys) => {
 
 test('the short name of a pod gets a hint with its full name', () => {
   const projection = { tables: { pods: { 'shop/web-5cc768c749-rlkg7': { app: 'web' } } } };
-  const hintFor = (name) => suggestPodName(`Error from server (NotFound): pods "${name}" not found`, projection);
+  const hintFor = (name) =>
+    suggestPodName(`Error from server (NotFound): pods "${name}" not found`, projection);
 
   assert.equal(hintFor('web-rlkg7'), 'Hint: did you mean web-5cc768c749-rlkg7 -n shop?');
   assert.equal(hintFor('web-x7k2p'), '');

@@ -86,7 +86,8 @@ export function drawStage(page, now, { width, height }) {
   const captionHeight = point
     ? placeCaption(part('turning'), drawing, boxAround(drawing, namedReferences), input)
     : 0;
-  if (captionHeight) drawing = fitScene(scene.draw, { ...input, height: height - captionHeight }, drawing.reduction);
+  if (captionHeight)
+    drawing = fitScene(scene.draw, { ...input, height: height - captionHeight }, drawing.reduction);
   const scroller = part('scroller');
   const picture = part('picture');
   scroller.style.bottom = `${captionHeight}px`;
@@ -147,7 +148,12 @@ function drawSceneMenu({ scene, isStill, variant }) {
       Object.entries(SCENES).map(([name, choice]) =>
         tag(
           'button',
-          { key: name, type: 'button', 'data-act': `scene:${name}`, 'aria-current': name === scene.name && 'true' },
+          {
+            key: name,
+            type: 'button',
+            'data-act': `scene:${name}`,
+            'aria-current': name === scene.name && 'true',
+          },
           inlineIcon(choice.icon),
           tag('span', null, choice.title),
         ),
@@ -155,7 +161,12 @@ function drawSceneMenu({ scene, isStill, variant }) {
       hasSystemSwitch &&
         tag(
           'button',
-          { type: 'button', class: 'system-switch', 'data-act': 'system', 'aria-pressed': String(scene.system) },
+          {
+            type: 'button',
+            class: 'system-switch',
+            'data-act': 'system',
+            'aria-pressed': String(scene.system),
+          },
           t('System pods'),
         ),
     ),

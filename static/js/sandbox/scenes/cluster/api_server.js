@@ -140,7 +140,8 @@ function drawStages(canvas, request, stages, top, isNarrow) {
         )
       : [],
   );
-  const tallest = 68 + LINE_HEIGHT * Math.max(canvas.isCompact ? 1 : 3, ...lines.map((stageLines) => stageLines.length));
+  const tallest =
+    68 + LINE_HEIGHT * Math.max(canvas.isCompact ? 1 : 3, ...lines.map((stageLines) => stageLines.length));
   /** @param {number} index */
   const isBrief = (index) => ['unreached', 'skipped'].includes(stages[index].state);
   let y = inside.y;
@@ -288,7 +289,9 @@ function drawAccess(canvas, access, y, isNarrow) {
           icon: ScrollText,
           exists: allows,
           title: listTitles(role),
-          detail: allows ? [access.rule, t('allows {action}', { action: access.needs })] : t('only {rule}', { rule: access.rule }),
+          detail: allows
+            ? [access.rule, t('allows {action}', { action: access.needs })]
+            : t('only {rule}', { rule: access.rule }),
         }
       : {
           icon: ScrollText,

@@ -121,7 +121,11 @@ export function drawCaches(input) {
   );
   const indent = isNarrow ? 40 : 0;
   const cells = grid(
-    { x: area.x + indent, y: bottomOf(top) + (isNarrow ? 16 : canvas.isCompact ? 40 : 130), width: area.width - indent },
+    {
+      x: area.x + indent,
+      y: bottomOf(top) + (isNarrow ? 16 : canvas.isCompact ? 40 : 130),
+      width: area.width - indent,
+    },
     hosts.length,
     { columns: isNarrow ? 1 : hosts.length, height: MACHINE_HEADER + pitches[0] + pitches[1] },
   );

@@ -94,8 +94,16 @@ export function drawControlPlane(canvas, steps) {
 function drawAsRow(canvas, steps) {
   const { area, isPhone, input } = canvas;
   const names = machinesOf(input.projection, 'control-plane');
-  const programs = ['controller-manager', 'scheduler', ...(isPhone ? ['etcd', 'api-server'] : ['api-server', 'etcd'])];
-  const room = { x: area.x + 8, y: area.y + measureHeader(input.projection, names) - 4, width: area.width - 16 };
+  const programs = [
+    'controller-manager',
+    'scheduler',
+    ...(isPhone ? ['etcd', 'api-server'] : ['api-server', 'etcd']),
+  ];
+  const room = {
+    x: area.x + 8,
+    y: area.y + measureHeader(input.projection, names) - 4,
+    width: area.width - 16,
+  };
   const cells = grid(room, 4, { columns: isPhone ? 2 : 4, height: isPhone ? 28 : 44, gap: 6 });
   const box = { ...area, height: bottomOf(cells[3]) + 8 - area.y };
   drawFrame(canvas, names, box, 8);

@@ -73,7 +73,12 @@ export function drawReplicas(canvas, steps) {
   const zones = new Set(names.map((name) => machineRow(projection, name).zone));
   const top = bottomOf(boxes[boxes.length - 1]) + (pitch > 30 ? 44 : 30);
   const width = isPhone ? 150 : isCompact && area.width > 700 ? 300 : 200;
-  const entrance = { x: area.x + (area.width - width) / 2, y: top, width, height: isPhone || isCompact ? 34 : 46 };
+  const entrance = {
+    x: area.x + (area.width - width) / 2,
+    y: top,
+    width,
+    height: isPhone || isCompact ? 34 : 46,
+  };
   /** @type {Record<string, Box>} */
   const tiles = {};
   let usedCount = 0;
@@ -83,7 +88,11 @@ export function drawReplicas(canvas, steps) {
     const room = drawMachine(canvas, name, boxes[index], { note });
     const isNarrow = boxes[index].width < NARROW_WIDTH;
     const inner = isNarrow ? { ...room, x: room.x - 6, width: room.width + 12 } : room;
-    const cells = grid(inner, PROGRAMS.length, { columns: PROGRAMS.length / rows, height: pitch - 5, gap: 5 });
+    const cells = grid(inner, PROGRAMS.length, {
+      columns: PROGRAMS.length / rows,
+      height: pitch - 5,
+      gap: 5,
+    });
     PROGRAMS.forEach((program, cell) => {
       const address = `${name}/${program}`;
       tiles[address] = cells[cell];

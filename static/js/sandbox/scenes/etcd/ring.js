@@ -1,6 +1,17 @@
 /** The members in a ring, their zones, and what they send each other. */
 import { t } from '../../i18n.js';
-import { computeBoundingBox, bottomOf, centreOf, clamp, grid, inset, overlaps, pointAlong, port, rightOf } from '../kit/boxes.js';
+import {
+  computeBoundingBox,
+  bottomOf,
+  centreOf,
+  clamp,
+  grid,
+  inset,
+  overlaps,
+  pointAlong,
+  port,
+  rightOf,
+} from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { CHIP_HEIGHT, drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 import { COMPACT_SIZE, drawMember, FULL_SIZE } from './member.js';

@@ -107,7 +107,8 @@ function drawSource(canvas, path, place, hopNumber) {
   const localEndpoints = path.rule.filter(([, , host]) => host === node);
   const localEndpoint = localEndpoints.find(([ip]) => ip === path.ip) ?? localEndpoints[0];
   const hasRules = Boolean(path.service) && path.fault !== 'no_entry';
-  const podsHeight = path.client || localEndpoint ? POD_HEIGHT + (hasRules && !canvas.isCompact ? 26 : 14) : 0;
+  const podsHeight =
+    path.client || localEndpoint ? POD_HEIGHT + (hasRules && !canvas.isCompact ? 26 : 14) : 0;
   const rulesHeight = hasRules ? heightOfRules(canvas, path) + 8 : 0;
   const policyHeight = path.is_egress ? EGRESS_ARROW_LENGTH + POLICY_HEIGHT : 0;
   const box = {
@@ -274,7 +275,10 @@ function drawTargets(canvas, path, place, source, hopNumber) {
   const rank = ([ip, key]) => (ip === path.ip ? 2 : Number(canvas.isNamed(`pods/${key}`)));
   const chosenFirst = remoteEndpoints.toSorted((one, other) => rank(other) - rank(one));
   const capacity = isBeside
-    ? Math.floor((bottomOf(canvas.area) - (canvas.isCompact ? SLICE_HEIGHT : CAPTION_HEIGHT) - y) / (TARGET_HEIGHT + 12))
+    ? Math.floor(
+        (bottomOf(canvas.area) - (canvas.isCompact ? SLICE_HEIGHT : CAPTION_HEIGHT) - y) /
+          (TARGET_HEIGHT + 12),
+      )
     : 1;
   const count = Math.max(capacity, chosenFirst.filter(rank).length, 1);
   const hosts = [...new Set(chosenFirst.map(([, , host]) => host))].slice(0, count).sort();

@@ -56,7 +56,9 @@ const rulePitch = ({ isCompact }) => (isCompact ? 29 : 36);
 
 /** @type {(canvas: Canvas, path: PathRow) => number} */
 export const heightOfRules = (canvas, path) =>
-  44 + rulePitch(canvas) * Math.max(path.rule.length, 1) + (path.rule_size > path.rule.length ? LINE_HEIGHT : 0);
+  44 +
+  rulePitch(canvas) * Math.max(path.rule.length, 1) +
+  (path.rule_size > path.rule.length ? LINE_HEIGHT : 0);
 
 /**
  * The rule of the Service in the kernel. Returns the box of each address.
@@ -232,8 +234,7 @@ export function drawDns(canvas, path, place) {
   const podHeight = canvas.isCompact ? POD_HEIGHT_SMALL : POD_HEIGHT_WITH_STATE;
   const box = {
     ...place,
-    height:
-      44 + (servers.length ? podHeight + 8 : isDown ? 26 : 0) + triedNames.length * LINE_HEIGHT,
+    height: 44 + (servers.length ? podHeight + 8 : isDown ? 26 : 0) + triedNames.length * LINE_HEIGHT,
   };
   const isUnreached = path.fault === 'no_dns' && path.is_egress;
   const top = box.height - triedNames.length * LINE_HEIGHT;

@@ -144,7 +144,10 @@ export function drawObjectCard(canvas, measured, [x, y], options = {}) {
     icon(shape, PAD, 11, 17),
     canvas.text(PAD + 24, 20, [kind, shortKind ?? kind], { color: 'soft', width: width - 2 * PAD - 24 }),
     isStacked
-      ? canvas.text(PAD, 40, [item.name, item.name.replace(/^[^-]+-/, '…')], { ...nameStyle, width: width - PAD - 4 })
+      ? canvas.text(PAD, 40, [item.name, item.name.replace(/^[^-]+-/, '…')], {
+          ...nameStyle,
+          width: width - PAD - 4,
+        })
       : canvas.text(nameLeft, 20, item.name, nameStyle),
     version &&
       tag(

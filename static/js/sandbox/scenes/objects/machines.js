@@ -32,7 +32,11 @@ function listChips(projection, name, claims) {
   const disks = claims.filter(({ disk }) => disk?.node === name).slice(0, 2);
   return [
     ...marks.map((words) => ({ words, icon: Ban, tone: 'wait' })),
-    ...disks.map((claim) => ({ words: [claim.name, claim.name.replace(/^[^-]+-/, '…')], icon: HardDrive, tone: 'etcd' })),
+    ...disks.map((claim) => ({
+      words: [claim.name, claim.name.replace(/^[^-]+-/, '…')],
+      icon: HardDrive,
+      tone: 'etcd',
+    })),
   ];
 }
 
@@ -79,7 +83,8 @@ export function measureMachines(canvas, focusedPods, claims) {
     };
   });
   const columns = countColumns(canvas.area.width, hosts.length, 140);
-  const hostHeight = Math.max(podHeight, ...hosts.map((host) => host.height)) + MACHINE_HEADER + MACHINE_PADDING - 6;
+  const hostHeight =
+    Math.max(podHeight, ...hosts.map((host) => host.height)) + MACHINE_HEADER + MACHINE_PADDING - 6;
   const isNotable = hosts.some(
     ({ name, chips, readers }) =>
       chips.length ||
@@ -87,7 +92,13 @@ export function measureMachines(canvas, focusedPods, claims) {
       canvas.isNamed(`machines/${name}`) ||
       machineState(projection, name, machineRow(projection, name)).lost,
   );
-  return { hosts, columns, hostHeight, isNotable, height: Math.ceil(hosts.length / columns) * (hostHeight + 12) - 12 };
+  return {
+    hosts,
+    columns,
+    hostHeight,
+    isNotable,
+    height: Math.ceil(hosts.length / columns) * (hostHeight + 12) - 12,
+  };
 }
 
 /**

@@ -176,7 +176,12 @@ function drawFlatBin(canvas, model, node, resource, { x, y, width }) {
 function listChips({ subject }, { row }) {
   const taints = (row?.taints ?? []).map((taint) => {
     const isTolerated = subject?.decision.tolerates?.includes(taint);
-    const wordings = [t('taint {taint}', { taint }), taint, taint.replace(/:\w+$/, ''), taint.replace(/^.*\/|[=:].*/g, '')];
+    const wordings = [
+      t('taint {taint}', { taint }),
+      taint,
+      taint.replace(/:\w+$/, ''),
+      taint.replace(/^.*\/|[=:].*/g, ''),
+    ];
     return { wordings, icon: isTolerated ? Check : Ban, tone: 'wait' };
   });
   const labels = (row?.labels ?? []).map((label) => ({

@@ -17,11 +17,6 @@
 - 0:00 The Deployment controller scaled the ReplicaSet of web from 1 to 4.
 - 0:00 The ReplicaSet controller counted its pods and asked for the missing ones.
 - '0:00 The API server refused one more pod: the quota allows only two.'
-'1.5':
-- 0:00 You bound the policy to the namespace, and the old pods kept running.
-- '0:09 You typed: kubectl delete pod web-5cc768c749-g9rdx -n shop.'
-- 0:09 The ReplicaSet controller asked for a new pod from the old template.
-- 0:09 Admission refused the new pod, because it had no memory limit.
 '2.2':
 - 0:00 You cut the power of cp-2.
 - 0:01 etcd on cp-3 heard nothing from its leader cp-2 for 1.3 s.
@@ -29,12 +24,6 @@
 - 0:01 etcd on cp-3 stood for election in term 4 and voted for itself.
 - 0:01 etcd on cp-1 voted for cp-3.
 - 0:01 etcd on cp-3 had 2 of 3 votes and became the leader.
-'4.5':
-- '0:00 You typed: kubectl delete deployment ledger -n databases.'
-- 0:00 The API server removed the Deployment, which had no finalizer.
-- 0:00 The garbage collector found a ReplicaSet without its owner and deleted it.
-- 0:00 The API server marked ledger-52rrc for deletion.
-- 0:01 The kubelet of worker-1 stopped the server.
 '5.7':
 - 0:00 You froze kube-proxy on worker-1.
 - '0:02 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'

@@ -3,9 +3,10 @@ import { requireElement } from '../sandbox/dom.js';
 import { t } from '../sandbox/i18n.js';
 import { drawOverview } from '../sandbox/scenes/cluster/overview.js';
 import { SCENES } from '../sandbox/scenes/index.js';
+import { boxAround, fitScene } from '../sandbox/stage/fit.js';
 import { measureLetters } from '../sandbox/stage/letter_widths.js';
 import { prefersReducedMotion } from '../sandbox/stage/motion.js';
-import { boxAround, bringIntoView } from '../sandbox/stage/stage.js';
+import { bringIntoView } from '../sandbox/stage/stage.js';
 import { render } from '../sandbox/stage/svg.js';
 import { inMinutes, setLetterWidths, tag } from '../sandbox/stage/tag.js';
 import { withSystemRows } from '../sandbox/state/projection.js';
@@ -14,7 +15,6 @@ import { withSystemRows } from '../sandbox/state/projection.js';
 /** @typedef {Pick<Input, 'projection' | 'tables' | 'focus' | 'now'> & {scene: string}} Frame */
 /** @typedef {{frames: Frame[], terminal: [string, string][]}} RecordedStep */
 
-const SHRINK_MAX = 0.75;
 // In milliseconds.
 const FRAME_DURATION = 1100;
 const FLOW_DURATION = 5000;
@@ -88,11 +88,10 @@ export class TourStage {
     if (!frame || !width) return null;
     const projection = withSystemRows(frame.projection, frame.tables);
     const draw = frame.focus === 'overview' ? drawOverview : this.#scenes[frame.scene].draw;
-    const drawing = draw({ ...frame, projection, width, height, viewer });
+    const drawing = fitScene(draw, { ...frame, projection, width, height, viewer });
     const picture = this.part('picture');
     picture.setAttribute('width', String(width));
-    // A picture that is a little too tall is made smaller. Any other scrolls.
-    picture.setAttribute('height', String(drawing.height * SHRINK_MAX <= height ? height : drawing.height));
+    picture.setAttribute('height', String(Math.max(drawing.height, height)));
     picture.setAttribute('viewBox', `0 0 ${width} ${Math.max(drawing.height, height)}`);
     picture.style.scale = String('zoom' in drawing ? drawing.zoom : 1);
     render(picture, drawing.trees);

@@ -1,5 +1,6 @@
 /** Compares two branches: two small stages, a table of differences, a summary, and a shared time axis. */
 import { draw as drawCluster } from '../scenes/cluster/index.js';
+import { fitScene } from '../stage/fit.js';
 import { rowOf } from '../state/projection.js';
 import { render } from '../stage/svg.js';
 import { inSeconds, tag } from '../stage/tag.js';
@@ -16,7 +17,6 @@ import { findFork, summarise } from './sentences.js';
 
 const collator = new Intl.Collator('en', { numeric: true });
 const MIN_SCENE_HEIGHT = 300; // px
-const SCALES = [1, 0.9, 0.8, 0.7];
 
 /**
  * Both branches, in alphabetical order.
@@ -168,32 +168,18 @@ function describeOrigin({ letter, branch }, fork) {
  */
 function drawScene(page, { projection, letter }, now, width, height) {
   const viewer = { highlighted: page.selection.highlighted };
-  /** @param {number} scale */
-  const drawAt = (scale) =>
-    drawCluster({
-      projection,
-      tables: null,
-      focus: '',
-      now,
-      width: width / scale,
-      height: height / scale,
-      viewer,
-    });
-  const scale = page.isPhone()
-    ? 1
-    : (SCALES.find((candidate) => drawAt(candidate).height * candidate <= height) ?? Math.min(...SCALES));
-  const drawing = drawAt(scale);
+  const drawing = fitScene(drawCluster, { projection, tables: null, focus: '', now, width, height, viewer });
   return tag(
     'svg',
     {
       key: 'picture',
       class: 'picture scene',
       width,
-      height: Math.max(drawing.height * scale, height),
+      height: Math.max(drawing.height, height),
       role: 'group',
       'aria-label': t('Branch {branch}: machines, components and pods.', { branch: letter }),
     },
-    tag('g', { class: 'things', transform: `scale(${scale})` }, drawing.trees),
+    tag('g', { class: 'things' }, drawing.trees),
   );
 }
 

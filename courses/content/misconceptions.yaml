@@ -18,6 +18,7 @@ all-use-raft: Only the members of etcd use Raft. The scheduler and the controlle
 allowing-denies-nothing: A policy isolates the pods that it selects. They then accept only what some policy allows.
 an-alarm-is-the-fault: The alarm only reports that the database is full. As long as the database is full, the next write that does not fit raises the alarm again.
 an-average-shows-every-pause: An average over many seconds hides the pauses. A CPU limit works in periods of 100 ms.
+any-node-that-fits: The scheduler does not take the first node that fits. It scores them all, and prefers those with much CPU and memory left.
 api-server-checks-capacity: The API server stores a pod of any size. The scheduler finds out whether a node has room for it.
 api-server-checks-images: The API server stores the name of an image without asking whether it exists. The worker that needs the image is the first to find out.
 api-server-creates-pods: The API server only checks and stores objects. A controller asks it to create the pods.

@@ -32,6 +32,10 @@ modules:
     icon: hammer
     topics: kubeadm, certificates, upgrades
 paths:
+  - slug: architecture
+    title: Architecture in 90 minutes
+    about: Switch off each component or do its work, and see what it is for. Then a worker dies, and a control plane machine.
+    lessons: ["0.0", "0.1", "1.1", "2.3", "3.1", "4.1", "5.1", "5.2", "5.7", "6.1", "7.1", "9.0"]
   - slug: first-weeks
     title: First weeks
     about: What you need to ship, configure and repair an application.

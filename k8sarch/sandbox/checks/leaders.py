@@ -54,15 +54,18 @@ def election_after_cut(
 def takeover(
     evidence: Evidence, program: str, since: int = 0
 ) -> tuple[tuple[str, int] | None, Change[LeadershipAcquired] | None]:
-    """Return (machine, instant) at which the leading copy was first stopped, from `since` on, and the change
-    in which another one took the Lease. A copy that gave up by itself, or got the Lease back, does not count.
+    """Return (machine, instant) at which the leading copy first stopped or lost power, from `since` on, and
+    the change in which another one took the Lease. A copy that gave up by itself, or got the Lease back, does
+    not count.
     """
     acquisitions = [
         change for change in evidence.of(LeadershipAcquired) if change.fact.lease == LEASES[program]
     ]
     given_up = {(change.fact.leader, change.at) for change in evidence.of(LeadershipLost)}
-    for crash in evidence.of(ProcessStopped):
-        address = f"{crash.fact.machine}/{crash.fact.process}"
+    stops: list[Change[ProcessStopped | MachineWentDown]] = evidence.of(ProcessStopped, MachineWentDown)
+    for crash in stops:
+        process = crash.fact.process if isinstance(crash.fact, ProcessStopped) else program
+        address = f"{crash.fact.machine}/{process}"
         before = [change for change in acquisitions if change.at < crash.at]
         was_leader = before and before[-1].fact.leader == address and (address, crash.at) not in given_up
         if crash.at >= since and was_leader:

@@ -101,7 +101,7 @@ def seconds_from_crash_to_next_leader(evidence: Evidence, program: str) -> Measu
     return _measure_seconds(
         crashed[1],
         taken,
-        f"{taken.fact.leader} took the Lease {seconds_text(taken.at - crashed[1])} after the stop",
+        f"{taken.fact.leader} took the Lease {seconds_text(taken.at - crashed[1])} after the failure",
     )
 
 

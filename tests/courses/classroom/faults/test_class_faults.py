@@ -563,10 +563,7 @@ def test_the_suggested_faults_are_those_of_the_lesson(settings):
     assert found["2.2"] == ["Cut the power of the etcd leader"]
     assert found["5.7"] == ["Freeze kube-proxy on worker-1"]
     assert found["6.1"] == ["Cut the power of worker-2"]
-    assert found["7.1"][1:] == [
-        "Cut the power of the etcd leader",
-        "Stop controller-manager on the leading controller-manager",
-    ]
+    assert found["7.1"] == ["Cut the power of the leading controller-manager"]
 
 
 async def test_leader_is_resolved_in_each_cluster(room, join, number_lesson):

@@ -21,7 +21,7 @@ from courses.learning.chain_cards import first_mistake, solution, told
 from courses.learning.consumers import questions_of
 from courses.learning.points import build_question
 from courses.learning.progress import grade
-from k8sarch.cluster import CommandGiven, ObjectStored, ProcessStopped, seconds
+from k8sarch.cluster import CommandGiven, MachineWentDown, ObjectStored, seconds
 from k8sarch.diagrams.figures import FIGURES
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, LINKS, MEASURES, Evidence, locate
 from k8sarch.sandbox.checks.chains import find_chains
@@ -45,6 +45,13 @@ CASES = [
 ]
 IDLE = ("run 120s",)
 SEED = "a" * 32
+FORMER_MEASURES = {  # instructors' copies of earlier lessons still name them
+    "kubelet_heard_by_watch",
+    "machine_of_next_etcd_leader",
+    "machine_of_next_leader",
+    "pods_were_made_anew",
+    "writer_of_replacement",
+}
 
 
 @pytest.fixture(scope="module", params=CASES)
@@ -285,7 +292,8 @@ def test_wrong_answer_measures_no_number(lesson):
 @pytest.mark.slow
 def test_replaced_pod_is_paired_with_its_own_replacement():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "6.1")
-    message = played(lesson, lesson.task.answer)["measured"]["choice"]["message"]
+    evidence = trial_after(lesson, lesson.task.answer).evidence
+    message = MEASURES["pods_were_made_anew"](evidence, machine="worker-2").message
 
     pairs = re.findall(r"\b([a-z]+)-[\w-]+ replaced ([a-z]+)-", message)
 
@@ -321,14 +329,12 @@ def test_crash_of_a_kubelet_counts_for_neither_task_nor_prediction():
 @pytest.mark.slow
 def test_predicted_number_counts_from_the_event_of_its_question():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "7.1")
-    crash = next(
-        index for index, line in enumerate(lesson.task.answer) if line.endswith("process=controller-manager")
-    )
+    earlier = ("kubectl scale deployment web --replicas=2 -n shop", "run 2s")
 
-    assert played(lesson, lesson.task.answer[:crash])["begun"] is None
-    sandbox = sandbox_after(lesson, (*lesson.task.answer[: crash + 1], "run 2s"))
-    stopped = sandbox.task.evidence.of(ProcessStopped)[-1]
-    assert judge_task(sandbox, always=True)["begun"] == stopped.at
+    assert played(lesson, earlier)["begun"] is None
+    sandbox = sandbox_after(lesson, (*earlier, lesson.task.answer[0], "run 2s"))
+    cut = sandbox.task.evidence.of(MachineWentDown)[-1]
+    assert judge_task(sandbox, always=True)["begun"] == cut.at
 
 
 @pytest.mark.slow
@@ -341,8 +347,7 @@ def test_takeover_is_caused_by_a_fault_during_the_last_renewal(fault):
     lines = (
         f"run {renewal.at - cluster.spec.arrival - 1_000}us",
         f"fault {fault} machine={{controller-manager-leader}} process=controller-manager",
-        "run 25s",
-        *lesson.task.answer[-2:],
+        *lesson.task.answer[1:],
     )
 
     assert cards_of(lesson, lines)
@@ -577,7 +582,8 @@ def test_hints_refer_to_existing_evidence(lesson):
 
 def test_every_check_measure_and_effect_is_used_by_a_lesson():
     assert {part.check for lesson in LESSONS if lesson.task for part in lesson.task.judged} == set(CHECKS)
-    assert {question.measure for lesson in LESSONS for question in predictions_in(lesson)} == set(MEASURES)
+    measures = {question.measure for lesson in LESSONS for question in predictions_in(lesson)}
+    assert measures == MEASURES.keys() - FORMER_MEASURES
     assert {lesson.explain.asked.effect for lesson in LESSONS if lesson.explain} >= set(EFFECTS)
     links = {link for lesson in LESSONS if lesson.explain for link in lesson.explain.asked.links}
     assert links | set(EFFECTS) >= set(LINKS)

@@ -57,12 +57,12 @@
 - 0:41 The node controller marked the web pod on worker-2 as not ready.
 - 0:41 The EndpointSlice controller marked the address of the web pod on worker-2 as not ready.
 '7.1':
-- 0:00 You stopped the controller-manager on cp-3.
-- 0:16 The controller-manager on cp-3 did not renew its Lease for 15 s.
-- 0:16 The controller-manager on cp-2 took the Lease.
-- '0:40 You typed: kubectl scale deployment web --replicas=4 -n shop.'
-- 0:40 The ReplicaSet controller counted 3 of 4 pods and created web-wt5kb.
-- 0:40 The scheduler bound web-wt5kb to worker-3.
+- 0:00 You cut the power of cp-1.
+- 0:15 The controller-manager on cp-1 did not renew its Lease for 15 s.
+- 0:15 The controller-manager on cp-3 took the Lease.
+- '0:45 You typed: kubectl scale deployment web --replicas=4 -n shop.'
+- 0:45 The ReplicaSet controller counted 3 of 4 pods and created web-wt5kb.
+- 0:45 The scheduler bound web-wt5kb to worker-3.
 '7.2':
 - 0:00 You cut the power of cp-2.
 - 0:00 cp-2 went down without closing its connections.

@@ -1,8 +1,11 @@
 """Gives the sandbox app the rights and pages that follow from classes and lessons."""
 
+from functools import cache
+
 from django.contrib.auth.models import AnonymousUser, User
 
-from courses import rights
+from courses import catalogue, rights
+from courses.catalogue import glossary
 from courses.classroom.help import copies
 from courses.identity import users
 from courses.learning import reports
@@ -28,3 +31,14 @@ class CoursesPolicy:
     @staticmethod
     def page_url(record: SandboxRecord) -> str:
         return attempts.url_of(record) if record.kind == record.EXERCISE else reports.lesson_url_of(record)
+
+    @staticmethod
+    def define_term(term: str) -> str:
+        return _read_definitions().get(term, "")
+
+
+@cache
+def _read_definitions() -> dict[str, str]:
+    """Read the glossary that comes with the site, because an instructor's own lessons may have none."""
+    words = glossary.read(catalogue.CONTENT / "glossary.yaml")
+    return {word.term: word.message for word in (*words.terms, *words.everyday)}

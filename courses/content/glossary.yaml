@@ -10,14 +10,18 @@ terms:
   cloud controller manager: The program that connects a cluster to a cloud, for instance by ordering the load balancers of Services.
   cluster: A control plane, and the machines on which it runs pods.
   CNI: The Container Network Interface, through which a container runtime has a pod connected to the network.
+  ConfigMap: An object that holds settings, which pods read as variables or as files.
   container: One or more processes that are started from an image and isolated from the other processes of their machine.
   container runtime: The program on each node that downloads images, and starts and stops containers for the kubelet.
   control plane: The programs that manage a cluster, and the machines on which they run.
+  control-plane machine: A machine that runs the programs that manage a cluster, and usually no applications.
   controller: A program that compares the desired state with the observed state, again and again, and acts on the difference.
   controller-manager: The program that runs most of the controllers of Kubernetes in one process.
   cordon: To close a node to new pods; the pods that already run there stay.
   CRI: The Container Runtime Interface, through which a kubelet tells the container runtime what to do.
+  CronJob: An object that has a Job created at regular times.
   custom resource: An object of a kind that was added to a cluster with a CustomResourceDefinition.
+  DaemonSet: An object that asks for one pod on each node.
   Deployment: An object that asks for a number of identical pods, and replaces them step by step when their template changes.
   desired state: What somebody asked for; it is written in the spec of an object.
   drain: To close a node to new pods, and to evict the pods that run there.
@@ -34,6 +38,8 @@ terms:
   HorizontalPodAutoscaler: An object that has the number of replicas of a workload adjusted to a metric, such as CPU usage.
   image: The files from which a container is started, packed so that any machine can download them.
   informer: The part of a component that keeps a copy of certain objects in memory, by listing them once and then watching them.
+  Ingress: An object that says which Service gets the HTTP requests for a host name and a path.
+  Job: An object that asks for pods to run until their work is done.
   kube-proxy: The program on each node that writes the rules by which requests for a Service reach its pods.
   kubeadm: The command that sets up, joins and upgrades the machines of a cluster.
   kubeconfig: A file that tells a client where the API server is, how to recognise it, and how to sign in.
@@ -55,7 +61,10 @@ terms:
   observed state: What was last reported; it is written in the status of an object, and can be out of date.
   operator: A controller that manages a particular application, such as a database; it is not part of Kubernetes itself.
   owner reference: An entry in an object that names its owner; when the owner is deleted, the object is deleted, too.
+  PersistentVolume: An object that describes a piece of storage that outlives pods.
+  PersistentVolumeClaim: An object that asks for storage; pods use the storage by naming the claim.
   pod: The smallest thing that a cluster runs; it consists of one or a few containers that share an address and a node.
+  PodDisruptionBudget: An object that limits how many pods of an application may be evicted at the same time.
   preStop hook: A command or a pause that runs before a container is asked to stop.
   priority level: A share of the requests that an API server works on at the same time, with its own queues.
   probe: A regular check by which the kubelet finds out whether a container has started, works or is ready.
@@ -70,9 +79,11 @@ terms:
   revision: The number that etcd gives to each write; there is one counter for the whole cluster.
   rollout: The step-by-step replacement of the pods of a workload after its template has changed.
   scheduler: The program that chooses a node for each pod that has none.
+  Secret: An object that holds passwords or keys, which pods read as variables or as files.
   Service: An object that gives a group of pods one name and one address, which stay the same when the pods change.
   spec: The part of an object that says what is desired.
   standby: A program that runs, but acts only when it becomes the leader.
+  StatefulSet: An object that asks for pods that each keep their own name and their own storage.
   static pod: A pod that a kubelet runs from a file on its own machine, without an API server.
   taint: A mark on a node that keeps away pods that do not tolerate it; some taints also evict running pods.
   Terminating: The state of an object that was deleted but has not been removed yet, for instance because its containers are still stopping.

@@ -127,21 +127,30 @@ class Kubectl(Command):
 class Script(Command):
     """One or more lines for the shell of the workstation. The output is recorded as for Kubectl.
 
-    `files`: the names and contents of files that are written first.
+    `files`: the names and contents of files that are written first. `action`: what the user did, if a page
+    wrote the lines for them, such as "edited Deployment api: spec.replicas".
     """
 
     typed: str
     files: tuple[tuple[str, str], ...] = ()
+    action: str = ""
     verb: ClassVar[str] = "shell"
 
     def line(self) -> str:
-        argument = [self.typed, dict(self.files)] if self.files else self.typed
+        argument: object = self.typed
+        if self.action:
+            argument = [self.typed, dict(self.files), self.action]
+        elif self.files:
+            argument = [self.typed, dict(self.files)]
         return f"{self.verb} {orjson.dumps(argument).decode()}"
 
     def describe(self) -> str:
         machine, typed = split_session_line(self.typed)
         first_line, _, other_lines = typed.partition("\n")
         where = f" on {machine}" if machine else ""
+        if self.action:
+            deed, colon, details = self.action.partition(": ")
+            return f"You {deed}{where}{colon}{details}"
         ellipsis = " …" if other_lines else ""
         return f"You typed{where}: {first_line}{ellipsis}"
 
@@ -423,9 +432,15 @@ def _parse_script(argument: str) -> Script:
     match _parse_json(argument):
         case str(typed):
             return Script(typed)
-        case [str(typed), dict(files)] if files and all(isinstance(text, str) for text in files.values()):
+        case [str(typed), dict(files)] if files and _are_texts(files):
             return Script(typed, tuple(files.items()))
+        case [str(typed), dict(files), str(action)] if action and _are_texts(files):
+            return Script(typed, tuple(files.items()), action)
     raise CommandError("`shell` needs a JSON string, or a JSON list of a string and an object with files.")
+
+
+def _are_texts(files: dict[str, Any]) -> bool:
+    return all(isinstance(text, str) for text in files.values())
 
 
 def _parse_string(argument: str) -> str:

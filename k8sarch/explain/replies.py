@@ -67,17 +67,28 @@ class AbsentProcess(TypedDict):
     number: int  # of the change that stopped it, or 0
 
 
+class Subject(TypedDict):
+    """What a thing is, and what it is doing now. All texts are empty for a change or a request."""
+
+    name: str
+    term: str  # its kind, as a glossary would name it
+    state: str  # one or two sentences; empty if it only holds data, or if its state is hidden
+
+
 class Explanation(TypedDict):
     """Why something is in its present state."""
 
     kind: Literal["because"]
     of: str  # what was asked
+    subject: Subject
+    delay: str  # why nothing has happened to it yet; empty if it waits for nothing
     title: str  # the question in words
     message: str  # the answer in a sentence
     tables: list[EvidenceTable]
     waits: list[RunningTimer]  # what has to happen first
     absent: list[AbsentProcess]
     links: list[ChainLink]  # from the effect back to its first cause
+    deciding: list[int]  # the numbers of the links to show first, five at most
     missing: str | None  # a sentence if there is no chain, or if it breaks off
     kept_from: int | None  # the instant from which changes are kept; null if all are
     command: int  # the number of the command at the end of the chain, or 0

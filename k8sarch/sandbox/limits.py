@@ -90,6 +90,7 @@ SOCKETS_PER_NETWORK = 1_000
 
 MESSAGE_BYTES_MAX = 64 * 1024  # one WebSocket message from a page; the longest real one is a kubectl command
 LINE_LENGTH_MAX = 2_000  # one typed command
+ACTION_LENGTH_MAX = 300  # what a page says that its user did
 MANIFEST_LENGTH_MAX = 32_000  # a whole tutorial application; its YAML is read in 40 ms
 MANIFEST_LINE_MAX = 2 * MANIFEST_LENGTH_MAX  # the same as a command, in which JSON escapes some characters
 COMMANDS_PER_SECOND = 20  # nobody clicks faster; a script should use the API

@@ -37,6 +37,9 @@ class SandboxPolicy(Protocol):
         """Return the URL of the page that a sandbox belongs to, or "". Its owner's commands go to the
         WebSocket of that page."""
 
+    def define_term(self, term: str) -> str:
+        """Return the sentence that explains a term, or "". Unlike the others, it must not query."""
+
 
 _policy: SandboxPolicy | None = None
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { describeEdit } from '../../static/js/sandbox/terminal/edits.js';
 import { LineEditor } from '../../static/js/sandbox/terminal/line_editor.js';
 import {
   coloured,
@@ -57,4 +58,13 @@ test('a saved text cannot end its here-document', () => {
 test('a command can follow a here-document', () => {
   assert.equal(isUnfinished('cat <<EOF\na\nEOF\nls'), false);
   assert.equal(isUnfinished('cat <<EOF\na\nEOF\ncat <<END\nb'), true);
+});
+
+test('an edit is described by its object and the field that changed', () => {
+  const stored = 'kind: Pod\nmetadata:\n  name: api\nspec:\n  containers:\n  - image: a\n    name: main\n  priority: 1\n';
+  const describe = (old, changed) => describeEdit(stored, stored.replace(old, changed));
+  assert.equal(describe('image: a', 'image: b'), 'edited Pod api: spec.containers.image');
+  assert.equal(describe('    name: main\n', ''), 'edited Pod api: spec.containers.name');
+  assert.equal(describe(/: (a|1)\n/g, ': 2\n'), 'edited Pod api: spec.containers.image and more');
+  assert.equal(describeEdit('a\nb\n', 'a\nc\n', 'notes.txt'), 'edited notes.txt: line 2');
 });

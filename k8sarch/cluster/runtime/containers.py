@@ -69,6 +69,8 @@ SCRIPTS_MEMORY_MAX = 8 * MEBIBYTE  # what the scripts of one machine may hold in
 NETWORK_DISK = "disk "  # how the names of volumes begin that are not on the disk of this machine
 DNS_TTL = seconds(30)  # the time to live of the answers of CoreDNS
 SECOND = seconds(1)
+PROBLEM_LOG_PERIOD = seconds(5)
+SLOW_ANSWER = ms(100)
 SAMPLES_MAX = 120  # of the memory of one container, at most one a second
 OOM_KILLED = "OOMKilled"
 INIT_KILLED = "container init was OOM-killed (memory limit too low?)"
@@ -142,6 +144,16 @@ class Process:
         return not self.is_program or any(
             task.command and task.command.memory in SERVER_STAGES for task in tasks
         )
+
+    def log_problem(self, now: Instant, line: str) -> None:
+        """Log a line, unless the program has logged anything in the last few seconds."""
+        if not self.log.instants or now - self.log.instants[-1] >= PROBLEM_LOG_PERIOD:
+            self.log.write(now, f"{line}\n")
+
+    def log_if_slow(self, now: Instant, took: Duration) -> None:
+        """Log a slow answer, as the programs of the sample application do."""
+        if took >= SLOW_ANSWER and self.image.name.startswith("shop/"):
+            self.log_problem(now, f"warning: slow request: {took // ms(1)} ms")
 
     def setting(self, name: str) -> str:
         """Return a variable that changes the behaviour of an image of the sample application."""
@@ -765,6 +777,7 @@ class Containers(Component):
         took, because = process.cpu.work(self.now, process.serves), self.world.because
         if took > process.serves:
             because = merge((self.record_throttling(sandbox, process),), because)
+            process.log_if_slow(self.now, took)
         self.after(took, self.finish_request, (sandbox, process, question), because)
 
     def record_throttling(self, sandbox: Sandbox, process: Process) -> int:
@@ -855,6 +868,8 @@ def describe_failure(failure: Failure, app: str) -> str:
         return "502 Bad Gateway"  # the called program could not reach another one
     if "refused" in failure.why:
         return "connection refused"
+    if failure.why.startswith("no answer"):
+        return "timed out waiting for the response"
     return "connection timed out" if "timed out" in failure.why else "connection reset by peer"
 
 

@@ -56,6 +56,7 @@ EXEC_PAUSES_MAX = 300
 EXEC_COST = 2 * SLICE_COST  # after this much, no further step of a command begins in the same event
 UNFINISHED_MAX = seconds(300)
 COLLECT_PERIOD = seconds(1)
+SLOW_BACKEND = ms(500)  # from this wait on, the sample application logs a warning
 EXEC_OUTPUT_MAX = 1_048_576
 FILE_MAX = 2 * VOLUME_BYTES_MAX  # what a command can print at once: the largest file, in an archive
 WAITING_MAX = 20  # commands of one container that wait for input or are unfinished
@@ -484,6 +485,7 @@ class Programs:
                 )
                 status, text = page(surroundings, files, web_root(process), path, client, content)
                 took = process.cpu.work(self.containers.now, process.serves)
+                process.log_if_slow(self.containers.now, took)
                 if (name := process.setting("LOOKS_UP")) and path not in (HEALTHY, ALL_HEALTHY):
                     names = names_to_try(sandbox, process, name)
                     if any(ask(self.containers, sandbox, process) is not None for _ in names):
@@ -494,6 +496,10 @@ class Programs:
                     took += reply.took
                     if reply.error or reply.status != 200:
                         status, text = 503, f"{process.image.calls} does not answer\n"
+                        process.log_problem(self.containers.now, f"error: {text.strip()}")
+                    elif reply.took >= SLOW_BACKEND:
+                        line = f"warning: waited {reply.took // ms(1)} ms for {process.image.calls}"
+                        process.log_problem(self.containers.now, line)
                 if process.image.program in ("nginx", "httpd"):
                     line = f'{client} - - "GET {path} HTTP/1.1" {status} {len(text)} "-" "-"\n'
                     process.log.write(self.containers.now, line)

@@ -5,10 +5,12 @@ from k8sarch.cluster.kernel.facts import CommandGiven
 
 from ..knowledge import HIDDEN_MESSAGE
 from ..replies import RecordedExplanation
-from .chain import chain
+from .chain import chain, find_deciding_links
 from .context import Answer, Context, UnknownReference
+from .delays import explain_delay
 from .records import Records
-from .references import answer_question
+from .references import answer_question, find_subject
+from .subjects import NOTHING, describe_subject
 from .words import seconds_of
 
 
@@ -17,7 +19,10 @@ def because(cluster: Cluster, of: str, records: Records | None = None) -> Record
     context = Context(cluster, records)
     try:
         answer = answer_question(context, of)
+        subject = describe_subject(context, *find_subject(of))
+        delay = explain_delay(context, *find_subject(of))
     except UnknownReference as error:
+        subject, delay = NOTHING, ""
         answer = Answer(f"Why {of[:80]}?", missing=str(error))
     links = chain(context.records, answer.number) if answer.number else []
     kept_from = context.records.kept_from()
@@ -39,12 +44,15 @@ def because(cluster: Cluster, of: str, records: Records | None = None) -> Record
     return {
         "kind": "because",
         "of": of,
+        "subject": subject,
+        "delay": delay,
         "title": answer.title,
         "message": answer.message,
         "tables": answer.tables,
         "waits": answer.waits,
         "absent": answer.absent,
         "links": links,
+        "deciding": find_deciding_links(context.records, links),
         "missing": missing,
         "kept_from": kept_from,
         "forgotten": forgotten,

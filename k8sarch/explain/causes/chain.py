@@ -8,7 +8,12 @@ evidence.
 
 from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 from k8sarch.cluster.apiserver.transitions import (
+    Bound,
+    Created,
     MarkedForDeletion,
+    ReadyChanged,
+    Scaled,
+    TaintChanged,
 )
 from k8sarch.cluster.client import facts as client
 from k8sarch.cluster.controllers.facts import EvictionCancelled, EvictionScheduled, NodeSilent, PlanMade
@@ -23,14 +28,15 @@ from k8sarch.cluster.outside import facts as outside
 from k8sarch.cluster.outside.facts import RequestFailed
 from k8sarch.cluster.proxy import facts as proxy
 from k8sarch.cluster.runtime import facts as runtime
-from k8sarch.cluster.scheduler.facts import PodScheduledTo
+from k8sarch.cluster.scheduler.facts import PodScheduledTo, PodsPreempted, PodUnschedulable
 
 from ..replies import ChainLink, ChangeSummary
 from .evidence import collect_evidence
 from .records import Records
-from .sentences import describe, detail
+from .sentences import describe, detail, is_installation
 
 LINKS_MAX = 60
+DECIDING_MAX = 5
 DECISIONS = (PlanMade, PodScheduledTo)
 MACHINE_FACTS = (
     client.LeadershipAcquired,
@@ -73,6 +79,27 @@ MACHINE_FACTS = (
     runtime.SandboxRemoved,
 )
 CLOCK_FACTS = (NodeSilent, EvictionScheduled, EvictionCancelled, ContainerBackedOff, LeaderLost)
+# A wait ran out, or something failed or was refused.
+TURNING_FACTS = (
+    NodeSilent,
+    LeaderLost,
+    PodsPreempted,
+    PodUnschedulable,
+    RequestRefused,
+    client.ConnectionFailed,
+    client.LeadershipAcquired,
+    client.LeadershipLost,
+    etcd.AlarmRaised,
+    etcd.LeaderSteppedDown,
+    kernel.ProcessFailed,
+    kubelet.DiskRanShort,
+    kubelet.ManifestRejected,
+    kubelet.MemoryRanShort,
+    kubelet.ProbeFailed,
+    runtime.ContainerStopped,
+    runtime.ContainerThrottled,
+    runtime.ImagePullFailed,
+)
 
 
 def chain(records: Records, number: int, most: int = LINKS_MAX) -> list[ChainLink]:
@@ -91,6 +118,37 @@ def chain(records: Records, number: int, most: int = LINKS_MAX) -> list[ChainLin
         links.append(link(records, change, plan, child, others, asked=not links))
         child, change = last, cause
     return links
+
+
+def find_deciding_links(records: Records, links: list[ChainLink]) -> list[int]:
+    """Return the numbers of the links that tell the story: both ends, and the weightiest in between. Of those
+    that repeat, as in a crash loop, only the newest counts."""
+    numbers = [entry["number"] for entry in links]
+    if len(numbers) <= 3:
+        return numbers
+    weights, seen = {}, {links[0]["message"]}
+    for entry in links[1:-1]:
+        weight = weigh_change(records.changes[entry["number"]])
+        if weight and entry["message"] not in seen:
+            weights[entry["number"]] = weight
+        seen.add(entry["message"])
+    middle = sorted(weights, key=lambda number: -weights[number])[: DECIDING_MAX - 2] or [numbers[1]]
+    return sorted([numbers[0], *middle, numbers[-1]], reverse=True)
+
+
+def weigh_change(change: Change) -> int:
+    """Return how much a change explains: 0 if it only passes news on, up to 3."""
+    fact = change.fact
+    if not isinstance(fact, ObjectStored):
+        return 3 if isinstance(fact, TURNING_FACTS) else 1
+    if fact.request and fact.request[0].startswith("workstation/"):
+        return 0  # the command says the same
+    if fact.find(MarkedForDeletion) or (fact.verb, fact.resource) == ("created", "pods"):
+        return 3
+    is_step = any(map(fact.find, (Bound, Created, ReadyChanged, Scaled, TaintChanged)))
+    if is_step or fact.resource == "endpointslices":
+        return 2
+    return int(fact.resource in ("pods", "nodes"))
 
 
 def find_decision(records: Records, change: Change) -> Change | None:
@@ -141,7 +199,7 @@ def glyph(change: Change) -> str:
     """Return the kind of change for the symbol before the line."""
     fact = change.fact
     if isinstance(fact, CommandGiven):
-        return "you"
+        return "machine" if is_installation(fact) else "you"
     if isinstance(fact, ObjectStored):
         is_end = fact.verb == "deleted" or fact.find(MarkedForDeletion)
         return "gone" if is_end else "object"

@@ -11,6 +11,7 @@ from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.journal import Change, Journal
 
 from ..replies import AbsentProcess, EvidenceTable, RunningTimer
+from ..timers import Timer, list_timers
 from ..view import ClusterView
 from .records import Records
 
@@ -73,6 +74,10 @@ class Context:
                 name = f"{metadata['namespace']}/{metadata['name']}" if kind.namespaced else metadata["name"]
                 documents[name] = stored[key]
         return by_plural
+
+    @cached_property
+    def timers(self) -> list[Timer]:
+        return list_timers(self.cluster)
 
     def object(self, resource: str, key: str) -> Document | None:
         return self.stored.get(resource, {}).get(key)

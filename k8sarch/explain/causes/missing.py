@@ -104,11 +104,7 @@ def describe_queue_position(context: Context, scheduler: Scheduler, key: str) ->
         return f"{capital(program(scheduler.address))} leads and has not read everything yet."
     match state:
         case "unschedulable" if pod:
-            return (
-                "It waits for five minutes, or for a change that could satisfy one of these plugins: "
-                f"{listed(list(pod.refused_by))}; "
-                f"the scheduler has tried {counted(pod.attempts, 'time')}, last at {seconds_of(pod.tried)}."
-            )
+            return f"The scheduler has tried {counted(pod.attempts, 'time')}."
         case "backing off" | "failed" if pod:
             left = max(pod.tried + back_off(pod.attempts) - now, 0)
             return f"It is in back-off after {counted(pod.attempts, 'attempt')}, for {seconds_of(left)} more."

@@ -1,9 +1,10 @@
 """Answers the questions about each kind of thing: finds the change that gave it its state, and adds other
 facts."""
 
-from typing import Any, cast
+from typing import cast
 
 from k8sarch.cluster.api.conditions import condition_status
+from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.pod_state import FINISHED_PHASES, is_ready
 from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.apiserver.facts import (
@@ -16,6 +17,7 @@ from k8sarch.cluster.apiserver.facts import (
 )
 from k8sarch.cluster.apiserver.transitions import (
     MarkedForDeletion,
+    Scaled,
     StatusChanged,
 )
 from k8sarch.cluster.client.facts import LeadershipAcquired, LeadershipLost
@@ -39,6 +41,7 @@ from k8sarch.cluster.runtime.facts import ContainerStopped
 
 from ..scope import component_of
 from .context import Answer, Context, UnknownReference
+from .delays import explain_delay
 from .evidence import table
 from .fields import MISSING, parts_of, shown, value_at
 from .missing import explain_missing_endpoint, explain_unscheduled
@@ -46,8 +49,9 @@ from .records import Write
 from .requests import request_answer
 from .sentences import new_readiness
 from .stops import last_obstacle, why_stopped
-from .waiting import LEASES, describe_first_timer, last_stop_number, list_absent, waits
-from .words import capital, program, seconds_of
+from .subjects import find_container_states
+from .waiting import LEASES, last_stop_number, list_absent, waits
+from .words import program, seconds_of
 
 LEADER_FACTS = (LeaderElected, LeaderFollowed, LeaderSteppedDown, LeaderLost)
 LEASE_FACTS: tuple[type[LeadershipAcquired | LeadershipLost], ...] = (LeadershipAcquired, LeadershipLost)
@@ -109,6 +113,9 @@ def pod(context: Context, key: str) -> Answer:
         return Answer(f"Why has {key} {phase.lower()} on {node}?", context.change(change))
     if phase == "Pending" or not ready:
         return explain_not_ready(context, key, node, phase, context.change(change))
+    _, has_stopped = find_container_states(context, document)
+    if has_stopped:
+        return Answer(f"Why has the container of {key} stopped?", newest_about(context, key))
     return Answer(f"Why is {key} ready on {node}?", context.change(change))
 
 
@@ -119,11 +126,6 @@ def explain_not_ready(context: Context, key: str, node: str, phase: str, number:
     answer = Answer(f"Why is {key} {word} on {node}?", max(number, newest))
     answer.waits = waits(context, (key, context.object("pods", key)["metadata"]["uid"]))  # type: ignore[index]
     answer.absent = list_absent(context, ("kubelet", "runtime"), (node,))[::-1]
-    if answer.absent:
-        first = answer.absent[0]
-        answer.message = f"{capital(program(first['process']))} has to act next, and {first['so']}."
-    elif answer.waits:
-        answer.message = describe_first_timer(answer.waits, context.cluster.now)
     return answer
 
 
@@ -148,11 +150,6 @@ def explain_terminating(context: Context, key: str, node: str) -> Answer:
     answer = Answer(f"Why is {key} being deleted?", context.change(marked[-1] if marked else None))
     if node:
         answer.absent = list_absent(context, ("kubelet",), (node,))
-        if answer.absent:
-            answer.message = (
-                f"It still exists because the kubelet of {node} must first stop it and report that, "
-                f"but {answer.absent[0]['so']}."
-            )
         answer.waits = waits(context, (key,))
     return answer
 
@@ -163,16 +160,7 @@ def explain_missing_object(context: Context, resource: str, key: str) -> Answer:
     noun = BY_PLURAL[resource].kind if resource in BY_PLURAL else resource
     if not versions:
         return Answer(f"Why is there no {noun} {key}?", missing=f"Nothing is recorded about {noun} {key}.")
-    last = versions[-1]
-    if last.fact.verb != "deleted":
-        return Answer(f"Why is {key} gone?", last.number)
-    marked = [version for version in versions if version.fact.find(MarkedForDeletion)]
-    answer = Answer(f"Why is {key} gone?", last.number)
-    if marked:
-        answer.message = (
-            f"It was marked for deletion at {seconds_of(marked[-1].at)} and removed at {seconds_of(last.at)}."
-        )
-    return answer
+    return Answer(f"Why is {key} gone?", versions[-1].number)
 
 
 # Nodes, machines, programs
@@ -213,8 +201,15 @@ def machine(context: Context, name: str) -> Answer:
         )
     if host.impairments and not context.world.is_down(name):
         return Answer(f"What is wrong with {name}?", max(host.impairments.values()))
+    if host.role == "worker" and not context.world.is_down(name) and is_troubled(context.object("nodes", name)):
+        return node(context, name)
     word = "without power" if not host.power else "cut off" if name in context.world.links.cuts else "running"
     return Answer(f"Why is {name} {word}?", context.world.state_changes.get(name, 0))
+
+
+def is_troubled(document: Document | None) -> bool:
+    """Whether a Node exists and is not ready."""
+    return document is not None and condition_status(document, "Ready") != "True"
 
 
 def explain_component(context: Context, address: str) -> Answer:
@@ -229,7 +224,7 @@ def explain_component(context: Context, address: str) -> Answer:
     title = program(address)
     running = context.world.process(address) is not None
     answer = Answer(
-        f"Why is {title} in this state?", max(state, context.change(last)) or changes.get(name, 0)
+        phrase_question(title, last), max(state, context.change(last)) or changes.get(name, 0)
     )
     if not running:
         answer.title, answer.number = f"Why does {title} not run?", last_obstacle(context, address)
@@ -237,6 +232,18 @@ def explain_component(context: Context, address: str) -> Answer:
     answer.absent = list_absent(context, (process,), (name,))
     answer.waits = [timer for timer in waits(context) if timer["owner"] == address]
     return answer
+
+
+def phrase_question(name: str, last: Change | None) -> str:
+    """Return the question about a running program that its last decision answers."""
+    match last and last.fact:
+        case LeaderElected() | LeadershipAcquired():
+            return f"Why does {name} lead?"
+        case LeaderFollowed():
+            return f"Why does {name} follow?"
+        case None:
+            return f"Why does {name} run?"
+    return "What happened to it last, and why?"
 
 
 def last_of_program(context: Context, address: str, machine_name: str, process: str) -> Change | None:
@@ -247,11 +254,13 @@ def last_of_program(context: Context, address: str, machine_name: str, process: 
         return context.records.last(*LEASE_FACTS, leader=address)
     changes = []
     for kind, field in PROGRAM_FACTS.get(process, ()):
-        wanted: dict[str, Any] = {field: machine_name if field == "node" else address}
-        changes.append(context.records.last(kind, **wanted))
-    return max(
-        (change for change in changes if change is not None), key=lambda change: change.number, default=None
-    )
+        changes += [
+            change
+            for change in context.records.of_fact(kind)
+            if getattr(change.fact, field) == (machine_name if field == "node" else address)
+            and not context.view.scope.omits_object(getattr(change.fact, "service", ""))
+        ]
+    return max(changes, key=lambda change: change.number, default=None)
 
 
 def explain_leader(context: Context, of: str) -> Answer:
@@ -260,7 +269,7 @@ def explain_leader(context: Context, of: str) -> Answer:
         election = context.records.last(LeaderElected)
         fact = election.fact if election else None
         title = (
-            f"Why does etcd on {fact.member.partition('/')[0]} lead term {fact.term}?"
+            f"Why does etcd on {fact.member.partition('/')[0]} lead?"
             if fact
             else "Why does nobody lead etcd?"
         )
@@ -306,7 +315,7 @@ def is_leading(context: Context, address: str) -> bool:
 def service(context: Context, key: str) -> Answer:
     """Explain the endpoints of a Service."""
     name = key.rpartition("/")[2]
-    title = f"Why does Service {name} send traffic where it does?"
+    title = f"Why does Service {name} lead to these pods?"
     slices = [
         version
         for (resource, _), versions in context.records.versions.items()
@@ -350,10 +359,20 @@ def object_answer(context: Context, resource: str, key: str) -> Answer:
     document = context.object(resource, key)
     if document is None:
         return explain_missing_object(context, resource, key)
+    if resource == "horizontalpodautoscalers" and (scaling := find_last_scaling(context, document)):
+        return Answer("Why was the number of pods last changed?", scaling.number)
     return Answer(
-        f"Why is {document['kind']} {key} in this state?",
+        "What happened to it last, and why?",
         context.change(significant_version(context, resource, key)),
     )
+
+
+def find_last_scaling(context: Context, scaler: Document) -> Write | None:
+    """Return the last write that scaled the target of an autoscaler."""
+    target = scaler["spec"]["scaleTargetRef"]
+    key = f"{scaler['metadata']['namespace']}/{target['name']}"
+    versions = context.records.versions_of(f"{target['kind'].lower()}s", key)
+    return next((version for version in reversed(versions) if version.fact.find(Scaled)), None)
 
 
 def field_answer(context: Context, resource: str, key: str, path: str) -> Answer:
@@ -385,12 +404,13 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
         if current is not MISSING
         else f"Why does {kind} {key} have no {path}?"
     )
+    if resource == "pods" and path == "spec.nodeName" and current is not MISSING:
+        title = f"Why is {key} on {value}?"
     answer = Answer(title, setter.number)
     fact = setter.fact
     if setter is versions[0] and fact.verb != "created":
         answer.message = (
-            f"It had this value already in rev {fact.revision} at {seconds_of(setter.at)}, the oldest that "
-            "is kept."
+            f"It had this value already in revision {fact.revision}, the oldest that is kept."
         )
         answer.number = 0
         answer.missing = "The revision that set it is too old and no longer in the record."
@@ -398,12 +418,11 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
     before = versions[versions.index(setter) - 1] if setter is not versions[0] else None
     previous = value_at(before.fact.document, parts) if before is not None else MISSING
     answer.message = (
-        f"Rev {fact.revision} set it at {seconds_of(setter.at)}; before it was {shown(previous)}."
+        f"Before revision {fact.revision}, it was {shown(previous)}."
     )
     if before is None:
         answer.message = (
-            f"It has had this value since the object was created: rev {fact.revision} at "
-            f"{seconds_of(setter.at)}."
+            "It has had this value since the object was created."
         )
     answer.tables.append(
         table("diff", f"The field {path}", ["rev", "at", "value"], field_history(versions, parts))
@@ -426,9 +445,8 @@ def field_history(alive: list[Write], parts: list[str]) -> list[list[str]]:
 # Waiting
 
 
-def waiting_answer(context: Context, of: str) -> Answer:
+def waiting_answer(context: Context, table_name: str, key: str) -> Answer:
     """Explain why nothing has happened yet, to one thing or at all."""
-    table_name, _, key = of.partition("/")
     about: tuple[str, ...] = (key,) if key else ()
     programs: tuple[str, ...] = ()
     machines: tuple[str, ...] = ()
@@ -452,13 +470,7 @@ def waiting_answer(context: Context, of: str) -> Answer:
     answer.waits, answer.absent = timers, absences
     if not answer.number:
         answer.number = next((timer["number"] for timer in timers if timer["yours"]), 0)
-    if timers:
-        answer.message = describe_first_timer(timers, context.cluster.now)
-    elif absences:
-        missing = capital(program(absences[0]["process"]))
-        answer.message = f"No timer runs for it. {missing} is missing: {absences[0]['so']}."
-    else:
-        answer.message = "No timer runs for it, and every process that could act is there: nothing is due."
+    answer.message = explain_delay(context, table_name, key) or "It waits for nothing."
     return answer
 
 

@@ -53,9 +53,7 @@ def answer_question(context: Context, of: str) -> Answer:
         case "pods" | "services" | "nodes":
             return questions.object_answer(context, table, rest)
         case "workloads":
-            kind, _, key = rest.rpartition("/")[0].partition("/")
-            plural = "replicasets" if key else "deployments"
-            return questions.object_answer(context, plural, rest.partition("/")[2] if key else rest)
+            return questions.object_answer(context, *find_subject(of))
         case "machines":
             return questions.machine(context, rest)
         case "components":
@@ -73,8 +71,26 @@ def answer_question(context: Context, of: str) -> Answer:
         case "missing":
             return missing(context, rest)
         case "waiting":
-            return questions.waiting_answer(context, rest)
+            return questions.waiting_answer(context, *find_subject(rest))
     raise UnknownReference(f"{of[:80]!r} names nothing that can be asked about.")
+
+
+def find_subject(of: str) -> tuple[str, str]:
+    """Return the table and the key of the thing that a reference is about. The table of an object is the
+    plural of its kind."""
+    match of.split("/"):
+        case ["workloads", _, namespace, name]:
+            return "replicasets", f"{namespace}/{name}"
+        case ["workloads", *key]:
+            return "deployments", "/".join(key)
+        case ["missing", "schedule", *key]:
+            return "pods", "/".join(key)
+        case ["missing", "endpoint", namespace, _, pod]:
+            return "pods", f"{namespace}/{pod}"
+        case ["object" | "field", resource, *key] | ["missing", "object", resource, *key] if resource in BY_PLURAL:
+            return resource, "/".join(key[: 2 if BY_PLURAL[resource].namespaced else 1])
+    table, _, rest = of.partition("/")
+    return table, rest
 
 
 def resource_and_key(text: str) -> tuple[str, str, str]:

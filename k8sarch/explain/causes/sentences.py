@@ -7,7 +7,7 @@ depends on their consequence.
 
 from collections.abc import Callable
 
-from k8sarch.cluster.api.document import Document
+from k8sarch.cluster.api.document import Document, get
 from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 from k8sarch.cluster.apiserver.transitions import (
     AttachmentChanged,
@@ -26,9 +26,9 @@ from k8sarch.cluster.apiserver.transitions import (
 )
 from k8sarch.cluster.client.facts import LeadershipAcquired, LeadershipLost
 from k8sarch.cluster.controllers.facts import EvictionScheduled, NodeSilent, PlanMade
-from k8sarch.cluster.etcd.facts import ElectionStarted, LeaderElected, LeaderLost
+from k8sarch.cluster.etcd.facts import ElectionStarted, LeaderElected, LeaderFollowed, LeaderLost
 from k8sarch.cluster.etcd.messages import ETCDCTL
-from k8sarch.cluster.kernel.facts import CableCut, MachineWentDown, ProcessFrozen, ProcessStopped
+from k8sarch.cluster.kernel.facts import CableCut, ClusterRacked, CommandGiven, MachineWentDown, ProcessFrozen, ProcessStarted, ProcessStopped
 from k8sarch.cluster.kernel.journal import Change, has_fact
 from k8sarch.cluster.outside.facts import EntryLeft, RequestFailed
 from k8sarch.cluster.proxy.facts import RulesSynced
@@ -75,9 +75,36 @@ def describe(
             return f"The kubelet of {name} stopped: the machine lost its power"
         case MachineWentDown(machine=name), LeaderLost() | ElectionStarted():
             return f"etcd on {name} stopped: the machine lost its power"
+        case CommandGiven() as command, _ if is_installation(command):
+            return "The application was installed"
+        case LeaderElected(member=member, votes=votes, members=members), _:
+            if members == 1:
+                return f"{program(member)} made itself the leader, as the only member"
+            return f"{program(member)} was elected leader by {votes} of the {members} members"
+        case LeaderFollowed(member=member, leader=leader), _:
+            return f"{program(member)} accepted {leader.partition('/')[0]} as its leader"
+        case ElectionStarted(member=member, pre=is_poll), _:
+            step = "asked the others whether they would elect it" if is_poll else "stood for election"
+            return f"{program(member)} {step}"
+        case LeadershipAcquired(leader=leader, is_elected=True), _:
+            return f"{capital(program(leader))} took the Lease, and became the leader"
+        case LeadershipLost(leader=leader, why=why), _:
+            return f"{capital(program(leader))} stopped leading: {why}"
+        case ProcessStarted(machine=machine, process=process), _:
+            return f"{capital(program(f'{machine}/{process}'))} started"
+        case ProcessStopped(machine=machine, process=process) | ProcessFrozen(machine=machine, process=process), _:
+            outcome = change.fact.describe().removeprefix(f"{process} on {machine}")
+            return f"{capital(program(f'{machine}/{process}'))}{outcome}"
+        case ClusterRacked(), _:
+            return "The machines of the cluster were switched on"
         case PodScheduledTo() as choice, _:
             return f"The scheduler chose {choice.node} for {choice.pod}: {explain_node_choice(choice)}"
     return change.fact.describe()
+
+
+def is_installation(command: CommandGiven) -> bool:
+    """Whether a command stands for the application with which a cluster begins. No user gave it."""
+    return command.line.startswith("open ")
 
 
 def detail(records: Records, change: Change, plan: Change | None = None, child: Change | None = None) -> str:
@@ -92,10 +119,7 @@ def detail(records: Records, change: Change, plan: Change | None = None, child: 
         return ", ".join(parts)
     match fact:
         case NodeSilent():
-            return (
-                f"at {seconds_of(fact.since)} the node controller saw the last heartbeat of {fact.node}: "
-                f"{fact.heard}"
-            )
+            return f"the last heartbeat was {fact.heard}"
         case PlanMade():
             return program(fact.by)
         case PodScheduledTo():
@@ -108,7 +132,7 @@ def detail(records: Records, change: Change, plan: Change | None = None, child: 
             whose = "their" if find_sibling_rules(records, change)[1:] else "its"
             return f"{whose} rules name {counted(count, service + ' pod')} now"
         case LeaderElected():
-            return f"votes of {machine_names([voter.partition('/')[0] for voter in fact.voters])}"
+            return f"term {fact.term}, votes of {machine_names([voter.partition('/')[0] for voter in fact.voters])}"
         case RequestRefused():
             return f"{fact.code} {fact.reason or 'InternalError'} at {fact.stage}, asked by {author_of(fact)}"
         case MachineWentDown() | CableCut() | ProcessStopped() | ProcessFrozen() if child is not None:
@@ -165,7 +189,7 @@ def describe_pod_write(records: Records, change: Write, fact: ObjectStored, plan
         case [ReadyChanged()] if is_by_kubelet:
             return f"{reporter} reported {key} {fact.what}"
         case [ReadyChanged(is_ready)]:
-            return f"Pod {key} was marked Ready={is_ready}"
+            return f"{writer} marked {key} as {'ready' if is_ready else 'not ready'}"
     return f"{reporter} reported {key}: {fact.what}" if is_by_kubelet else ""
 
 
@@ -219,23 +243,23 @@ def describe_slice_write(records: Records, change: Write, fact: ObjectStored, pl
     """Describe what a new version of a slice says differently about its pods."""
     service = (fact.document["metadata"].get("labels") or {}).get("kubernetes.io/service-name", fact.name)
     if fact.verb == "deleted":
-        return f"The slice of Service {service} was removed"
+        return f"The EndpointSlice of Service {service} was removed"
     before = records.version_before(change)
     current, previous = endpoints_of(fact.document), endpoints_of(before.fact.document) if before else {}
     if fact.verb == "updated" and before is None:
-        return f"The slice of Service {service} says: {fact.what}"
+        return f"The EndpointSlice of Service {service} says: {fact.what}"
     parts = []
-    for ready, word in ((True, "ready true"), (False, "ready false")):
+    for ready, word in ((True, "ready"), (False, "not ready")):
         pods = [key for key, value in current.items() if value is ready and previous.get(key) is not ready]
         if pods:
-            parts.append(f"{listed(pods)}: {word}")
+            parts.append(f"lists {listed(pods)} as {word}")
     removed = [key for key in previous if key not in current]
     if removed:
-        parts.append(f"{listed(removed)} no longer listed")
+        parts.append(f"no longer lists {listed(removed)}")
     return (
-        f"The slice of Service {service} says {', '.join(parts)}"
+        f"The EndpointSlice of Service {service} {', and '.join(parts)}"
         if parts
-        else (f"The slice of Service {service} says: {fact.what}")
+        else (f"The EndpointSlice of Service {service} says: {fact.what}")
     )
 
 
@@ -248,6 +272,9 @@ def describe_workload_write(records: Records, change: Write, fact: ObjectStored,
         return f"{writer} scaled {kind} {fact.key} from {scaled.before} to {scaled.after}"
     if fact.find(TemplateChanged):
         return f"{writer} gave {kind} {fact.key} a new template"
+    before, ready = records.version_before(change), get(fact.document, "status.readyReplicas", 0)
+    if before is not None and get(before.fact.document, "status.readyReplicas", 0) != ready:
+        return f"{writer} counted {counted(ready, 'ready pod')} of {kind} {fact.key}"
     return ""
 
 
@@ -281,7 +308,7 @@ def last_sign_of_life(records: Records, change: Change, child: Change) -> str:
         if parent.number != change.number and has_fact(parent, ObjectStored):
             fact = parent.fact
             what = "lease renewal" if fact.resource == "leases" else "status"
-            return f"its last {what} at {seconds_of(parent.at)}, rev {fact.revision}"
+            return f"its last {what} was rev {fact.revision}"
     return ""
 
 
@@ -348,7 +375,7 @@ def describe_rules(records: Records, change: Change[RulesSynced]) -> str:
     words = []
     for verb, ips in (
         ("dropped", [ip for ip in before if ip not in fact.endpoints]),
-        ("took in", [ip for ip in fact.endpoints if ip not in before]),
+        ("added", [ip for ip in fact.endpoints if ip not in before]),
     ):
         if ips:
             words.append(

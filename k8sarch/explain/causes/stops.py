@@ -13,6 +13,7 @@ from .records import Records
 from .words import capital, program, sentence_of
 
 STEPS_MAX = 20  # from a stop back to its command
+SENDERS = {"learner": "you", "instructor": "the instructor", "colleague": "a colleague"}
 VERBS = {"mv": "moved", "rm": "deleted"}
 
 
@@ -74,9 +75,10 @@ def why_stopped(context: Context, address: str) -> str:
     name, file = capital(program(address)), find_nearest(causes, FileChanged)
     command, failure = find_nearest(causes, CommandGiven), find_nearest(causes, ProcessFailed)
     kill = find_nearest(causes, PodKilled)
-    who, is_typed, line = command.fact.describes.partition(" typed: ") if command else ("", "", "")
-    who = who.lower() if is_typed else "somebody"
-    since = f" since {who} {file_verb(file, line)} {file.fact.path}" if file else ""
+    who = SENDERS[command.fact.sender] if command else "somebody"
+    _, is_typed, line = command.fact.describes.partition(" typed: ") if command else ("", "", "")
+    given = command.fact.line if command else ""
+    since = f" since {who} {file_verb(file, given)} {file.fact.path}" if file else ""
     match change.fact:
         case ManifestRejected():
             return f"{name} does not run because its manifest has been invalid{since}."
@@ -88,7 +90,7 @@ def why_stopped(context: Context, address: str) -> str:
         case ProcessStopped() if failure and failure is context.records.followed(change):
             return sentence_of(f"{name} exited with an error: {without_header(failure.fact.message)}")
         case ProcessStopped() | PodKilled() if file and kill:
-            return f"{name} stopped because {who} {file_verb(file, line)} its manifest."
+            return f"{name} stopped because {who} {file_verb(file, given)} its manifest."
         case ProcessStopped() if is_typed:
             return f"{name} stopped because {who} typed: {line}"
     return ""

@@ -10,6 +10,7 @@ CELL_MAX = 60
 def as_lines(answer: Explanation, evidence: bool = True) -> list[str]:
     """Return the lines of an answer of because.py. `evidence`: include the tables."""
     lines = [answer["title"]]
+    lines += [f"  {sentence}" for sentence in (answer["subject"]["state"], answer["delay"]) if sentence]
     if answer["message"]:
         lines.append(f"  {answer['message']}")
     for table in answer["tables"]:

@@ -6,10 +6,10 @@ from k8sarch.cluster.api.resources.lease import holder_address
 from k8sarch.cluster.kernel.component import FROZEN
 
 from ..replies import AbsentProcess, RunningTimer
-from ..timers import ROUTINE, WAIT, Timer, list_timers
+from ..timers import ROUTINE, WAIT, Timer
 from .context import Context
 from .stops import last_obstacle
-from .words import capital, program, seconds_of, sentence_of
+from .words import program, sentence_of
 
 WAITS_MAX = 40
 LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-manager"}
@@ -21,7 +21,7 @@ def waits(context: Context, about: tuple[str, ...] = ()) -> list[RunningTimer]:
     timers that concern one of these things."""
     if context.records.hides:
         return []
-    timers = [wait(context, timer) for timer in list_timers(context.cluster) if timer.then and timer.owner]
+    timers = [wait(context, timer) for timer in context.timers if timer.then and timer.owner]
     if about:
         timers = [entry for entry in timers if any(names(entry, word) for word in about)]
     timers.sort(
@@ -139,11 +139,3 @@ def describe_belief(context: Context, machine: str, name: str) -> str:
 def last_stop_number(context: Context, missing: list[AbsentProcess]) -> int:
     """Return the newest change that stopped one of these processes."""
     return max((entry["number"] for entry in missing), default=0)
-
-
-def describe_first_timer(found: list[RunningTimer], now: int) -> str:
-    """Describe the first timer in a sentence."""
-    first = found[0]
-    who = capital(program(first["owner"])) if first["owner"] else "The cluster"
-    left = seconds_of(max(first["due"] - now, 0))
-    return f"{who} waits for another {left}. {first['then'] or first['timer']}"

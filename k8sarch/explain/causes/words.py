@@ -7,7 +7,7 @@ from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 
 WRITERS = {
     "system:kube-scheduler": "the scheduler",
-    "system:kube-controller-manager": "the controller-manager",
+    "system:kube-controller-manager": "the controller manager",
     "system:kube-proxy": "kube-proxy",
     "system:apiserver": "the API server itself",
     "kubernetes-admin": "kubectl",
@@ -58,14 +58,14 @@ CONTROLLERS = {
 PROGRAMS = {
     "api-server": "the API server",
     "scheduler": "the scheduler",
-    "controller-manager": "the controller-manager",
+    "controller-manager": "the controller manager",
     "kubelet": "the kubelet",
     "runtime": "the container runtime",
     "etcd": "etcd",
     "kube-proxy": "kube-proxy",
     "network-plugin": "the network plugin",
     "balancer": "the load balancer",
-    "installer": "whoever opened the shop",
+    "installer": "the installer",
     "api-client": "a client outside",
     "kubectl": "kubectl",
 }
@@ -74,6 +74,11 @@ PROGRAMS = {
 def seconds_of(instant: int) -> str:
     """Format an instant or a duration: 109.8 s."""
     return f"{instant / 1_000_000:.1f} s"
+
+
+def duration_of(duration: int) -> str:
+    """Format a duration in whole seconds, 1 s at least."""
+    return f"{max(round(duration / 1_000_000), 1)} s"
 
 
 def capital(text: str) -> str:
@@ -104,10 +109,10 @@ def counted(count: int, noun: str) -> str:
 
 
 def program(address: str) -> str:
-    """cp-3/controller-manager → the controller-manager on cp-3."""
+    """cp-3/controller-manager → the controller manager on cp-3."""
     machine, _, process = address.partition("/")
     name = PROGRAMS.get(process, process)
-    return name if machine in ("workstation", "load-balancer", "users") else f"{name} on {machine}"
+    return name if machine in ("", "workstation", "load-balancer", "users") else f"{name} on {machine}"
 
 
 def author(user: str, client: str = "", agent: str = "") -> str:

@@ -11,6 +11,7 @@ from k8sarch.sandbox.checks.history import app_of, is_inspection, learners_comma
 from k8sarch.sandbox.checks.parts import Part
 
 SPAN = 10_000_000  # microseconds in which failed requests are counted and compared
+COMPLETION = ',"pressed Tab"]'  # how the line ends with which a page completes a path
 ROWS_MAX = 100  # of a learner's timeline
 EVIDENCE, HARM, TIME = "evidence", "harm", "time"
 
@@ -173,7 +174,8 @@ def build_timeline(incident: Incident, evidence: Evidence) -> list[dict[str, Any
         rows.append({"at": at - arrival, "until": until - arrival, "kind": kind, "message": message})
 
     for change in evidence.of(CommandGiven):
-        if change.at >= arrival and not change.fact.line.startswith(("open ", Solved.verb)):
+        is_completion = change.fact.line.endswith(COMPLETION)
+        if change.at >= arrival and not is_completion and not change.fact.line.startswith(("open ", Solved.verb)):
             kind = "look" if is_inspection(change.fact.line) else "change"
             add(kind, change.at, change.at, _describe_command(change.fact.describes))
     for failed in _outages(evidence):

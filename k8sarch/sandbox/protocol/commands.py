@@ -27,6 +27,8 @@ def build_command(request: requests.CommandRequest, files: Mapping[str, str]) ->
                 return parse_command(f"fault {_format_fault(request)}")
             case requests.Heal():
                 return parse_command(f"heal {_format_fault(request)}")
+            case requests.RunLine(line, action=action) if action:
+                return Script(parse_typed_command(line).typed, _find_named_files(line, files), action)
             case requests.RunLine(line):
                 return _build_terminal_command(line, files)
             case requests.Apply(text):
@@ -53,7 +55,7 @@ def _format_fault(request: requests.FaultRequest) -> str:
 def _build_terminal_command(typed: str, files: Mapping[str, str]) -> Command:
     """Return the command for what was typed. It contains the files that it names, so the tape has them."""
     command = parse_typed_command(typed)
-    named_files = tuple((name, text) for name, text in files.items() if name in typed)
+    named_files = _find_named_files(typed, files)
     if not named_files:
         return command
     if isinstance(command, Kubectl):
@@ -61,3 +63,7 @@ def _build_terminal_command(typed: str, files: Mapping[str, str]) -> Command:
         if not needs_shell(line):
             return Kubectl(line)
     return Script(command.typed, named_files)
+
+
+def _find_named_files(typed: str, files: Mapping[str, str]) -> tuple[tuple[str, str], ...]:
+    return tuple((name, text) for name, text in files.items() if name in typed)

@@ -215,6 +215,8 @@ class PrintedMessage(TypedDict):
 class BecauseMessage(Explanation):
     """The answer to `why`."""
 
+    definition: NotRequired[str]  # the sentence of the glossary for the term of the subject
+
 
 class CausedMessage(Consequences):
     """The answer to `caused`."""

@@ -22,6 +22,7 @@ from pydantic import (
 from k8sarch.explain import OF_MAX
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.limits import (
+    ACTION_LENGTH_MAX,
     APPROACH_SECONDS,
     BRANCH_LETTERS,
     LIFELINES_MAX,
@@ -223,6 +224,8 @@ class RunLine(CommandRequest):
 
     line: TypedLine
     id: CommandId = ""
+    # What the user did, if the page wrote the line: "edited Deployment api: spec.replicas"
+    action: Annotated[str, Field(max_length=ACTION_LENGTH_MAX)] = ""
     do: Literal["kubectl"] = "kubectl"
 
 

@@ -166,7 +166,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
         return answer
 
     for reference, answer in moments.answers(ask, projection["tables"], of):
-        answered[reference] = answer
+        answered[reference] = questions.add_definition(answer)
         if spent >= MOMENT_ANSWERS_SECONDS:
             break
         await timer.pause_if_over()

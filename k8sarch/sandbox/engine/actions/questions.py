@@ -13,6 +13,7 @@ from k8sarch.explain import components
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import Host
+from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.protocol.messages import BecauseMessage, CausedMessage
 from k8sarch.sandbox.protocol.requests import ComponentView, RequestError, ShowScene
 
@@ -59,7 +60,15 @@ async def _open_joined_sandbox(host: Host, sandbox_id: UUID, connection: Connect
 
 async def answer_because(host: Host, sandbox_id: UUID, of: str) -> BecauseMessage:
     """Explain the state of something. Raises RequestError."""
-    return await explain(host, await host.open(sandbox_id), of)
+    return add_definition(await explain(host, await host.open(sandbox_id), of))
+
+
+def add_definition(answer: BecauseMessage) -> BecauseMessage:
+    """Add the sentence that says what the subject is. A kind that the glossary lacks is just an object."""
+    term, define = answer["subject"]["term"], get_policy().define_term
+    if term:
+        answer["definition"] = define(term) or (define("object") if term[0].isupper() else "")
+    return answer
 
 
 async def explain(host: Host, sandbox: Sandbox, of: str) -> BecauseMessage:

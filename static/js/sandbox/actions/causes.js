@@ -18,6 +18,9 @@ export const causeActions = {
       ),
     );
   },
+  'all-causes'({ causes }) {
+    causes.isExpanded = !causes.isExpanded;
+  },
   caused: (page, number) => showConsequences(page, Number(number)),
   chain: toggleConsequences,
 };
@@ -33,10 +36,12 @@ export function requestCauses(page, reference, { unasked = false } = {}) {
   if (reference !== causes.of) {
     causes.answer = null;
     causes.openEvidence = 0;
+    causes.isExpanded = false;
   }
   causes.consequences = null;
   causes.of = reference;
   causes.requestedAt = performance.now();
+  causes.at = page.projection.at;
   causes.change = findLastChange(page.projection, reference);
   page.send({ do: 'why', of: reference, unasked });
   page.redraw();

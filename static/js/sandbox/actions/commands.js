@@ -6,15 +6,18 @@ import { trySend, unsentText } from './send.js';
 /** @import { Page } from '../state/page.js' */
 /** @import { Entry } from '../state/terminal.js' */
 
+const ACTION_LENGTH_MAX = 300; // as on the server
+
 /**
  * Run one command.
  *
  * @param {Page} page
  * @param {string} typed
- * @param {Partial<Pick<Entry, 'tab' | 'prompt' | 'shown'>> & {movesClock?: boolean}} [options] How it is
- *   shown, and whether a lesson goes on to its next turning point if the command can change something.
+ * @param {Partial<Pick<Entry, 'tab' | 'prompt' | 'shown'>> & {movesClock?: boolean, action?: string}} [options]
+ *   How it is shown, whether a lesson goes on to its next turning point if the command can change something,
+ *   and what the user did if the page wrote the command.
  */
-export function runCommand(page, typed, { movesClock = true, ...appearance } = {}) {
+export function runCommand(page, typed, { movesClock = true, action, ...appearance } = {}) {
   // Phones turn two hyphens into a dash.
   const line = typed
     .replace(/^k(?=\s|$)/, 'kubectl')
@@ -23,7 +26,7 @@ export function runCommand(page, typed, { movesClock = true, ...appearance } = {
   const isReadOnly = page.terminal.readOnlyVerbs.some((verb) =>
     new RegExp(`^(kubectl\\s+)?${verb}\\b`).test(command),
   );
-  const request = /** @type {const} */ ({ do: 'kubectl', id: newId(), line });
+  const request = /** @type {const} */ ({ do: 'kubectl', id: newId(), line, action: action?.slice(0, ACTION_LENGTH_MAX) });
   return sendCommand(page, request, { line, isReadOnly, ...appearance }, movesClock && !isReadOnly);
 }
 
@@ -41,7 +44,7 @@ const newId = () => Math.random().toString(36).slice(2, 14);
  * Send a command, and show it in the terminal. If it cannot be sent, its entry is done and says why.
  *
  * @param {Page} page
- * @param {{do: 'kubectl', id: string, line: string} | {do: 'apply', id: string, manifest: string}} request
+ * @param {{do: 'kubectl', id: string, line: string, action?: string} | {do: 'apply', id: string, manifest: string}} request
  *   The keys must be in this order; see the protocol.
  * @param {Pick<Entry, 'line'> & Partial<Entry>} appearance
  * @param {boolean} movesClock

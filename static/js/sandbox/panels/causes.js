@@ -1,14 +1,15 @@
 /**
- * The Because panel: the recorded chain of causes from the selected thing back to an action. Clicking a
- * sentence asks for its own causes, clicking a time moves the timeline there. evidence.js draws evidence and
+ * The Why? panel: what the selected thing is, what it is doing, and the recorded chain of its causes. Clicking
+ * a sentence asks for its own causes, clicking a time moves the timeline there. evidence.js draws evidence and
  * consequences. Pure.
  */
 import { linkGlyph } from '../stage/glyphs.js';
-import { formatInstant, tag } from '../stage/tag.js';
+import { formatInstant, isBeforeClockStart, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** @import { BecauseMessage, ChainLink } from '../connection/protocol.js' */
 /** @import { Causes } from '../state/causes.js' */
+/** @import { Tree } from '../stage/tag.js' */
 
 /**
  * @typedef {object} Options
@@ -17,8 +18,6 @@ import { t } from '../i18n.js';
  * @property {typeof import('./evidence.js') | null} evidence That module, once it is loaded.
  */
 
-/** Things that may be waiting for something. */
-const WAITABLE_REFERENCE = /^(pods|nodes|machines|components)\//;
 /** References that belong to an API object. */
 const OWNED_REFERENCE = /^(pods|nodes|services|object|machines\/worker-)/;
 
@@ -27,116 +26,85 @@ const OWNED_REFERENCE = /^(pods|nodes|services|object|machines\/worker-)/;
  * @param {Options} options
  */
 export function draw(causes, options) {
-  const { mayGo, isStill, evidence } = options;
   const { answer: explanation, consequences } = causes;
   if (!explanation) {
-    return [
-      drawHeading({ hasTrail: false }),
-      tag(
-        'p',
-        { class: 'empty', 'data-because': '' },
-        causes.of
-          ? t('Looking for the causes…')
-          : t(
-              'Select a machine, a component or a pod to see the causes of its state, step by step back to what you did.',
-            ),
-      ),
-    ];
+    const invitation = t('Select anything in the picture to see what it is, what it is doing, and why.');
+    return [tag('p', { class: 'empty', 'data-because': '' }, causes.of ? t('Loading.') : invitation)];
   }
-  const change = isStill ? 0 : explanation.links[0]?.number;
+  const tree = consequences && options.evidence?.drawConsequences(consequences.answer, options.mayGo);
   return [
-    drawHeading({ hasTrail: causes.trail.length > 0, change, isTree: consequences !== null }),
+    (consequences || causes.trail.length > 0) && drawButton(consequences ? 'chain' : 'back', t('Back')),
     tag(
       'p',
       { key: 'announcement', class: 'visually-hidden', role: 'status', lang: 'en' },
       consequences ? (consequences.answer?.title ?? '') : summarise(explanation),
     ),
-    ...(consequences
-      ? (evidence?.drawConsequences(consequences.answer, mayGo) ?? [
-          tag('p', { key: 'wait', class: 'empty' }, t('Looking for the causes…')),
-        ])
-      : drawExplanation(explanation, causes.openEvidence, options)),
+    ...(consequences ? (tree ?? []) : [...drawSubject(explanation), ...drawCauses(explanation, causes, options)]),
+  ];
+}
+
+/** @type {(action: string, label: string, attributes?: object) => Tree} */
+const drawButton = (action, label, attributes = {}) =>
+  tag('button', { key: action, type: 'button', class: 'link-button', 'data-act': action, ...attributes }, label);
+
+/**
+ * What the thing is, what it is doing, and what it waits for.
+ *
+ * @param {BecauseMessage} explanation
+ */
+function drawSubject({ subject, definition, delay }) {
+  if (!subject?.name) return [];
+  return [
+    tag('h2', { key: 'name', lang: 'en' }, subject.name),
+    definition && tag('p', { key: 'definition', class: 'answer', lang: 'en' }, definition),
+    subject.state && tag('h3', { key: 'now' }, t('What is it doing now?')),
+    subject.state && tag('p', { key: 'state', class: 'answer', lang: 'en', 'data-state': '' }, subject.state),
+    delay &&
+      tag(
+        'details',
+        { key: 'delay', class: 'answer' },
+        tag('summary', { 'data-waiting': '' }, t('Why has nothing happened yet?')),
+        tag('p', { lang: 'en', 'data-delay': '' }, delay),
+      ),
   ];
 }
 
 /**
- * The question, the summary and the chain.
+ * The question and its chain: the deciding links, or all with their details.
  *
  * @param {BecauseMessage} explanation
- * @param {number} openEvidence The number of the link whose evidence is shown, or 0.
+ * @param {Causes} causes
  * @param {Options} options
  */
-function drawExplanation(explanation, openEvidence, options) {
-  const { mayGo, isStill, evidence } = options;
+function drawCauses(explanation, { isExpanded, openEvidence }, options) {
+  const { of, links, deciding } = explanation;
+  const shown = links.filter(({ number }) => isExpanded || (deciding?.includes(number) ?? true));
+  const more = shown.length < links.length ? t('Show all {count} steps', { count: links.length }) : t('Show details');
   return [
-    drawQuestion(explanation),
-    ...(evidence?.drawAnswer(explanation, mayGo) ?? []),
+    tag(explanation.subject?.name ? 'h3' : 'h2', { key: 'question', 'data-because-title': '', lang: 'en' }, explanation.title),
+    explanation.message && tag('p', { key: 'message', class: 'answer', lang: 'en' }, explanation.message),
     tag(
       'ol',
-      { key: 'chain', class: 'chain', lang: 'en', 'data-because': explanation.of },
-      explanation.links.map((link) =>
-        drawChainLink(link, { ...options, asked: explanation.of, isOpen: openEvidence === link.number }),
-      ),
+      { key: 'chain', class: 'chain', lang: 'en', 'data-because': of },
+      shown.map((link) => drawChainLink(link, { ...options, asked: of, isExpanded, isOpen: openEvidence === link.number })),
     ),
     explanation.missing && tag('p', { key: 'missing', class: 'empty', lang: 'en' }, explanation.missing),
-    WAITABLE_REFERENCE.test(explanation.of) &&
-      !isStill &&
-      tag(
-        'button',
-        {
-          key: 'waiting',
-          type: 'button',
-          class: 'link-button',
-          'data-act': `why:waiting/${explanation.of}`,
-          'data-waiting': '',
-        },
-        t('Why has nothing happened yet?'),
-      ),
-    OWNED_REFERENCE.test(explanation.of) &&
-      tag(
-        'button',
-        {
-          key: 'owners',
-          type: 'button',
-          class: 'link-button',
-          'data-act': `graph:${explanation.of}`,
-          'aria-haspopup': 'dialog',
-        },
-        t('Owners and owned objects'),
-      ),
+    links.length > 0 && drawButton('all-causes', isExpanded ? t('Show less') : more, { 'aria-expanded': String(isExpanded) }),
+    OWNED_REFERENCE.test(of) && drawButton(`graph:${of}`, t('Owners and owned objects'), { 'aria-haspopup': 'dialog' }),
+    isExpanded && options.evidence?.drawTables(explanation.tables),
   ];
-}
-
-/** @param {BecauseMessage} explanation */
-function drawQuestion(explanation) {
-  return tag(
-    'div',
-    { key: 'question', class: 'question' },
-    tag(
-      'div',
-      null,
-      tag('h3', { 'data-because-title': '', lang: 'en' }, explanation.title),
-      tag(
-        'p',
-        { class: 'full' },
-        explanation.of.startsWith('change/')
-          ? t('change {number}', { number: explanation.of.slice(7) })
-          : explanation.of.replace(/^(pods|nodes|machines|components)\//, ''),
-      ),
-    ),
-  );
 }
 
 /**
  * One link of the chain: symbol, sentence, time, and a button for its evidence.
  *
  * @param {ChainLink} link
- * @param {Options & {asked: string, isOpen: boolean}} options
+ * @param {Options & {asked: string, isExpanded: boolean, isOpen: boolean}} options
  */
-function drawChainLink(link, { asked: askedReference, isOpen, mayGo, isStill, evidence }) {
+function drawChainLink(link, { asked: askedReference, isExpanded, isOpen, mayGo, isStill, evidence }) {
   const tables = link.evidence ?? [];
   const otherCauses = link.beside ?? [];
-  const hasEvidence = evidence !== null && tables.length + otherCauses.length > 0;
+  const hasEvidence = isExpanded && evidence !== null && tables.length + otherCauses.length > 0;
   return tag(
     'li',
     { key: String(link.number), class: link.glyph },
@@ -151,7 +119,7 @@ function drawChainLink(link, { asked: askedReference, isOpen, mayGo, isStill, ev
       },
       tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, linkGlyph(link)),
       tag('span', { class: 'message-text' }, link.message),
-      link.detail && tag('span', { class: 'detail' }, link.detail),
+      isExpanded && link.detail && tag('span', { class: 'detail' }, link.detail),
     ),
     instantButton(link.at, mayGo),
     hasEvidence &&
@@ -190,55 +158,21 @@ function drawChainLink(link, { asked: askedReference, isOpen, mayGo, isStill, ev
  * @param {number} at
  * @param {boolean} mayGo
  */
-export const instantButton = (at, mayGo) =>
-  mayGo
-    ? tag(
-        'button',
-        {
-          type: 'button',
-          class: 'at',
-          'data-act': `go:${at}`,
-          title: t('Show this moment'),
-          'aria-label': t('Show the cluster at {instant}', { instant: formatInstant(at) }),
-        },
-        formatInstant(at),
-      )
-    : tag('span', { class: 'at' }, formatInstant(at));
+export function instantButton(at, mayGo) {
+  if (isBeforeClockStart(at)) return tag('span', { class: 'at', title: t('Before you began') }, t('earlier'));
+  if (!mayGo) return tag('span', { class: 'at' }, formatInstant(at));
+  const label = t('Show the cluster at {instant}', { instant: formatInstant(at) });
+  return tag('button', { type: 'button', class: 'at', 'data-act': `go:${at}`, title: label, 'aria-label': label }, formatInstant(at));
+}
 
 /**
- * The answer for screen readers: the question, the length of the chain, and its first cause.
+ * The answer for screen readers: the thing, the question, and its first cause. It leaves out what changes
+ * with time, so that it is not read again and again.
  *
  * @param {BecauseMessage} because
  */
-function summarise({ title, message, links, missing }) {
+function summarise({ subject, definition, title, links, missing }) {
   const firstCause = links.at(-1);
-  if (!firstCause) return `${title} ${missing ?? ''}`;
-  return `${title} ${message ?? ''} ${t('{count} steps. The first cause: {end}', { count: links.length, end: firstCause.message })}`;
+  const end = firstCause ? t('{count} steps. The first cause: {end}', { count: links.length, end: firstCause.message }) : missing;
+  return [subject?.name && `${subject.name}.`, definition, title, end].filter(Boolean).join(' ');
 }
-
-/** @param {{hasTrail: boolean, change?: number, isTree?: boolean}} state `change` is the first link's. */
-const drawHeading = ({ hasTrail, change = 0, isTree = false }) =>
-  tag(
-    'h2',
-    { key: 'heading' },
-    tag('span', null, isTree ? t('What it caused') : t('Because')),
-    tag(
-      'span',
-      { key: 'ways', class: 'ways' },
-      change > 0 &&
-        tag(
-          'button',
-          {
-            type: 'button',
-            class: 'link-button',
-            'data-act': isTree ? 'chain' : `caused:${change}`,
-            title: 'Shift+B',
-            'data-turn': '',
-          },
-          isTree ? t('Because') : t('What it caused'),
-        ),
-      hasTrail &&
-        !isTree &&
-        tag('button', { type: 'button', class: 'link-button', 'data-act': 'back' }, t('Back')),
-    ),
-  );

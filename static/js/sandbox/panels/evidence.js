@@ -1,5 +1,5 @@
 /**
- * Evidence behind the links of a chain, running timers, missing processes, and the tree of consequences.
+ * Evidence behind the links of a chain, and the tree of consequences.
  * Loaded with its stylesheet when an answer first arrives. Pure.
  */
 import { linkGlyph } from '../stage/glyphs.js';
@@ -7,7 +7,7 @@ import { formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { instantButton } from './causes.js';
 
-/** @import { AbsentProcess, BecauseMessage, CausedMessage, ChangeSummary, ConsequenceNode, EvidenceTable, RunningTimer } from '../connection/protocol.js' */
+/** @import { CausedMessage, ChangeSummary, ConsequenceNode, EvidenceTable } from '../connection/protocol.js' */
 /** @import { Tree } from '../stage/tag.js' */
 
 /**
@@ -129,83 +129,9 @@ function drawTable(table, index) {
   );
 }
 
-/**
- * Shown before the chain: the answer as text, its tables, missing processes and running timers.
- *
- * @param {BecauseMessage} explanation
- * @param {boolean} mayGo
- */
-export function drawAnswer(explanation, mayGo) {
-  const timers = explanation.waits ?? [],
-    absent = explanation.absent ?? [];
-  return [
-    explanation.message &&
-      tag('p', { key: 'message', class: 'answer', lang: 'en', 'data-message': '' }, explanation.message),
-    explanation.tables?.length > 0 &&
-      tag('div', { key: 'tables', class: 'behind', lang: 'en' }, explanation.tables.map(drawTable)),
-    absent.length + timers.length > 0 &&
-      tag(
-        'details',
-        {
-          key: 'waits',
-          class: 'waits',
-          lang: 'en',
-          'data-waits': '',
-          ...(explanation.of.startsWith('waiting') ? { open: true } : null),
-        },
-        tag(
-          'summary',
-          null,
-          [absent.length > 0 && countAbsentProcesses(absent), timers.length > 0 && countTimers(timers)]
-            .filter(Boolean)
-            .join(', '),
-        ),
-        absent.length > 0 && drawAbsentProcesses(absent, mayGo),
-        timers.length > 0 && drawTimers(timers),
-      ),
-  ];
-}
-
-/** @param {AbsentProcess[]} processes */
-const countAbsentProcesses = ({ length }) =>
-  length === 1 ? t('1 process is missing') : t('{count} processes are missing', { count: length });
-/** @param {RunningTimer[]} timers */
-const countTimers = ({ length }) =>
-  length === 1 ? t('1 timer is running') : t('{count} timers are running', { count: length });
-
-/** @type {(absent: AbsentProcess[], mayGo: boolean) => Tree} */
-const drawAbsentProcesses = (absent, mayGo) =>
-  tag(
-    'ul',
-    { key: 'absent', class: 'absent', 'data-absent': '' },
-    absent.map((process) =>
-      tag(
-        'li',
-        { key: process.process },
-        tag('b', null, process.process),
-        tag('span', null, process.so),
-        tag('small', null, t('believed: {what}', { what: process.believed })),
-        process.since !== null && instantButton(process.since, mayGo),
-      ),
-    ),
-  );
-
-/** @param {RunningTimer[]} timers */
-const drawTimers = (timers) =>
-  tag(
-    'ul',
-    { key: 'timers', 'data-timers': '' },
-    timers.map((timer) =>
-      tag(
-        'li',
-        { key: `${timer.owner} ${timer.timer}`, class: timer.yours ? 'yours' : null },
-        tag('b', null, timer.timer),
-        tag('span', { class: 'at' }, t('ends at {instant}', { instant: formatInstant(timer.due) })),
-        tag('span', { class: 'then' }, timer.then),
-        tag('small', null, timer.owner),
-      ),
-    ),
-  );
+/** @param {EvidenceTable[]} tables Those that support the answer as a whole. */
+export const drawTables = (tables) =>
+  tables.length > 0 && tag('div', { key: 'tables', class: 'behind', lang: 'en' }, tables.map(drawTable));
 
 /**
  * The tree of consequences.
@@ -217,12 +143,8 @@ export function drawConsequences(answer, mayGo) {
   if (!answer) return null;
   if (!answer.tree) return [tag('p', { key: 'none', class: 'empty', lang: 'en' }, answer.missing)];
   return [
-    tag(
-      'div',
-      { key: 'question', class: 'question', lang: 'en' },
-      tag('h3', { 'data-caused-title': '' }, answer.title),
-      tag('p', { class: 'answer', 'data-caused-total': answer.total }, answer.message),
-    ),
+    tag('h2', { key: 'question', lang: 'en', 'data-caused-title': '' }, answer.title),
+    tag('p', { key: 'total', class: 'answer', lang: 'en', 'data-caused-total': answer.total }, answer.message),
     answer.counts.length > 0 &&
       tag(
         'ul',

@@ -169,6 +169,9 @@ export const setClockStart = (at) => {
   clockStart = at;
 };
 
+/** @param {number} at */
+export const isBeforeClockStart = (at) => clockStart !== null && at < clockStart;
+
 /**
  * An instant in microseconds: "0:41.2" on the clock of a lesson, and "71.2 s" of cluster time elsewhere.
  *

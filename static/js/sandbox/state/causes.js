@@ -13,6 +13,10 @@ export class Causes {
   /** When they were requested (`performance.now()`), and the number of the thing's last change then. */
   requestedAt = 0;
   change = 0;
+  /** The instant of the cluster at that request. */
+  at = 0;
+  /** Whether the chain has all its links and their details. */
+  isExpanded = false;
   /**
    * The earlier values of `of`, for "Back".
    *

@@ -1,8 +1,8 @@
 /**
- * `vi FILE` and `kubectl edit`. The editor runs in the page, and reads and writes with ordinary commands, so
- * the tape needs nothing new.
+ * `vi FILE` and `kubectl edit`. The editor runs in the page, and reads and writes with ordinary commands.
  */
 import { t } from '../i18n.js';
+import { describeEdit } from './edits.js';
 import { hereDocument } from './syntax.js';
 
 /** @import { Document } from '../editor/index.js' */
@@ -17,17 +17,20 @@ import { hereDocument } from './syntax.js';
 export async function editFile(session, line, program, file) {
   const print = session.echo(line);
   // The end marker distinguishes the text from an error, and preserves its final newline.
-  const output = await session.query(`if [ -e ${file} ]; then cat ${file}; fi && echo EOF`);
+  const output = await session.query(`if [ -e ${file} ]; then cat ${file}; fi && echo EOF`, `typed: ${line}`);
   if (!output.endsWith('EOF')) return print(output.replace(/^cat:/, `${program}:`));
+  let stored = output.slice(0, -'EOF'.length);
   await edit(session, {
     name: file,
-    text: output.slice(0, -'EOF'.length),
+    text: stored,
     isManifest: /\.ya?ml['"]?$/.test(file) && !/^apiVersion: \S*(config|kubeadm)\.k8s\.io/m.test(output),
     keys: program.startsWith('vi') ? 'vim' : program === 'nano' ? 'nano' : undefined,
     async save(text) {
-      const error = await session.query(`cat > ${file} ${hereDocument(text)}`, {
+      const action = describeEdit(stored, text, file);
+      const error = await session.query(`cat > ${file} ${hereDocument(text)}`, action, {
         movesClock: session.isOnMachine,
       });
+      if (!error) stored = text;
       return { isSaved: !error, message: error || t('Saved.') };
     },
   });
@@ -43,7 +46,7 @@ export async function editFile(session, line, program, file) {
  */
 export async function editObject(session, line, get) {
   const print = session.echo(line);
-  const output = await session.query(`${get} -o yaml`);
+  const output = await session.query(`${get} -o yaml`, `typed: ${line}`);
   if (!output.startsWith('apiVersion:')) return print(output);
   const identity = line.match(/\s--(as|as-group|token|context|user)[= ]\S+/g)?.join('') ?? '';
   let stored = `${output}\n`;
@@ -56,9 +59,8 @@ export async function editObject(session, line, get) {
       if (text === stored) return { isSaved: true, message: '' };
       // With its old version, the object would be refused after each change of its status.
       const manifest = text.replace(/^ {2,4}resourceVersion: "\d+"\n/gm, '');
-      const answer = await session.query(`kubectl replace${identity} -f - ${hereDocument(manifest)}`, {
-        movesClock: true,
-      });
+      const command = `kubectl replace${identity} -f - ${hereDocument(manifest)}`;
+      const answer = await session.query(command, describeEdit(stored, text), { movesClock: true });
       if (!answer.endsWith(' replaced')) return { isSaved: false, message: answer };
       [stored, result] = [text, answer.replace(/ replaced$/gm, ' edited')];
       return { isSaved: true, message: result };

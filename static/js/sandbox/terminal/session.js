@@ -169,7 +169,7 @@ export class Session {
    */
   async #completePath(word) {
     if (!this.isOnMachine || this.page.playback.isPast || !/^[\w./][\w./-]*$/.test(word)) return [];
-    const output = await this.query(`ls -dp ${word}* 2>/dev/null`);
+    const output = await this.query(`ls -dp ${word}* 2>/dev/null`, 'pressed Tab');
     return output.split('\n').filter((path) => path.startsWith(word));
   }
 
@@ -202,10 +202,12 @@ export class Session {
    * Run a command without showing it. Resolves to its output.
    *
    * @param {string} line
+   * @param {string} action What the user did, to follow "You": "typed: vi notes.txt".
    * @param {{movesClock?: boolean}} [options] Whether a lesson goes on to its next turning point.
    */
-  query(line, { movesClock = false } = {}) {
-    return this.#waitForOutput(runCommand(this.page, this.#wrapForRemote(line), { tab: null, movesClock }));
+  query(line, action, { movesClock = false } = {}) {
+    const options = { tab: null, movesClock, action };
+    return this.#waitForOutput(runCommand(this.page, this.#wrapForRemote(line), options));
   }
 
   /** @param {Entry} entry */
@@ -240,10 +242,10 @@ export class Session {
     if (file) return editFile(this, line, file[1], file[2]);
     if (remote && /^(exit|logout)\b/.test(line)) return this.#leave(line, remote);
     if (remote && !remote.machine) {
-      if (/^cd\b/.test(line)) return this.#changeDirectory(remote, line, this.echo(line));
+      if (/^cd\b/.test(line)) return this.#changeDirectory(remote, line, line);
     } else if (EDIT_OBJECT.test(line)) return editObject(this, line, line.replace(EDIT_OBJECT, '$1get'));
     else if (exec && line.match(INTERACTIVE))
-      return this.#changeDirectory(createContainerShell(exec, remote), '', this.echo(line));
+      return this.#changeDirectory(createContainerShell(exec, remote), '', line);
     else if (ssh) return this.#logIn(ssh[1], this.echo(line));
     else if (remote && SUBSHELL.test(line)) {
       this.#remote = { ...remote, outer: remote }; // the same shell, with one more `exit`
@@ -264,7 +266,7 @@ export class Session {
       await this.#changeDirectory(
         createContainerShell(execMatch, remote, /\s--rm\b/.test(line)),
         '',
-        this.echo(execMatch[0]),
+        execMatch[0],
       );
   }
 
@@ -273,7 +275,8 @@ export class Session {
    * @param {(text: string) => void} print
    */
   async #logIn(machine, print) {
-    const entry = runCommand(this.page, `ssh ${machine} -MS ${this.tab} pwd`, { tab: null });
+    const action = `typed: ssh ${machine}`;
+    const entry = runCommand(this.page, `ssh ${machine} -MS ${this.tab} pwd`, { tab: null, action });
     const output = await this.#waitForOutput(entry);
     if (!entry.directory) return print(output);
     const wrap = (/** @type {string} */ script) =>
@@ -308,12 +311,13 @@ export class Session {
    *
    * @param {Remote} remote
    * @param {string} line
-   * @param {(text: string) => void} print
+   * @param {string} typed
    */
-  async #changeDirectory(remote, line, print) {
+  async #changeDirectory(remote, line, typed) {
+    const print = this.echo(typed);
     const script = this.#wrapForRemote(line ? `${line} && pwd` : 'pwd', remote);
     // As a command that changes something, it lets a lesson's paused clock run until the answer is there.
-    const output = await this.#waitForOutput(runCommand(this.page, script, { tab: null }));
+    const output = await this.#waitForOutput(runCommand(this.page, script, { tab: null, action: `typed: ${typed}` }));
     const folder = output.match(/^\/.*$/m)?.[0];
     if (!folder || /\n./.test(output.slice(output.indexOf(folder)))) return print(output);
     this.#remote = { ...remote, folder, home: remote.home ?? folder };

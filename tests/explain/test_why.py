@@ -88,6 +88,12 @@ def test_a_replacement_is_here_because_of_the_cut_and_every_link_names_its_paren
         f"The ReplicaSet controller created {key}, because it had 2 of 3",
     ):
         assert sentence in chain
+    assert [link["message"] for link in answer["links"] if link["number"] in answer["deciding"]][1:] == [
+        f"The ReplicaSet controller created {key}, because it had 2 of 3",
+        f"Taint eviction deleted shop/{old}: 300 s of toleration ended",
+        "50 s of grace ended with no news of worker-2",
+        "You cut the power of worker-2",
+    ]
     assert chain[-1] == "You cut the power of worker-2" and answer["command"] == answer["links"][-1]["number"]
     for link, behind in zip(answer["links"], answer["links"][1:], strict=False):
         change = player.cluster.world.journal.find((link["decided"] or link)["number"])
@@ -102,10 +108,10 @@ def test_the_second_line_is_the_record():
     assert details["Node worker-2 became Ready=Unknown"].startswith("rev ")
     assert details["Node worker-2 became Ready=Unknown"].endswith(", the node controller on cp-1")
     assert details["50 s of grace ended with no news of worker-2"].startswith(
-        "at 55.3 s the node controller saw the last heartbeat of worker-2: the renewal"
+        "the last heartbeat was the renewal"
     )
     assert details["The kubelet of worker-2 stopped: the machine lost its power"].startswith(
-        "its last lease renewal at "
+        "its last lease renewal was rev "
     )
 
 
@@ -165,7 +171,7 @@ def test_a_pod_that_fits_nowhere_shows_each_node_with_the_plugin_and_its_reason(
         ["worker-1", "NodeUnschedulable"],
         ["worker-2", "NodeUnschedulable"],
     ]
-    assert "one of these plugins: TaintToleration and NodeUnschedulable" in answer["message"]
+    assert answer["delay"].startswith("No node can take it, and waiting does not help.")
     assert (
         answer["links"][-1]["message"]
         == "You typed: kubectl create deployment big --image=nginx --replicas=1"
@@ -197,7 +203,7 @@ def test_a_pod_that_goes_waits_for_its_kubelet_and_one_that_is_gone_tells_when()
     player = lost_worker()
     going = next(pod for pod in player.view.objects("pods") if "deletionTimestamp" in pod["metadata"])
     answer = because(player.cluster, f"pods/shop/{going['metadata']['name']}")
-    assert "the kubelet of worker-2 must first stop it" in answer["message"]
+    assert "The kubelet of worker-2 has to confirm that the pod has stopped" in answer["delay"]
     assert messages_of(answer)[-1] == "You cut the power of worker-2"
 
     player = played("run 40s", "kubectl delete pods -l app=web -n shop", "run 60s")
@@ -207,7 +213,7 @@ def test_a_pod_that_goes_waits_for_its_kubelet_and_one_that_is_gone_tells_when()
     for of in (f"pods/shop/{gone}", f"missing/object/pods/shop/{gone}"):
         answer = because(player.cluster, of)
         assert answer["title"] == f"Why is shop/{gone} gone?"
-        assert answer["message"].startswith("It was marked for deletion at ")
+        assert answer["subject"]["state"] == "Nothing: it no longer exists."
         assert answer["links"][0]["message"].startswith("The kubelet of worker-")
         assert messages_of(answer)[-1] == "You typed: kubectl delete pods -l app=web -n shop"
 
@@ -344,7 +350,13 @@ def test_etcd_has_another_leader_because_of_the_cut_and_shows_who_voted():
     answer = because(player.cluster, "leader/etcd")
     votes = answer["links"][0]["evidence"][0]
 
-    assert answer["title"].startswith(f"Why does etcd on {leader} lead term ")
+    assert answer["title"] == f"Why does etcd on {leader} lead?"
+    assert messages_of(answer)[0] == f"etcd on {leader} was elected leader by 2 of the 3 members"
+    assert because(player.cluster, f"components/{leader}/etcd")["subject"] == {
+        "name": f"etcd on {leader}",
+        "term": "etcd",
+        "state": "It is the leader. It accepts a write when 2 of the 3 members have stored it.",
+    }
     assert messages_of(answer)[-1] == f"You cut the power of {struck}"
     assert votes["kind"] == "votes" and [row[0] for row in votes["rows"]][:2] == sorted(
         each for each in ("cp-1", "cp-2", "cp-3") if each != struck
@@ -362,7 +374,7 @@ def test_a_lease_has_another_holder_because_the_one_before_fell_silent(lease, pr
     answer = because(player.cluster, f"leader/{lease}")
 
     assert answer["links"][0]["fact"] == "LeadershipAcquired" and answer["links"][0]["at"] > seconds(30)
-    assert any(f"{process} on {struck} stopped" == each for each in messages_of(answer))
+    assert f"The {process.replace('-', ' ')} on {struck} stopped" in messages_of(answer)
     assert "You stopped" in messages_of(answer)[-1] and struck in messages_of(answer)[-1]
 
 
@@ -383,12 +395,35 @@ def test_nothing_happens_yet_because_of_a_timer_with_owner_end_and_what_comes_th
 
     node = because(player.cluster, "nodes/worker-2")
     assert node["message"].startswith("This belief is wrong")
+    assert "the node controller waits for another 25 s" in node["delay"]
+
+    player.play("until *worker-2*NoExecute*")
+    for left in (300, 200):
+        delay = because(player.cluster, "machines/worker-2")["delay"]
+        assert delay.startswith(f"The pods of worker-2 may stay for another {left} s, in case it comes back.")
+        player.play("run 100s")
+
+
+@pytest.mark.parametrize(
+    ("image", "state", "attempt"),
+    [
+        ("shop/web:0.0-none", "cannot download its image", "to download the image"),
+        ("busybox", "keeps stopping", "to start the container"),
+    ],
+)
+def test_failing_pod_and_its_deployment_wait_for_the_back_off(image, state, attempt):
+    lines = "run 10s", f"kubectl create deployment web --image={image}", "run 30s"
+    player = played(*lines, control_planes=1, workers=1, zones=1, app="none")
+    answer = because(player.cluster, f"pods/{new_pod(player, 'web')}")
+
+    assert state in answer["subject"]["state"] and f"Then it tries again {attempt}." in answer["delay"]
+    assert because(player.cluster, "object/deployments/default/web")["delay"].endswith(answer["delay"])
 
 
 def test_nothing_is_due_when_nothing_is_due():
     answer = because(played("run 60s").cluster, "waiting/machines/registry")
 
-    assert answer["waits"] == [] and "nothing is due" in answer["message"]
+    assert answer["waits"] == [] and answer["message"] == "It waits for nothing."
 
 
 # Fields, endpoints, objects
@@ -402,7 +437,7 @@ def test_a_field_names_the_change_that_set_it_last():
     assert ready["title"] == "Why is status.conditions[Ready].status of Node worker-2 Unknown?"
     assert messages_of(ready)[0] == "Node worker-2 became Ready=Unknown"
     assert (
-        "since the object was created" in image["message"] and messages_of(image)[-1] == "You opened the shop"
+        "since the object was created" in image["message"] and messages_of(image)[-1] == "The application was installed"
     )
     missing = because(player.cluster, "field/nodes/worker-1/spec.taints")
     assert missing["title"] == "Why does Node worker-1 have no spec.taints?"

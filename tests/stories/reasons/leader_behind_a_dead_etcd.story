@@ -20,4 +20,4 @@ why components/cp-1/scheduler
     20.0 s etcd on cp-1 stopped
     20.0 s You stopped etcd on cp-1
 must why * You stopped etcd on cp-1
-must not why * controller-manager started on cp-1
+must not why * The controller manager on cp-1 started

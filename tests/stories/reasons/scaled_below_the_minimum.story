@@ -41,4 +41,4 @@ why deployment/web
     beside: 60.0 s The Deployment controller changed Deployment default/web: 1 of 1 ready
     20.0 s kubectl created HorizontalPodAutoscaler default/web
     20.0 s You typed: kubectl autoscale deployment web --min=2 --max=4
-must why beside: * The Deployment controller changed Deployment default/web: 1 of 1 ready
+must why beside: * The Deployment controller counted 1 ready pod of Deployment default/web

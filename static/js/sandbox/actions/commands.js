@@ -27,7 +27,7 @@ export function runCommand(page, typed, { movesClock = true, action, ...appearan
     new RegExp(`^(kubectl\\s+)?${verb}\\b`).test(command),
   );
   const request = /** @type {const} */ ({ do: 'kubectl', id: newId(), line, action: action?.slice(0, ACTION_LENGTH_MAX) });
-  return sendCommand(page, request, { line, isReadOnly, ...appearance }, movesClock && !isReadOnly);
+  return sendCommand(page, request, { line, ...appearance }, movesClock && !isReadOnly);
 }
 
 /**

@@ -88,7 +88,7 @@ class Explanation(TypedDict):
     waits: list[RunningTimer]  # what has to happen first
     absent: list[AbsentProcess]
     links: list[ChainLink]  # from the effect back to its first cause
-    deciding: list[int]  # the numbers of the links to show first, five at most
+    deciding: list[int]  # the indexes of the links to show first, five at most
     missing: str | None  # a sentence if there is no chain, or if it breaks off
     kept_from: int | None  # the instant from which changes are kept; null if all are
     command: int  # the number of the command at the end of the chain, or 0

@@ -88,7 +88,7 @@ def test_a_replacement_is_here_because_of_the_cut_and_every_link_names_its_paren
         f"The ReplicaSet controller created {key}, because it had 2 of 3",
     ):
         assert sentence in chain
-    assert [link["message"] for link in answer["links"] if link["number"] in answer["deciding"]][1:] == [
+    assert [chain[index] for index in answer["deciding"][1:]] == [
         f"The ReplicaSet controller created {key}, because it had 2 of 3",
         f"Taint eviction deleted shop/{old}: 300 s of toleration ended",
         "50 s of grace ended with no news of worker-2",
@@ -398,7 +398,8 @@ def test_nothing_happens_yet_because_of_a_timer_with_owner_end_and_what_comes_th
     assert "the node controller waits for another 25 s" in node["delay"]
 
     player.play("until *worker-2*NoExecute*")
-    for left in (300, 200):
+    player.play("run 1s")
+    for left in (299, 199):
         delay = because(player.cluster, "machines/worker-2")["delay"]
         assert delay.startswith(f"The pods of worker-2 may stay for another {left} s, in case it comes back.")
         player.play("run 100s")
@@ -407,7 +408,7 @@ def test_nothing_happens_yet_because_of_a_timer_with_owner_end_and_what_comes_th
 @pytest.mark.parametrize(
     ("image", "state", "attempt"),
     [
-        ("shop/web:0.0-none", "cannot download its image", "to download the image"),
+        ("nginx:9.99", "cannot download its image", "to download the image"),
         ("busybox", "keeps stopping", "to start the container"),
     ],
 )
@@ -437,7 +438,8 @@ def test_a_field_names_the_change_that_set_it_last():
     assert ready["title"] == "Why is status.conditions[Ready].status of Node worker-2 Unknown?"
     assert messages_of(ready)[0] == "Node worker-2 became Ready=Unknown"
     assert (
-        "since the object was created" in image["message"] and messages_of(image)[-1] == "The application was installed"
+        "since the object was created" in image["message"]
+        and messages_of(image)[-1] == "The application was installed"
     )
     missing = because(player.cluster, "field/nodes/worker-1/spec.taints")
     assert missing["title"] == "Why does Node worker-1 have no spec.taints?"

@@ -61,7 +61,8 @@ test('a command can follow a here-document', () => {
 });
 
 test('an edit is described by its object and the field that changed', () => {
-  const stored = 'kind: Pod\nmetadata:\n  name: api\nspec:\n  containers:\n  - image: a\n    name: main\n  priority: 1\n';
+  const stored =
+    'kind: Pod\nmetadata:\n  name: api\nspec:\n  containers:\n  - image: a\n    name: main\n  priority: 1\n';
   const describe = (old, changed) => describeEdit(stored, stored.replace(old, changed));
   assert.equal(describe('image: a', 'image: b'), 'edited Pod api: spec.containers.image');
   assert.equal(describe('    name: main\n', ''), 'edited Pod api: spec.containers.name');

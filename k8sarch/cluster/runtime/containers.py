@@ -864,7 +864,7 @@ class Containers(Component):
 
 def describe_failure(failure: Failure, app: str) -> str:
     """Return how the program `app` sees that the Service which it called did not answer."""
-    if not failure.hop.startswith(f"{app}>"):
+    if not failure.hop.startswith(f"{app}>") or "cannot look up" in failure.why:
         return "502 Bad Gateway"  # the called program could not reach another one
     if "refused" in failure.why:
         return "connection refused"

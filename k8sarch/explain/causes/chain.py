@@ -121,19 +121,18 @@ def chain(records: Records, number: int, most: int = LINKS_MAX) -> list[ChainLin
 
 
 def find_deciding_links(records: Records, links: list[ChainLink]) -> list[int]:
-    """Return the numbers of the links that tell the story: both ends, and the weightiest in between. Of those
+    """Return the indexes of the links that tell the story: both ends, and the weightiest in between. Of those
     that repeat, as in a crash loop, only the newest counts."""
-    numbers = [entry["number"] for entry in links]
-    if len(numbers) <= 3:
-        return numbers
+    if len(links) <= 3:
+        return list(range(len(links)))
     weights, seen = {}, {links[0]["message"]}
-    for entry in links[1:-1]:
+    for index, entry in enumerate(links[1:-1], start=1):
         weight = weigh_change(records.changes[entry["number"]])
         if weight and entry["message"] not in seen:
-            weights[entry["number"]] = weight
+            weights[index] = weight
         seen.add(entry["message"])
-    middle = sorted(weights, key=lambda number: -weights[number])[: DECIDING_MAX - 2] or [numbers[1]]
-    return sorted([numbers[0], *middle, numbers[-1]], reverse=True)
+    middle = sorted(weights, key=lambda index: -weights[index])[: DECIDING_MAX - 2] or [1]
+    return [0, *sorted(middle), len(links) - 1]
 
 
 def weigh_change(change: Change) -> int:

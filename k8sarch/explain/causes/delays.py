@@ -53,7 +53,9 @@ def find_timer(context: Context, ending: str, about: str = "") -> Timer | None:
     timers = [
         timer
         for timer in context.timers
-        if timer.key.endswith(ending) and about in ("", timer.about) and not context.world.is_down(timer.owner)
+        if timer.key.endswith(ending)
+        and about in ("", timer.about)
+        and not context.world.is_down(timer.owner)
     ]
     return min(timers, key=lambda timer: timer.due, default=None)
 
@@ -146,8 +148,13 @@ def explain_node_delay(context: Context, name: str, pod: Document | None = None)
             f"Then it marks {name} as Unknown."
         )
     if are_taints_halted(context, node):
-        return "So many nodes are not ready that the node controller suspects the network, and evicts no pods."
-    return f"The node controller has not yet tainted {name} for eviction. It checks every 5 s, and taints one node at a time."
+        return (
+            "So many nodes are not ready that the node controller suspects the network, and evicts no pods."
+        )
+    return (
+        f"The node controller has not yet tainted {name} for eviction. It checks every 5 s, "
+        "and taints one node at a time."
+    )
 
 
 def are_taints_halted(context: Context, node: Document) -> bool:
@@ -170,15 +177,28 @@ def explain_toleration(context: Context, node: Document, taints: list[Document],
             timer = find_timer(context, f" eviction of {key_of(pod)}")  # it starts just after the taint
             scheduled = context.records.last(EvictionScheduled, pod=key_of(pod))
             if not tolerated or (scheduled and 0 <= context.cluster.now - scheduled.fact.due < seconds(1)):
-                return f"The wait is over: the pods that no longer tolerate the taint of {name} are deleted now."
+                return (
+                    f"The wait is over: the pods that no longer tolerate the taint of {name} are deleted now."
+                )
             waits.append(timer.due - context.cluster.now if timer else seconds(tolerated))
     if waits:
         hope = "" if condition_status(node, "Ready") == "True" else ", in case it comes back"
         if len(waits) == 1:
-            return f"The pod may stay on {name} for another {duration_of(waits[0])}{hope}. When this toleration ends, it is deleted."
-        return f"The pods of {name} may stay for another {duration_of(min(waits))}{hope}. When this toleration ends, they are deleted."
-    if any("deletionTimestamp" in pod["metadata"] for pod in pods) and not context.is_running(f"{name}/kubelet"):
-        return f"No timer runs. The deleted pods of {name} stay Terminating until its kubelet confirms that they have stopped, or the Node is deleted."
+            return (
+                f"The pod may stay on {name} for another {duration_of(waits[0])}{hope}. "
+                "When this toleration ends, it is deleted."
+            )
+        return (
+            f"The pods of {name} may stay for another {duration_of(min(waits))}{hope}. "
+            "When this toleration ends, they are deleted."
+        )
+    if any("deletionTimestamp" in pod["metadata"] for pod in pods) and not context.is_running(
+        f"{name}/kubelet"
+    ):
+        return (
+            "No timer runs. "
+            f"The deleted pods of {name} stay Terminating until its kubelet confirms that they have stopped, or the Node is deleted."
+        )
     return ""
 
 
@@ -212,7 +232,10 @@ def explain_pod_delay(context: Context, pod: Document) -> str:
         )
     for kind in ("startup", "readiness"):
         if timer := find_timer(context, f": {kind} probe", about):
-            return f"Its {kind} probe has to succeed first. The kubelet sends the next one in {time_left(context, timer)}."
+            return (
+                f"Its {kind} probe has to succeed first. "
+                f"The kubelet sends the next one in {time_left(context, timer)}."
+            )
     if timer := find_timer(context, "", about):
         return f"The kubelet waits for another {time_left(context, timer)}. {timer.then}"
     if get(pod, "status.phase") == "Pending" and not find_container_states(context, pod)[0]:
@@ -226,7 +249,10 @@ def explain_scheduling_delay(context: Context, pod: Document) -> str:
     if obstacle := explain_obstacle(context, "scheduler"):
         return obstacle
     if condition_status(pod, "PodScheduled") == "False":
-        return "No node can take it, and waiting does not help. The scheduler tries again when nodes or pods change."
+        return (
+            "No node can take it, and waiting does not help. "
+            "The scheduler tries again when nodes or pods change."
+        )
     return "No scheduler has looked at it yet."
 
 
@@ -238,15 +264,25 @@ def explain_termination(context: Context, pod: Document) -> str:
     if problem := state_of(context, node, "kubelet"):
         return f"No timer runs. The kubelet of {node} has to confirm that the pod has stopped, but {problem}."
     if timer := find_timer(context, ": hook", about):
-        return f"Its preStop hook runs for another {time_left(context, timer)}. Then its program is asked to stop."
+        return (
+            f"Its preStop hook runs for another {time_left(context, timer)}. "
+            "Then its program is asked to stop."
+        )
     if timer := find_timer(context, ": grace", about):
-        return f"Its program was asked to stop, and has not. It is killed in {time_left(context, timer)}, when its grace period ends."
+        return (
+            f"Its program was asked to stop, and has not. It is killed in {time_left(context, timer)}, "
+            "when its grace period ends."
+        )
     return "The kubelet removes it as soon as its containers have stopped."
 
 
 def explain_finalizers(document: Document) -> str:
     finalizers = (document["metadata"].get("finalizers") or ())[:ITEMS_MAX]
-    return f"No timer runs. It stays until its finalizers are removed: {listed(finalizers)}." if finalizers else ""
+    return (
+        f"No timer runs. It stays until its finalizers are removed: {listed(finalizers)}."
+        if finalizers
+        else ""
+    )
 
 
 def explain_workload_delay(context: Context, workload: Document) -> str:

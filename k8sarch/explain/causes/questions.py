@@ -201,7 +201,11 @@ def machine(context: Context, name: str) -> Answer:
         )
     if host.impairments and not context.world.is_down(name):
         return Answer(f"What is wrong with {name}?", max(host.impairments.values()))
-    if host.role == "worker" and not context.world.is_down(name) and is_troubled(context.object("nodes", name)):
+    if (
+        host.role == "worker"
+        and not context.world.is_down(name)
+        and is_troubled(context.object("nodes", name))
+    ):
         return node(context, name)
     word = "without power" if not host.power else "cut off" if name in context.world.links.cuts else "running"
     return Answer(f"Why is {name} {word}?", context.world.state_changes.get(name, 0))
@@ -223,9 +227,7 @@ def explain_component(context: Context, address: str) -> Answer:
     last = last_of_program(context, address, name, process)
     title = program(address)
     running = context.world.process(address) is not None
-    answer = Answer(
-        phrase_question(title, last), max(state, context.change(last)) or changes.get(name, 0)
-    )
+    answer = Answer(phrase_question(title, last), max(state, context.change(last)) or changes.get(name, 0))
     if not running:
         answer.title, answer.number = f"Why does {title} not run?", last_obstacle(context, address)
         answer.message = why_stopped(context, address)
@@ -409,21 +411,15 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
     answer = Answer(title, setter.number)
     fact = setter.fact
     if setter is versions[0] and fact.verb != "created":
-        answer.message = (
-            f"It had this value already in revision {fact.revision}, the oldest that is kept."
-        )
+        answer.message = f"It had this value already in revision {fact.revision}, the oldest that is kept."
         answer.number = 0
         answer.missing = "The revision that set it is too old and no longer in the record."
         return answer
     before = versions[versions.index(setter) - 1] if setter is not versions[0] else None
     previous = value_at(before.fact.document, parts) if before is not None else MISSING
-    answer.message = (
-        f"Before revision {fact.revision}, it was {shown(previous)}."
-    )
+    answer.message = f"Before revision {fact.revision}, it was {shown(previous)}."
     if before is None:
-        answer.message = (
-            "It has had this value since the object was created."
-        )
+        answer.message = "It has had this value since the object was created."
     answer.tables.append(
         table("diff", f"The field {path}", ["rev", "at", "value"], field_history(versions, parts))
     )

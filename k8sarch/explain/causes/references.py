@@ -87,7 +87,9 @@ def find_subject(of: str) -> tuple[str, str]:
             return "pods", "/".join(key)
         case ["missing", "endpoint", namespace, _, pod]:
             return "pods", f"{namespace}/{pod}"
-        case ["object" | "field", resource, *key] | ["missing", "object", resource, *key] if resource in BY_PLURAL:
+        case ["object" | "field", resource, *key] | ["missing", "object", resource, *key] if (
+            resource in BY_PLURAL
+        ):
             return resource, "/".join(key[: 2 if BY_PLURAL[resource].namespaced else 1])
     table, _, rest = of.partition("/")
     return table, rest

@@ -28,7 +28,15 @@ from k8sarch.cluster.client.facts import LeadershipAcquired, LeadershipLost
 from k8sarch.cluster.controllers.facts import EvictionScheduled, NodeSilent, PlanMade
 from k8sarch.cluster.etcd.facts import ElectionStarted, LeaderElected, LeaderFollowed, LeaderLost
 from k8sarch.cluster.etcd.messages import ETCDCTL
-from k8sarch.cluster.kernel.facts import CableCut, ClusterRacked, CommandGiven, MachineWentDown, ProcessFrozen, ProcessStarted, ProcessStopped
+from k8sarch.cluster.kernel.facts import (
+    CableCut,
+    ClusterRacked,
+    CommandGiven,
+    MachineWentDown,
+    ProcessFrozen,
+    ProcessStarted,
+    ProcessStopped,
+)
 from k8sarch.cluster.kernel.journal import Change, has_fact
 from k8sarch.cluster.outside.facts import EntryLeft, RequestFailed
 from k8sarch.cluster.proxy.facts import RulesSynced
@@ -92,7 +100,9 @@ def describe(
             return f"{capital(program(leader))} stopped leading: {why}"
         case ProcessStarted(machine=machine, process=process), _:
             return f"{capital(program(f'{machine}/{process}'))} started"
-        case ProcessStopped(machine=machine, process=process) | ProcessFrozen(machine=machine, process=process), _:
+        case ProcessStopped(machine=machine, process=process) | ProcessFrozen(
+            machine=machine, process=process
+        ), _:
             outcome = change.fact.describe().removeprefix(f"{process} on {machine}")
             return f"{capital(program(f'{machine}/{process}'))}{outcome}"
         case ClusterRacked(), _:
@@ -132,7 +142,8 @@ def detail(records: Records, change: Change, plan: Change | None = None, child: 
             whose = "their" if find_sibling_rules(records, change)[1:] else "its"
             return f"{whose} rules name {counted(count, service + ' pod')} now"
         case LeaderElected():
-            return f"term {fact.term}, votes of {machine_names([voter.partition('/')[0] for voter in fact.voters])}"
+            voters = machine_names(voter.partition("/")[0] for voter in fact.voters)
+            return f"term {fact.term}, votes of {voters}"
         case RequestRefused():
             return f"{fact.code} {fact.reason or 'InternalError'} at {fact.stage}, asked by {author_of(fact)}"
         case MachineWentDown() | CableCut() | ProcessStopped() | ProcessFrozen() if child is not None:

@@ -74,9 +74,9 @@ def describe_machine(context: Context, name: str) -> str:
         sentences = ["It runs, but is cut off from the network."]
     else:
         sentences = [f"{SENTENCES[fault][0].format(name)}." for fault in host.impairments]
-        stopped = [each for each in ("kubelet", "runtime") if context.world.is_down(f"{name}/{each}")]
-        if node is not None and stopped:
-            sentences.append(f"It runs, but {listed([program(f'/{each}') for each in stopped])} on it {'do' if stopped[1:] else 'does'} not.")
+        for each in ("kubelet", "runtime"):
+            if node is not None and context.world.is_down(f"{name}/{each}"):
+                sentences.append(f"{capital(program(f'/{each}'))} on it does not work.")
     is_broken = not all(context.is_running(f"{name}/{each}") for each in ("kubelet", "runtime"))
     if node is not None and condition_status(node, "Ready") == "True" and is_broken:
         sentences.append("The cluster has not noticed, and still counts it as ready.")
@@ -171,9 +171,8 @@ def describe_candidate(context: Context, name: str, *, is_leader: bool) -> str:
     if name == "controller-manager":
         return "Its controllers watch the objects, and act on each difference from what is desired."
     count = sum(not pod["spec"].get("nodeName") for pod in context.stored["pods"].values())
-    if count:
-        return f"It watches for pods without a node. {capital(counted(count, 'pod'))} still need{'s' * (count == 1)} one."
-    return "It watches for pods without a node. There are none."
+    waiting = "There is 1." if count == 1 else f"There are {count or 'none'}."
+    return f"It watches for pods without a node. {waiting}"
 
 
 def find_leader(context: Context, name: str) -> str:
@@ -260,7 +259,9 @@ def describe_pod(context: Context, pod: Document) -> str:
     is_deleted = "deletionTimestamp" in pod["metadata"]
     host = None if context.records.hides else context.world.machines.get(node)
     if phase in ("Succeeded", "Failed") and not is_deleted:
-        return "It has finished its work." if phase == "Succeeded" else "It has failed, and will not run again."
+        return (
+            "It has finished its work." if phase == "Succeeded" else "It has failed, and will not run again."
+        )
     if host is not None and not host.power:
         belief = " The cluster still counts it as ready." if is_ready(pod) and not is_deleted else ""
         return f"Nothing: {node} has no power.{belief}"
@@ -331,7 +332,9 @@ def describe_workload(workload: Document) -> str:
     ready, existing = status.get("readyReplicas", 0), status.get("replicas", 0)
     if not wanted:
         return "It asks for no pods."
-    sentence = f"It asks for {counted(wanted, 'pod')}, and {ready or 'none'} {'are' if ready > 1 else 'is'} ready."
+    sentence = (
+        f"It asks for {counted(wanted, 'pod')}, and {ready or 'none'} {'are' if ready > 1 else 'is'} ready."
+    )
     if workload["kind"] == "Deployment" and status.get("updatedReplicas", 0) < existing:
         return f"{sentence} Its rollout is not finished."
     return sentence

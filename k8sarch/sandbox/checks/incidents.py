@@ -175,7 +175,11 @@ def build_timeline(incident: Incident, evidence: Evidence) -> list[dict[str, Any
 
     for change in evidence.of(CommandGiven):
         is_completion = change.fact.line.endswith(COMPLETION)
-        if change.at >= arrival and not is_completion and not change.fact.line.startswith(("open ", Solved.verb)):
+        if (
+            change.at >= arrival
+            and not is_completion
+            and not change.fact.line.startswith(("open ", Solved.verb))
+        ):
             kind = "look" if is_inspection(change.fact.line) else "change"
             add(kind, change.at, change.at, _describe_command(change.fact.describes))
     for failed in _outages(evidence):

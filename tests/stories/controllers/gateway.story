@@ -47,8 +47,8 @@ must */shop * example * 172.* True *
 must *"tea.example"*
 
 why deployment/shop-proxy
-    16.2 s The Deployment controller changed Deployment default/shop-proxy: 1 of 1 ready
-    16.2 s The ReplicaSet controller changed ReplicaSet default/shop-proxy-7b6f6f97b7: 1 of 1 ready
+    16.2 s The Deployment controller counted 1 ready pod of Deployment default/shop-proxy
+    16.2 s The ReplicaSet controller counted 1 ready pod of ReplicaSet default/shop-proxy-7b6f6f97b7
     16.2 s The kubelet of worker-2 reported default/shop-proxy-7b6f6f97b7-d8gm5: Running, ready
     beside: 15.0 s The scheduler bound default/shop-proxy-7b6f6f97b7-d8gm5 to worker-2
     beside: 15.3 s The runtime of worker-2 made the sandbox of pod default/shop-proxy-7b6f6f97b7-d8gm5, with the address 10.244.2.3

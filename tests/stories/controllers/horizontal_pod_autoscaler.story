@@ -44,8 +44,8 @@ run 20s
 must 1 times HorizontalPodAutoscaler default/shop sets Deployment shop from 1 to 2 replicas: *
 
 why deployment/shop
-    118.0 s The Deployment controller changed Deployment default/shop: 2 of 2 ready
-    118.0 s The ReplicaSet controller changed ReplicaSet default/shop-56cfc5bc78: 2 of 2 ready
+    118.0 s The Deployment controller counted 2 ready pods of Deployment default/shop
+    118.0 s The ReplicaSet controller counted 2 ready pods of ReplicaSet default/shop-56cfc5bc78
     118.0 s The kubelet of worker-1 reported default/shop-56cfc5bc78-578k4: Running, ready
     beside: 117.4 s The scheduler bound default/shop-56cfc5bc78-578k4 to worker-1
     beside: 117.7 s The runtime of worker-1 made the sandbox of pod default/shop-56cfc5bc78-578k4, with the address 10.244.1.11
@@ -55,10 +55,10 @@ why deployment/shop
     117.4 s The ReplicaSet controller created default/shop-56cfc5bc78-578k4, because it had 1 of 2
     117.4 s The Deployment controller scaled ReplicaSet default/shop-56cfc5bc78 from 1 to 2
     117.4 s The HorizontalPodAutoscaler controller scaled Deployment default/shop from 1 to 2
-    beside: 110.0 s The Deployment controller changed Deployment default/shop: 1 of 1 ready
+    beside: 110.0 s The Deployment controller counted 1 ready pod of Deployment default/shop
     55.0 s The HorizontalPodAutoscaler controller changed HorizontalPodAutoscaler default/shop
     40.0 s The HorizontalPodAutoscaler controller changed HorizontalPodAutoscaler default/shop
-    beside: 31.3 s The Deployment controller changed Deployment default/shop: 9 of 9 ready
+    beside: 31.3 s The Deployment controller counted 9 ready pods of Deployment default/shop
     10.0 s kubectl created HorizontalPodAutoscaler default/shop
     10.0 s You applied HorizontalPodAutoscaler shop
 must why * You applied HorizontalPodAutoscaler shop

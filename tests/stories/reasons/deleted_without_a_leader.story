@@ -22,8 +22,8 @@ why pod/{pod:web}
     beside: 45.7 s The runtime of worker-1 made the sandbox of pod default/web-6dc5cd68db-ffhvh, with the address 10.244.1.3
     45.4 s The scheduler bound default/web-6dc5cd68db-ffhvh to worker-1
     45.4 s The ReplicaSet controller created default/web-6dc5cd68db-ffhvh, because it had 0 of 1
-    beside: 45.4 s cp-2/controller-manager now leads: it holds the lease kube-controller-manager
-    beside: 12.0 s The ReplicaSet controller changed ReplicaSet default/web-6dc5cd68db: 1 of 1 ready
+    beside: 45.4 s The controller manager on cp-2 took the Lease, and became the leader
+    beside: 12.0 s The ReplicaSet controller counted 1 ready pod of ReplicaSet default/web-6dc5cd68db
     30.1 s The kubelet of worker-1 removed pod default/web-6dc5cd68db-67crg for good
     beside: 30.0 s The kubelet of worker-1 stops pod default/web-6dc5cd68db-67crg: its deletion was asked for
     beside: 30.0 s kubectl deleted default/web-6dc5cd68db-67crg

@@ -31,7 +31,7 @@ why pod/{pod:web}
     30.0 s The ReplicaSet controller created default/web-6dc5cd68db-c6shs, because it had 1 of 4
     beside: 30.0 s kubectl deleted default/web-6dc5cd68db-sj8ql
     beside: 30.0 s kubectl deleted default/web-6dc5cd68db-h6xqd
-    beside: 30.0 s The ReplicaSet controller changed ReplicaSet default/web-6dc5cd68db: 3 of 4 ready
+    beside: 30.0 s The ReplicaSet controller counted 3 ready pods of ReplicaSet default/web-6dc5cd68db
     30.0 s kubectl deleted default/web-6dc5cd68db-twk7z
     30.0 s You typed: kubectl delete pods -l app=web
 must why * The ReplicaSet controller created *

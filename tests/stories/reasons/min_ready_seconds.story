@@ -26,8 +26,8 @@ run 30s
     ReplicaSet default/shop-7bf958cc77 has 1 of 2 pods: its controller creates 1
 
 why deployment/shop
-    32.6 s The Deployment controller changed Deployment default/shop: 2 of 2 ready
-    32.6 s The ReplicaSet controller changed ReplicaSet default/shop-7bf958cc77: 2 of 2 ready
+    32.6 s The Deployment controller counted 2 ready pods of Deployment default/shop
+    32.6 s The ReplicaSet controller counted 2 ready pods of ReplicaSet default/shop-7bf958cc77
     32.6 s The kubelet of worker-1 reported default/shop-7bf958cc77-l99kk: Running, ready
     beside: 32.0 s The scheduler bound default/shop-7bf958cc77-l99kk to worker-1
     beside: 32.3 s The runtime of worker-1 made the sandbox of pod default/shop-7bf958cc77-l99kk, with the address 10.244.1.5
@@ -39,7 +39,7 @@ why deployment/shop
     beside: 32.0 s The Deployment controller scaled ReplicaSet default/shop-65df8448c from 1 to 0
     32.0 s The Deployment controller changed Deployment default/shop
     32.0 s The ReplicaSet controller changed ReplicaSet default/shop-7bf958cc77
-    27.0 s The ReplicaSet controller changed ReplicaSet default/shop-7bf958cc77: 1 of 1 ready
+    27.0 s The ReplicaSet controller counted 1 ready pod of ReplicaSet default/shop-7bf958cc77
     27.0 s The kubelet of worker-1 reported default/shop-7bf958cc77-slgxb: Running, ready
     beside: 25.0 s The scheduler bound default/shop-7bf958cc77-slgxb to worker-1
     beside: 25.3 s The runtime of worker-1 made the sandbox of pod default/shop-7bf958cc77-slgxb, with the address 10.244.1.4

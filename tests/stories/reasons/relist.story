@@ -18,8 +18,8 @@ run 40s
     cp-1/controller-manager now leads: it holds the lease kube-controller-manager
 
 why deployment/web
-    80.9 s The Deployment controller changed Deployment default/web: 3 of 3 ready
-    80.9 s The ReplicaSet controller changed ReplicaSet default/web-6dc5cd68db: 3 of 3 ready
+    80.9 s The Deployment controller counted 3 ready pods of Deployment default/web
+    80.9 s The ReplicaSet controller counted 3 ready pods of ReplicaSet default/web-6dc5cd68db
     80.9 s The kubelet of worker-3 reported default/web-6dc5cd68db-nnprx: Running, ready
     beside: 78.8 s The scheduler bound default/web-6dc5cd68db-nnprx to worker-3
     beside: 79.1 s The runtime of worker-3 made the sandbox of pod default/web-6dc5cd68db-nnprx, with the address 10.244.3.2
@@ -30,8 +30,8 @@ why deployment/web
     78.8 s The scheduler bound default/web-6dc5cd68db-nnprx to worker-3
     78.8 s The ReplicaSet controller created default/web-6dc5cd68db-nnprx, because it had 2 of 3
     78.8 s The Deployment controller scaled ReplicaSet default/web-6dc5cd68db from 2 to 3
-    beside: 78.8 s cp-1/controller-manager now leads: it holds the lease kube-controller-manager
-    beside: 12.0 s The ReplicaSet controller changed ReplicaSet default/web-6dc5cd68db: 2 of 2 ready
+    beside: 78.8 s The controller manager on cp-1 took the Lease, and became the leader
+    beside: 12.0 s The ReplicaSet controller counted 2 ready pods of ReplicaSet default/web-6dc5cd68db
     32.0 s kubectl scaled Deployment default/web from 2 to 3
     32.0 s You typed: kubectl scale deployment web --replicas=3
 must why * You typed: kubectl scale deployment web --replicas=3

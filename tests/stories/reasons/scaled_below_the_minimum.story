@@ -27,8 +27,8 @@ run 20s
     ReplicaSet default/web-6dc5cd68db has 1 of 2 pods: its controller creates 1
 
 why deployment/web
-    65.6 s The Deployment controller changed Deployment default/web: 2 of 2 ready
-    65.6 s The ReplicaSet controller changed ReplicaSet default/web-6dc5cd68db: 2 of 2 ready
+    65.6 s The Deployment controller counted 2 ready pods of Deployment default/web
+    65.6 s The ReplicaSet controller counted 2 ready pods of ReplicaSet default/web-6dc5cd68db
     65.6 s The kubelet of worker-1 reported default/web-6dc5cd68db-crgrb: Running, ready
     beside: 65.0 s The scheduler bound default/web-6dc5cd68db-crgrb to worker-1
     beside: 65.3 s The runtime of worker-1 made the sandbox of pod default/web-6dc5cd68db-crgrb, with the address 10.244.1.3
@@ -38,7 +38,7 @@ why deployment/web
     65.0 s The ReplicaSet controller created default/web-6dc5cd68db-crgrb, because it had 1 of 2
     65.0 s The Deployment controller scaled ReplicaSet default/web-6dc5cd68db from 1 to 2
     65.0 s The HorizontalPodAutoscaler controller scaled Deployment default/web from 1 to 2
-    beside: 60.0 s The Deployment controller changed Deployment default/web: 1 of 1 ready
+    beside: 60.0 s The Deployment controller counted 1 ready pod of Deployment default/web
     20.0 s kubectl created HorizontalPodAutoscaler default/web
     20.0 s You typed: kubectl autoscale deployment web --min=2 --max=4
 must why beside: * The Deployment controller counted 1 ready pod of Deployment default/web

@@ -23,11 +23,11 @@ run 30s
 why node/worker-1
     112.3 s Node worker-1 became Ready=True
     beside: 0.4 s The kubelet of worker-1 says that the node is ready: kubelet is posting ready status
-    110.2 s api-server started on cp-1
+    110.2 s The API server on cp-1 started
     110.2 s The runtime of cp-1 started container kube-apiserver of pod kube-system/kube-apiserver-cp-1 again (restart 1)
-    beside: 0.0 s The cluster started with 5 machines and seed 1105
+    beside: 0.0 s The machines of the cluster were switched on
     110.0 s Container kube-apiserver of pod kube-system/kube-apiserver-cp-1 on cp-1 ended with code 0: its liveness probe failed
-    110.0 s api-server on cp-1 stopped
+    110.0 s The API server on cp-1 stopped
     110.0 s The liveness probe of kube-apiserver of pod kube-system/kube-apiserver-cp-1 on cp-1 failed: HTTP probe failed with statuscode: 500
     30.0 s etcd on cp-1 stopped
     30.0 s You stopped etcd on cp-1

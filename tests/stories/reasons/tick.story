@@ -12,7 +12,7 @@ why node/worker-1
     50.1 s Node worker-1 became Ready=Unknown
     50.1 s 50 s of grace ended with no news of worker-1
     beside: 0.1 s The kubelet of worker-1 renewed its lease
-    10.0 s kubelet on worker-1 stopped
+    10.0 s The kubelet on worker-1 stopped
     10.0 s You stopped the kubelet on worker-1
 must why * 50 s of grace ended with no news of worker-1
 must why * kubelet on worker-1 stopped
@@ -26,6 +26,6 @@ run 30s
 why node/worker-1
     70.0 s Node worker-1 became Ready=True
     70.0 s The kubelet of worker-1 says that the node is ready: kubelet is posting ready status
-    70.0 s kubelet started on worker-1
+    70.0 s The kubelet on worker-1 started
     70.0 s You started the kubelet on worker-1 again
 must why * You started the kubelet on worker-1*

@@ -26,7 +26,12 @@ export function runCommand(page, typed, { movesClock = true, action, ...appearan
   const isReadOnly = page.terminal.readOnlyVerbs.some((verb) =>
     new RegExp(`^(kubectl\\s+)?${verb}\\b`).test(command),
   );
-  const request = /** @type {const} */ ({ do: 'kubectl', id: newId(), line, action: action?.slice(0, ACTION_LENGTH_MAX) });
+  const request = /** @type {const} */ ({
+    do: 'kubectl',
+    id: newId(),
+    line,
+    action: action?.slice(0, ACTION_LENGTH_MAX),
+  });
   return sendCommand(page, request, { line, ...appearance }, movesClock && !isReadOnly);
 }
 

@@ -38,7 +38,14 @@ function readSavedCauses(savedCauses, reference) {
   if (saved) return { ...saved, links: saved.links.map((index) => savedCauses.links[index]) };
   const empty = { title: '', message: '', tables: [], waits: [], absent: [], links: [], command: 0 };
   const unknown = { subject: { name: '', term: '', state: '' }, delay: '', deciding: [] };
-  return { kind: 'because', of: reference, ...empty, ...unknown, kept_from: null, missing: explainNotSaved() };
+  return {
+    kind: 'because',
+    of: reference,
+    ...empty,
+    ...unknown,
+    kept_from: null,
+    missing: explainNotSaved(),
+  };
 }
 
 /**

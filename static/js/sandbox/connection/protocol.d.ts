@@ -269,15 +269,24 @@ export interface ConsequenceNode {
 export interface Explanation {
   kind: "because";
   of: string;
+  subject: Subject;
+  delay: string;
   title: string;
   message: string;
   tables: Array<EvidenceTable>;
   waits: Array<RunningTimer>;
   absent: Array<AbsentProcess>;
   links: Array<ChainLink>;
+  deciding: Array<number>;
   missing: string | null;
   kept_from: number | null;
   command: number;
+}
+
+export interface Subject {
+  name: string;
+  term: string;
+  state: string;
 }
 
 export interface EvidenceTable {
@@ -566,15 +575,19 @@ export interface PrintedMessage {
 export interface BecauseMessage {
   kind: "because";
   of: string;
+  subject: Subject;
+  delay: string;
   title: string;
   message: string;
   tables: Array<EvidenceTable>;
   waits: Array<RunningTimer>;
   absent: Array<AbsentProcess>;
   links: Array<ChainLink>;
+  deciding: Array<number>;
   missing: string | null;
   kept_from: number | null;
   command: number;
+  definition?: string;
 }
 
 export interface CausedMessage {
@@ -1361,7 +1374,7 @@ export type Request =
   | { do: "attend"; level: "closer" | "map" | "hidden" }
   | { do: "inject"; fault: string; machine?: string | null; process?: string | null; controller?: string | null }
   | { do: "heal"; fault: string; machine?: string | null; process?: string | null; controller?: string | null }
-  | { do: "kubectl"; line: string; id?: string }
+  | { do: "kubectl"; line: string; id?: string; action?: string }
   | { do: "apply"; manifest: string; id?: string }
   | { do: "interrupt"; line: string }
   | { do: "say"; line: string }

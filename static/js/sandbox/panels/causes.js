@@ -39,13 +39,19 @@ export function draw(causes, options) {
       { key: 'announcement', class: 'visually-hidden', role: 'status', lang: 'en' },
       consequences ? (consequences.answer?.title ?? '') : summarise(explanation),
     ),
-    ...(consequences ? (tree ?? []) : [...drawSubject(explanation), ...drawCauses(explanation, causes, options)]),
+    ...(consequences
+      ? (tree ?? [])
+      : [...drawSubject(explanation), ...drawCauses(explanation, causes, options)]),
   ];
 }
 
 /** @type {(action: string, label: string, attributes?: object) => Tree} */
 const drawButton = (action, label, attributes = {}) =>
-  tag('button', { key: action, type: 'button', class: 'link-button', 'data-act': action, ...attributes }, label);
+  tag(
+    'button',
+    { key: action, type: 'button', class: 'link-button', 'data-act': action, ...attributes },
+    label,
+  );
 
 /**
  * What the thing is, what it is doing, and what it waits for.
@@ -78,19 +84,28 @@ function drawSubject({ subject, definition, delay }) {
  */
 function drawCauses(explanation, { isExpanded, openEvidence }, options) {
   const { of, links, deciding } = explanation;
-  const shown = links.filter(({ number }) => isExpanded || (deciding?.includes(number) ?? true));
-  const more = shown.length < links.length ? t('Show all {count} steps', { count: links.length }) : t('Show details');
+  const shown = links.filter((_, index) => isExpanded || (deciding?.includes(index) ?? true));
+  const more =
+    shown.length < links.length ? t('Show all {count} steps', { count: links.length }) : t('Show details');
   return [
-    tag(explanation.subject?.name ? 'h3' : 'h2', { key: 'question', 'data-because-title': '', lang: 'en' }, explanation.title),
+    tag(
+      explanation.subject?.name ? 'h3' : 'h2',
+      { key: 'question', 'data-because-title': '', lang: 'en' },
+      explanation.title,
+    ),
     explanation.message && tag('p', { key: 'message', class: 'answer', lang: 'en' }, explanation.message),
     tag(
       'ol',
       { key: 'chain', class: 'chain', lang: 'en', 'data-because': of },
-      shown.map((link) => drawChainLink(link, { ...options, asked: of, isExpanded, isOpen: openEvidence === link.number })),
+      shown.map((link) =>
+        drawChainLink(link, { ...options, asked: of, isExpanded, isOpen: openEvidence === link.number }),
+      ),
     ),
     explanation.missing && tag('p', { key: 'missing', class: 'empty', lang: 'en' }, explanation.missing),
-    links.length > 0 && drawButton('all-causes', isExpanded ? t('Show less') : more, { 'aria-expanded': String(isExpanded) }),
-    OWNED_REFERENCE.test(of) && drawButton(`graph:${of}`, t('Owners and owned objects'), { 'aria-haspopup': 'dialog' }),
+    links.length > 0 &&
+      drawButton('all-causes', isExpanded ? t('Show less') : more, { 'aria-expanded': String(isExpanded) }),
+    OWNED_REFERENCE.test(of) &&
+      drawButton(`graph:${of}`, t('Owners and owned objects'), { 'aria-haspopup': 'dialog' }),
     isExpanded && options.evidence?.drawTables(explanation.tables),
   ];
 }
@@ -162,7 +177,11 @@ export function instantButton(at, mayGo) {
   if (isBeforeClockStart(at)) return tag('span', { class: 'at', title: t('Before you began') }, t('earlier'));
   if (!mayGo) return tag('span', { class: 'at' }, formatInstant(at));
   const label = t('Show the cluster at {instant}', { instant: formatInstant(at) });
-  return tag('button', { type: 'button', class: 'at', 'data-act': `go:${at}`, title: label, 'aria-label': label }, formatInstant(at));
+  return tag(
+    'button',
+    { type: 'button', class: 'at', 'data-act': `go:${at}`, title: label, 'aria-label': label },
+    formatInstant(at),
+  );
 }
 
 /**
@@ -173,6 +192,8 @@ export function instantButton(at, mayGo) {
  */
 function summarise({ subject, definition, title, links, missing }) {
   const firstCause = links.at(-1);
-  const end = firstCause ? t('{count} steps. The first cause: {end}', { count: links.length, end: firstCause.message }) : missing;
+  const end = firstCause
+    ? t('{count} steps. The first cause: {end}', { count: links.length, end: firstCause.message })
+    : missing;
   return [subject?.name && `${subject.name}.`, definition, title, end].filter(Boolean).join(' ');
 }

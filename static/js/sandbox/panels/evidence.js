@@ -144,7 +144,11 @@ export function drawConsequences(answer, mayGo) {
   if (!answer.tree) return [tag('p', { key: 'none', class: 'empty', lang: 'en' }, answer.missing)];
   return [
     tag('h2', { key: 'question', lang: 'en', 'data-caused-title': '' }, answer.title),
-    tag('p', { key: 'total', class: 'answer', lang: 'en', 'data-caused-total': answer.total }, answer.message),
+    tag(
+      'p',
+      { key: 'total', class: 'answer', lang: 'en', 'data-caused-total': answer.total },
+      answer.message,
+    ),
     answer.counts.length > 0 &&
       tag(
         'ul',

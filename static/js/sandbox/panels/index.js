@@ -94,10 +94,12 @@ export function drawPanels(page, wall, now, sizes) {
  */
 function refreshCauses(page, wall) {
   const { causes } = page;
-  if (!causes.of || causes.consequences || causes.of.startsWith('change/') || page.drawer.tab !== 'because') return;
+  if (!causes.of || causes.consequences || causes.of.startsWith('change/') || page.drawer.tab !== 'because')
+    return;
   const hasChanged = findLastChange(page.projection, causes.of) !== causes.change;
   if (!hasChanged && causes.at === page.projection.at) return;
-  const interval = hasChanged || page.playback.playhead.paused ? CAUSES_REFRESH_INTERVAL : RUNNING_REFRESH_INTERVAL;
+  const interval =
+    hasChanged || page.playback.playhead.paused ? CAUSES_REFRESH_INTERVAL : RUNNING_REFRESH_INTERVAL;
   if (page.isDue(causes.requestedAt + interval, wall)) requestCauses(page, causes.of, { unasked: true });
 }
 

@@ -10,8 +10,11 @@ const KEY = /^([ -]*)([\w./-]+):(?: |$)/;
  * @param {string} [file] Without it, the texts are those of an object.
  */
 export function describeEdit(before, after, file) {
-  const subject = file ?? `${before.match(/^kind: (\w+)/m)?.[1]} ${before.match(/^ {2}name: (.+)/m)?.[1] ?? ''}`.trim();
-  const [shorter, longer] = [after.split('\n'), before.split('\n')].sort((one, other) => one.length - other.length);
+  const subject =
+    file ?? `${before.match(/^kind: (\w+)/m)?.[1]} ${before.match(/^ {2}name: (.+)/m)?.[1] ?? ''}`.trim();
+  const [shorter, longer] = [after.split('\n'), before.split('\n')].sort(
+    (one, other) => one.length - other.length,
+  );
   const first = longer.findIndex((line, index) => line !== shorter[index]);
   if (!before || first < 0) return `edited ${subject}`;
   const field = findField(longer.slice(0, first + 1)) || `line ${first + 1}`;

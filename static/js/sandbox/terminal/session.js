@@ -317,7 +317,9 @@ export class Session {
     const print = this.echo(typed);
     const script = this.#wrapForRemote(line ? `${line} && pwd` : 'pwd', remote);
     // As a command that changes something, it lets a lesson's paused clock run until the answer is there.
-    const output = await this.#waitForOutput(runCommand(this.page, script, { tab: null, action: `typed: ${typed}` }));
+    const output = await this.#waitForOutput(
+      runCommand(this.page, script, { tab: null, action: `typed: ${typed}` }),
+    );
     const folder = output.match(/^\/.*$/m)?.[0];
     if (!folder || /\n./.test(output.slice(output.indexOf(folder)))) return print(output);
     this.#remote = { ...remote, folder, home: remote.home ?? folder };

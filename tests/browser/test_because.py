@@ -36,7 +36,7 @@ def test_causal_chain_shows_evidence_and_leads_back_to_the_command(lost):
     expect(panel).to_contain_text("The smallest thing that a cluster runs")
     expect(panel.locator("[data-state]")).to_contain_text("worker-2 has no power")
     panel.locator("[data-waiting]").click()
-    expect(panel.locator("[data-delay]")).to_contain_text("in case it comes back")
+    expect(panel.locator("[data-delay]")).to_contain_text("in case the node comes back")
     panel.locator("[data-act='all-causes']").click()
     expect(panel.locator("[data-evidence]").first).to_be_visible()
     sentences = lost.because.locator(".message-text").all_inner_texts()

@@ -117,6 +117,9 @@ def test_a_session_on_a_machine_edits_its_files(site: Server, page: Page, take_p
     enter("systemctl restart $UNIT; systemctl status $UNIT -n 0", "--max-pods=50")
     take_pictures(page, "ssh", at_own_size=True)
     enter("reboot", "Broken pipeworkstation$")
+    stage.open_tab("events")
+    expect(stage.root.locator(".events")).to_contain_text("You edited default/kubelet on worker-1: line 1")
+    expect(stage.root.locator(".events")).not_to_contain_text("pwd")
 
 
 def test_manifest_is_edited_corrected_and_applied(site: Server, page: Page, take_pictures):

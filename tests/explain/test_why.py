@@ -5,6 +5,7 @@ from functools import cache
 import pytest
 
 from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.commands import Script, parse_command
 from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.explain.__main__ import main
@@ -401,7 +402,7 @@ def test_nothing_happens_yet_because_of_a_timer_with_owner_end_and_what_comes_th
     player.play("run 1s")
     for left in (299, 199):
         delay = because(player.cluster, "machines/worker-2")["delay"]
-        assert delay.startswith(f"The pods of worker-2 may stay for another {left} s, in case it comes back.")
+        assert delay.startswith(f"The pods of worker-2 may stay for another {left} s, in case the node")
         player.play("run 100s")
 
 
@@ -541,6 +542,15 @@ def test_what_is_not_there_gets_a_sentence_and_no_chain_that_is_made_up(of):
 
     assert answer["title"] and (answer["missing"] or answer["message"])
     assert all(lost_worker().cluster.world.journal.find(link["number"]) for link in answer["links"])
+
+
+def test_script_of_a_page_is_told_as_what_the_user_did():
+    action = "edited Deployment api: spec.replicas"
+    script = Script("kubectl scale deployment api --replicas=1 -n shop", action=action)
+    player = played("run 30s", script.line(), "run 1s", control_planes=1, workers=2, zones=1)
+
+    assert parse_command(script.line()) == script
+    assert messages_of(because(player.cluster, "workloads/shop/api"))[-1] == f"You {action}"
 
 
 def test_trimmed_journal_names_its_first_instant():

@@ -138,6 +138,8 @@ def find_deciding_links(records: Records, links: list[ChainLink]) -> list[int]:
 def weigh_change(change: Change) -> int:
     """Return how much a change explains: 0 if it only passes news on, up to 3."""
     fact = change.fact
+    if isinstance(fact, etcd.ElectionStarted) and fact.pre:
+        return 0
     if not isinstance(fact, ObjectStored):
         return 3 if isinstance(fact, TURNING_FACTS) else 1
     if fact.request and fact.request[0].startswith("workstation/"):

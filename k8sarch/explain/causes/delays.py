@@ -82,7 +82,7 @@ def explain_election(context: Context, name: str) -> str:
         obstacle = find_storage_obstacle(context)
         if obstacle == "etcd has no leader":
             return "The members wait a second or two for their leader. Then they elect a new one."
-        return f"Waiting does not help: {obstacle}." if obstacle else ""
+        return f"Nothing can be stored as long as {obstacle}." if obstacle else ""
     if name not in LEASES or find_leader(context, name):
         return ""
     noun = program(f"/{name}").removeprefix("the ")
@@ -182,7 +182,7 @@ def explain_toleration(context: Context, node: Document, taints: list[Document],
                 )
             waits.append(timer.due - context.cluster.now if timer else seconds(tolerated))
     if waits:
-        hope = "" if condition_status(node, "Ready") == "True" else ", in case it comes back"
+        hope = "" if condition_status(node, "Ready") == "True" else ", in case the node comes back"
         if len(waits) == 1:
             return (
                 f"The pod may stay on {name} for another {duration_of(waits[0])}{hope}. "
@@ -192,12 +192,12 @@ def explain_toleration(context: Context, node: Document, taints: list[Document],
             f"The pods of {name} may stay for another {duration_of(min(waits))}{hope}. "
             "When this toleration ends, they are deleted."
         )
-    if any("deletionTimestamp" in pod["metadata"] for pod in pods) and not context.is_running(
-        f"{name}/kubelet"
-    ):
+    has_deleted_pods = any("deletionTimestamp" in pod["metadata"] for pod in pods)
+    if has_deleted_pods and not context.is_running(f"{name}/kubelet"):
         return (
             "No timer runs. "
-            f"The deleted pods of {name} stay Terminating until its kubelet confirms that they have stopped, or the Node is deleted."
+            f"The deleted pods of {name} stay Terminating "
+            "until its kubelet confirms that they have stopped, or the Node is deleted."
         )
     return ""
 

@@ -316,7 +316,8 @@ def describe_service(context: Context, service: Document) -> str:
         for endpoint in endpoint_slice.get("endpoints") or ()
     )
     if count:
-        return f"It leads to {counted(count, 'pod')} that the cluster counts as ready."
+        noun = "pod" if service["spec"].get("selector") else "endpoint"
+        return f"It leads to {counted(count, noun)} that the cluster counts as ready."
     return "It has no ready pod, so requests to it fail."
 
 

@@ -10,6 +10,7 @@ run 3s
 kubectl logs -l app=api -n shop
 run 1s
 must *warning: waited 70* ms for db*
+
 kubectl logs deployment/db -n shop
 run 1s
 must *warning: slow request: 700 ms*

@@ -57,9 +57,10 @@ export function listenInScene(page, getTurn, sendMove) {
       drag.copy.classList.add('role-dragged');
       picture.setPointerCapture(event.pointerId);
     }
+    const scale = drag.thing.parentElement?.getAttribute('transform') ?? '';
     drag.copy?.setAttribute(
       'transform',
-      `translate(${x} ${y}) ${drag.thing.getAttribute('transform')} rotate(-3)`,
+      `translate(${x} ${y}) ${scale} ${drag.thing.getAttribute('transform')} rotate(-3)`,
     );
   });
   document.addEventListener('pointerup', (event) => {

@@ -2,25 +2,28 @@
 import { ChevronDown } from 'lucide';
 import { t } from '../i18n.js';
 import { SCENES } from '../scenes/index.js';
-import { computeBoundingBox } from '../scenes/kit/boxes.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
-import { matchesReference } from '../scenes/kit/references.js';
 import { findLearnerProgram } from '../scenes/kit/roles.js';
 import { hasNodes, rowOf, withSystemRows } from '../state/projection.js';
 import { findCurrentTurningPoint } from '../state/turning_points.js';
 import { placeCaption, showCaption } from './caption.js';
+import { boxAround, fitScene } from './fit.js';
 import { prefersReducedMotion } from './motion.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
 
 /** @import { MachineRow } from '../connection/protocol.js' */
-/** @import { Drawing, Scene, Viewer } from '../scenes/index.js' */
+/** @import { Scene, Viewer } from '../scenes/index.js' */
 /** @import { Box } from '../scenes/kit/boxes.js' */
 /** @import { Page } from '../state/page.js' */
 
 /** @typedef {{width: number, height: number}} Size In px. */
 
 const RETRY_AFTER = 3000; // milliseconds
+const STEADY_FOR = 30e6; // microseconds of cluster time
+
+/** How far the last drawing was reduced, and for which period that holds. */
+const steady = { period: '', reduction: 0 };
 
 /** @type {Record<string, Scene | null>} */
 const loadedScenes = {};
@@ -75,28 +78,34 @@ export function drawStage(page, now, { width, height }) {
   };
 
   const isNewCaption = showCaption(page, point);
-  let drawing = scene.draw(input);
+  const subject = `${name} ${focus} ${width} ${tables !== null}`;
+  // While the clock runs, details that were dropped return only now and then.
+  const period = playback.playhead.paused ? '' : `${subject} ${height} ${Math.floor(now / STEADY_FOR)}`;
+  let drawing = fitScene(scene.draw, input, period && period === steady.period ? steady.reduction : 0);
+  Object.assign(steady, { period, reduction: drawing.reduction });
   const captionHeight = point
     ? placeCaption(part('turning'), drawing, boxAround(drawing, namedReferences), input)
     : 0;
-  if (captionHeight) drawing = scene.draw({ ...input, height: height - captionHeight });
+  if (captionHeight)
+    drawing = fitScene(scene.draw, { ...input, height: height - captionHeight }, drawing.reduction);
   const scroller = part('scroller');
   const picture = part('picture');
   scroller.style.bottom = `${captionHeight}px`;
   picture.setAttribute('width', String(width));
   picture.setAttribute('height', String(Math.max(drawing.height, height - captionHeight)));
   picture.setAttribute('viewBox', `0 0 ${width} ${picture.getAttribute('height')}`); // to scale it on paper
-  const subject = `${name} ${focus} ${width} ${tables !== null}`;
   const hasSubjectChanged = picture.dataset.subject !== subject;
+  const named = `${namedReferences} ${height}`;
+  const hasNamedChanged = picture.dataset.named !== named;
   if (hasSubjectChanged) part('messages').replaceChildren(); // their routes no longer match
-  Object.assign(picture.dataset, { scene: name, subject });
+  Object.assign(picture.dataset, { scene: name, subject, named });
   page.drawing = drawing;
   render(part('things'), drawing.trees);
   render(
     part('description'),
     drawing.description.map((sentence) => tag('li', null, sentence)),
   );
-  if (isNewCaption || hasSubjectChanged)
+  if (isNewCaption || hasSubjectChanged || hasNamedChanged)
     bringIntoView(scroller, boxAround(drawing, namedReferences) ?? boxAround(drawing, [focus]));
 }
 
@@ -182,27 +191,15 @@ const describeViewer = (page, namedReferences) => ({
 });
 
 /**
- * The box around the things that match some patterns, or null if none is drawn.
- *
- * @param {Drawing} drawing
- * @param {string[]} patterns
- */
-export function boxAround({ places }, patterns) {
-  const boxes = Object.entries(places)
-    .filter(([reference]) => patterns.some((pattern) => matchesReference(pattern, reference)))
-    .map(([, box]) => box);
-  return boxes.length ? computeBoundingBox(boxes) : null;
-}
-
-/**
  * @param {Element} scroller
  * @param {Box | null} box
  */
 export function bringIntoView(scroller, box) {
   if (!box) return;
   const { scrollTop, clientHeight } = scroller;
+  // Causes are drawn above their effects, so keep as much as possible of what is above.
   if (box.y < scrollTop || box.y + box.height > scrollTop + clientHeight)
-    scroller.scrollTop = box.y - Math.max((clientHeight - box.height) / 2, 6);
+    scroller.scrollTop = Math.min(box.y + box.height + 12 - clientHeight, box.y - 6);
 }
 
 /**

@@ -31,12 +31,17 @@ export function drawLevels(canvas, levels, y, isNarrow) {
     [area.x, y],
     t('Priority levels on {server}', { server: levels[0][1].server }),
   );
-  const cells = grid({ ...area, y: y + 12 }, levels.length, {
+  /** @param {[string, PriorityLevelRow]} entry */
+  const rank = ([name, { waiting, used, rejected }]) =>
+    canvas.isNamed(`levels/${name}`) ? Number.MAX_VALUE : waiting + used + rejected;
+  const busiest = levels.toSorted((one, other) => rank(other) - rank(one));
+  const shown = canvas.isMinimal && !isNarrow ? busiest.slice(0, 4) : levels;
+  const cells = grid({ ...area, y: y + 12 }, shown.length, {
     columns: isNarrow ? 2 : 4,
     height: 82,
     gap: 8,
   });
-  levels
+  shown
     .toSorted(([, one], [, other]) => one.place - other.place)
     .forEach(([name, level], index) => {
       const { waiting, rejected, user } = level;

@@ -105,7 +105,7 @@ def make_recording(browser: Browser, site: Server) -> None:
     expect(stage.thing("machines/worker-2")).to_contain_text("no power")
     film.add(0.8)
 
-    next_event = stage.root.locator("[data-act='next']:visible", has_text="Next event")
+    next_event = stage.root.locator("[data-act='next']")
     film.point_at(next_event, x=0.85)
     callout = stage.root.locator("[data-part='turning']")
     message = ""
@@ -204,7 +204,6 @@ def make_scene_screenshots(browser: Browser, site: Server) -> None:
         message = stage.arrive()
         while words not in message:
             message = stage.go_on()
-        stage.press("details")  # closes the terminal
         stage.wait_for_scene(name)
         page.wait_for_timeout(600)
         save_screenshot(page, name)

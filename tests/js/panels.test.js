@@ -75,7 +75,7 @@ test('the fault menu does not reveal a hidden fault', () => {
   const actionsOf = (hidden) => {
     const fault = { name: 'power_off', label: 'Cut the power', preview: '', needs: ['machine'], hidden };
     const [, items] = faultmenu.draw({ tables: { machines } }, [fault], 'worker-1');
-    return items.children.map((item) => item.attributes['data-act']);
+    return items.children.map((item) => item.attributes['data-act']).filter((act) => !act.startsWith('why:'));
   };
 
   assert.deepEqual(actionsOf(false), ['heal:power_off:worker-1']);

@@ -1,7 +1,7 @@
 /** Finds free space for a caption in a drawing. Pure. */
 import { bottomOf, inset, overlaps, rightOf } from '../scenes/kit/boxes.js';
 
-/** @import { Box, Point } from '../scenes/kit/boxes.js' */
+/** @import { Box } from '../scenes/kit/boxes.js' */
 
 // In px.
 const STEP = 6;
@@ -52,7 +52,7 @@ export function findFreeRoom(occupied, subject, sizes, room) {
  *
  * @param {Box} caption
  * @param {Box} subject
- * @returns {Point | null}
+ * @returns {{x: number, y: number} | null}
  */
 export function findTip(caption, subject) {
   if (!overlaps(inset(caption, -TIP_REACH), subject)) return null;

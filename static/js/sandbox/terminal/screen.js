@@ -151,6 +151,7 @@ export class Screen {
       // Other commands have printed since, so say whose output this is.
       else if (entry !== this.#lastPrintedEntry) output += `${grey(`[${command.split('\n')[0]}]`)}\n`;
       output += coloured(newText);
+      if (entry.hint) output += `${grey(entry.hint)}\n`;
       this.#printedByEntry.set(entry, printed);
       this.#lastPrintedEntry = entry;
     }

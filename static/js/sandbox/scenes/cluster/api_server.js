@@ -64,9 +64,9 @@ export function drawApiServer(input) {
   if (request) y = drawAnswer(canvas, request, y + 12);
   const levels = Object.entries(input.tables?.levels ?? {});
   if (levels.length) y = drawLevels(canvas, levels, y + 22, isNarrow);
-  if (access && (!levels.length || request?.stage === 'authorization'))
+  if (access && (!(levels.length || canvas.isBare) || request?.stage === 'authorization'))
     y = drawAccess(canvas, access, y + 22, isNarrow);
-  if (!levels.length || isNarrow || bottomOf(area) - y >= 34 + 3 * ROW_HEIGHT)
+  if (isNarrow || bottomOf(area) - y >= 34 + 2 * ROW_HEIGHT)
     y = drawRequests(canvas, Object.entries(input.tables?.requests ?? {}), request?.key, y + 22, isNarrow);
   const backLabel = t('Whole cluster');
   const corner = isNarrow
@@ -140,7 +140,8 @@ function drawStages(canvas, request, stages, top, isNarrow) {
         )
       : [],
   );
-  const tallest = 68 + LINE_HEIGHT * Math.max(3, ...lines.map((stageLines) => stageLines.length));
+  const tallest =
+    68 + LINE_HEIGHT * Math.max(canvas.isCompact ? 1 : 3, ...lines.map((stageLines) => stageLines.length));
   /** @param {number} index */
   const isBrief = (index) => ['unreached', 'skipped'].includes(stages[index].state);
   let y = inside.y;
@@ -277,7 +278,7 @@ function drawAccess(canvas, access, y, isNarrow) {
     {
       icon: UserRound,
       exists: true,
-      title: `${isAccount ? 'ServiceAccount' : 'User'} ${shortenUser(user)}`,
+      title: listTitles([isAccount ? 'ServiceAccount' : 'User', shortenUser(user)]),
       detail: [user, shortenUser(user)],
     },
     binding
@@ -288,7 +289,9 @@ function drawAccess(canvas, access, y, isNarrow) {
           icon: ScrollText,
           exists: allows,
           title: listTitles(role),
-          detail: allows ? access.rule : t('only {rule}', { rule: access.rule }),
+          detail: allows
+            ? [access.rule, t('allows {action}', { action: access.needs })]
+            : t('only {rule}', { rule: access.rule }),
         }
       : {
           icon: ScrollText,
@@ -331,7 +334,7 @@ function drawRequests(canvas, requests, shownKey, y, isNarrow) {
   const { area } = canvas;
   if (requests.length < 2) return y - 22;
   drawHeading(canvas, 'api/requests', [area.x, y], t('Recent requests'));
-  const count = Math.max(Math.floor((bottomOf(area) - y - 12) / ROW_HEIGHT), 3);
+  const count = Math.max(Math.floor((bottomOf(area) - y - 12) / ROW_HEIGHT), isNarrow ? 3 : 2);
   const newest = requests
     .toReversed()
     .sort(([, one], [, other]) => other.at - one.at)

@@ -76,16 +76,22 @@ function describeSlot(owner, slots, index) {
 /**
  * Draw the tree from `top`, as close to `height` as possible. Returns where it ends.
  *
- * @type {(canvas: Canvas, model: Model, root: Item, top: number, height: number) => number}
+ * @param {Canvas} canvas
+ * @param {Model} model
+ * @param {Item} root
+ * @param {number} top
+ * @param {number} height
+ * @param {boolean} isShort Whether to leave out the owners between the root and its pods, unless one is named.
  */
-export function drawTree(canvas, model, root, top, height) {
+export function drawTree(canvas, model, root, top, height, isShort) {
   const { area, isPhone } = canvas;
   const related = findRelatedObjects(model, root);
   const quotas = model.items.filter(
     (item) => item.kind === 'ResourceQuota' && item.namespace === root.namespace,
   );
   const claims = related.filter((item) => item.kind === 'PersistentVolumeClaim');
-  const children = chooseOwners(root, area.width < 860 ? 2 : 3);
+  const showsOwners = !isShort || root.children.some(({ reference }) => canvas.isNamed(reference));
+  const children = showsOwners ? chooseOwners(root, area.width < 860 ? 2 : 3) : [];
   const owners = children.length ? children : [root];
   const slots = owners.map((owner) => buildSlots(owner, root.claims?.length ? claims : []));
   const columnGap = isPhone ? 8 : 28;
@@ -108,7 +114,9 @@ export function drawTree(canvas, model, root, top, height) {
   /** @param {Item} item */
   const isLinked = (item) => (hasUses ? !item.targets : item.kind === 'Service');
   const linked = pairedClaims.length ? pairedClaims : related.filter(isLinked).slice(0, isPhone ? 2 : 3);
-  const others = [...quotas, ...related.filter((item) => !linked.includes(item))];
+  /** @param {Item} item */
+  const isNeeded = (item) => !canvas.isBare || item.kind !== 'Service' || canvas.isNamed(item.reference);
+  const others = [...quotas, ...related.filter((item) => !linked.includes(item) && isNeeded(item))];
   const rootWidth = isPhone ? area.width : 340;
   const sideWidth = Math.min((area.width - rootWidth) / 2 - 24, 290);
   const sideCards = others
@@ -140,7 +148,7 @@ export function drawTree(canvas, model, root, top, height) {
   );
   const hasNotes = owners.some((owner) => /^(DaemonSet|Job)$/.test(owner.kind));
   const podsHeight = isCrowded.includes(true)
-    ? CROWD_HEIGHT
+    ? CROWD_HEIGHT - (canvas.isCompact ? 32 : 0)
     : POD_HEIGHT_WITH_STATE + (hasNotes ? NOTE_HEIGHT : 0);
   const levels = [
     measureTallest([rootCard, ...sideCards]),
@@ -149,7 +157,7 @@ export function drawTree(canvas, model, root, top, height) {
     measureTallest(linkedCards),
   ].filter(Boolean);
   const spare = height - levels.reduce((a, b) => a + b) - (others.length ? 90 : 0);
-  const gap = Math.floor(clamp(spare / (levels.length - 1), 24, 76));
+  const gap = Math.floor(clamp(spare / (levels.length - 1), canvas.isCompact ? 18 : 24, 76));
 
   // Move a short tree down, so that the free space is not all below it.
   if (!isPhone) top += Math.floor(clamp((spare - gap * (levels.length - 1)) / 3, 0, 60));

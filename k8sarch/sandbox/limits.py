@@ -90,6 +90,7 @@ SOCKETS_PER_NETWORK = 1_000
 
 MESSAGE_BYTES_MAX = 64 * 1024  # one WebSocket message from a page; the longest real one is a kubectl command
 LINE_LENGTH_MAX = 2_000  # one typed command
+ACTION_LENGTH_MAX = 300  # what a page says that its user did
 MANIFEST_LENGTH_MAX = 32_000  # a whole tutorial application; its YAML is read in 40 ms
 MANIFEST_LINE_MAX = 2 * MANIFEST_LENGTH_MAX  # the same as a command, in which JSON escapes some characters
 COMMANDS_PER_SECOND = 20  # nobody clicks faster; a script should use the API
@@ -122,7 +123,7 @@ GRAPH_MORE_LINES_MAX = 10  # arrows from further owners; Graphviz needs minutes 
 # Branches and snapshots
 
 BRANCHES_MAX = 4  # branches of one sandbox: each keeps a cluster in memory, and four fit below a timeline
-BRANCH_LETTERS = tuple(ascii_uppercase[:BRANCHES_MAX])
+BRANCH_LETTERS = tuple(ascii_uppercase)
 SNAPSHOTS_MAX = 160  # snapshots of one branch: a little more than a busy hour
 SNAPSHOT_SPACING = 14_000  # work (branches.work_of) between two snapshots: about 0.1 s of computing to replay
 # Small snapshots are this many times as close, so that going back takes less than 0.1 s in all. Each costs

@@ -99,7 +99,7 @@ def test_start_over_asks_for_confirmation_and_resets(opened):
     stage.root.get_by_role("button", name="Delete all branches and start over?").click()
     stage.until("() => Number(document.querySelector('[data-clock]').dataset.at) < 60e6")
     expect(stage.thing("machines/worker-2")).not_to_have_accessible_name(WITHOUT_POWER)
-    expect(stage.root.locator("[data-part='because']")).to_contain_text("Select a machine")
+    expect(stage.root.locator("[data-part='because']")).to_contain_text("Select anything")
 
 
 def test_instructor_can_watch_but_not_drive(classroom, take_pictures):

@@ -29,9 +29,8 @@ ONE_FOR_EACH_SCENE = {
     "node": "5.2",
     "network": "5.9",
 }
-# The stage of a lesson on a phone, at 1440x900 and at 1920x1080.
-SIZES = [(390, 520), (960, 710), (1320, 890)]
-TOUR_SIZES = [(390, 414), (960, 800)]
+# The picture of a lesson on a phone, at 1366x650 and at 1920x1080.
+SIZES = [(390, 290), (896, 490), (1320, 920)]
 BUNDLE = """
 const { outputFiles } = require('esbuild').buildSync({
   entryPoints: [process.argv[1]], bundle: true, write: false, loader: { '.woff2': 'dataurl' },
@@ -89,7 +88,7 @@ def test_every_step_of_a_tour_is_readable_and_shows_what_it_names(number, bare: 
     for step, recorded in recorded_steps(number):
         introduced += step.adds
         given = json.dumps({**recorded["frames"][-1], "named": step.names, "introduced": introduced})
-        for width, height in TOUR_SIZES:
+        for width, height in SIZES:
             found = bare.evaluate("([s, w, h]) => sceneProblems(JSON.parse(s), w, h)", [given, width, height])
             problems += [f"{width} px, {step.title!r}: {each}" for each in found]
 

@@ -27,6 +27,7 @@ import { describeStatus, drawConnection } from './status.js';
 /** @import { Page } from '../state/page.js' */
 
 const CAUSES_REFRESH_INTERVAL = 1000;
+const RUNNING_REFRESH_INTERVAL = 4000;
 const TIMERS_REFRESH_INTERVAL = 1000; // milliseconds
 const TIMER_HEIGHT = 47;
 const TIMERS_MARGIN = 70; // px
@@ -78,17 +79,21 @@ export function drawPanels(page, wall, now, sizes) {
 }
 
 /**
- * Request the causes again if the thing has changed since the answer.
+ * Request the causes again if the answer is of another instant. While the clock runs, that is done less
+ * often, unless the thing has changed.
  *
  * @param {Page} page
  * @param {number} wall
  */
 function refreshCauses(page, wall) {
   const { causes } = page;
-  if (!causes.of) return;
-  const change = findLastChange(page.projection, causes.of);
-  if (change && change !== causes.change && page.isDue(causes.requestedAt + CAUSES_REFRESH_INTERVAL, wall))
-    requestCauses(page, causes.of, { unasked: true });
+  if (!causes.of || causes.consequences || causes.of.startsWith('change/') || page.drawer.tab !== 'because')
+    return;
+  const hasChanged = findLastChange(page.projection, causes.of) !== causes.change;
+  if (!hasChanged && causes.at === page.projection.at) return;
+  const interval =
+    hasChanged || page.playback.playhead.paused ? CAUSES_REFRESH_INTERVAL : RUNNING_REFRESH_INTERVAL;
+  if (page.isDue(causes.requestedAt + interval, wall)) requestCauses(page, causes.of, { unasked: true });
 }
 
 let evidenceModule = /** @type {typeof import('./evidence.js') | null} */ (null);

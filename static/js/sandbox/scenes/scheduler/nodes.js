@@ -18,7 +18,7 @@ import { drawVerdict, buildVerdict } from './verdicts.js';
 /** @type {Resource[]} */
 const RESOURCES = ['cpu', 'memory'];
 const NAMES = { cpu: 'CPU', memory: t('Memory') };
-const UPRIGHT_WIDTH = 210; // px, at least
+const UPRIGHT_WIDTH = 204; // px, at least
 const ZONE_HEIGHT = 28;
 const VERDICT_HEIGHT = 64;
 const CHIP_STEP = CHIP_HEIGHT + 4;
@@ -40,7 +40,8 @@ export function drawNodes(canvas, model, area) {
   for (const node of nodes) describeNode(canvas, model, node);
   if (!isUpright) return drawFlatNodes(canvas, model, area, hasZones);
   const top = area.y + (hasZones ? ZONE_HEIGHT : 0);
-  const height = clamp(bottomOf(area) - top - VERDICT_HEIGHT - 8, 250 + chipRows * CHIP_STEP, 560);
+  const minHeight = (canvas.isMinimal ? 170 : canvas.isCompact ? 190 : 250) + chipRows * CHIP_STEP;
+  const height = clamp(bottomOf(area) - top - VERDICT_HEIGHT - 8, minHeight, 560);
   const width = Math.min(area.width, nodes.length * 480);
   const boxes = grid({ ...area, y: top, width }, nodes.length, { height });
   nodes.forEach((node, index) => {
@@ -134,7 +135,9 @@ function drawFlatNodes(canvas, model, area, hasZones) {
     const row = nodes.slice(first, first + columns);
     const chipsHeight = Math.max(...row.map((node) => listChips(model, node).length)) * CHIP_STEP;
     const verdicts = row.map((node) => buildVerdict(model, node));
-    const podsHeight = row.some((node) => node.pods.length > 2) ? 58 : 26;
+    const isPodNamed = row.some((node) => node.pods.some(([key]) => canvas.isNamed(`pods/${key}`)));
+    let podsHeight = !canvas.isCompact && row.some((node) => node.pods.length > 2) ? 58 : 26;
+    if (canvas.isBare && !isPodNamed) podsHeight = 0; // the bins show them
     const height = 100 + podsHeight + chipsHeight + (verdicts.some(Boolean) ? 52 : 0);
     grid({ ...area, y }, row.length, { columns, height }).forEach((box, index) => {
       const [node, verdict] = [row[index], verdicts[index]];
@@ -143,13 +146,8 @@ function drawFlatNodes(canvas, model, area, hasZones) {
         RESOURCES.forEach((resource, line) =>
           drawFlatBin(canvas, model, node, resource, { ...room, y: room.y + line * 24 }),
         );
-      drawPodGrid(
-        canvas,
-        node.name,
-        node.pods,
-        { ...room, y: room.y + 50, height: podsHeight },
-        { isDimmed: model.isDimmed },
-      );
+      const list = { ...room, y: room.y + 50, height: podsHeight };
+      if (podsHeight) drawPodGrid(canvas, node.name, node.pods, list, { isDimmed: model.isDimmed });
       drawChips(canvas, model, node, { ...room, y: room.y + 54 + podsHeight });
       if (verdict) drawVerdict(canvas, node, verdict, { ...room, y: bottomOf(room) - 46, height: 46 });
     });
@@ -178,7 +176,12 @@ function drawFlatBin(canvas, model, node, resource, { x, y, width }) {
 function listChips({ subject }, { row }) {
   const taints = (row?.taints ?? []).map((taint) => {
     const isTolerated = subject?.decision.tolerates?.includes(taint);
-    const wordings = [t('taint {taint}', { taint }), taint, taint.replace(/:\w+$/, '')];
+    const wordings = [
+      t('taint {taint}', { taint }),
+      taint,
+      taint.replace(/:\w+$/, ''),
+      taint.replace(/^.*\/|[=:].*/g, ''),
+    ];
     return { wordings, icon: isTolerated ? Check : Ban, tone: 'wait' };
   });
   const labels = (row?.labels ?? []).map((label) => ({

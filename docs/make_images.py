@@ -200,7 +200,6 @@ def make_scene_screenshots(browser: Browser, site: Server) -> None:
         message = stage.arrive()
         while words not in message:
             message = stage.go_on()
-        stage.press("details")  # closes the terminal
         stage.wait_for_scene(name)
         page.wait_for_timeout(600)
         save_screenshot(page, name)

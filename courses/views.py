@@ -101,7 +101,12 @@ def path_end(request: HttpRequest, path_slug: str) -> HttpResponse:
     if path is None:
         raise Http404(f"There is no path {path_slug}.")
     finished = [lesson for lesson in path.lessons if steps.get(lesson.number) == Step.DONE]
-    context = {"course": course, "path": path, "finished": finished, "is_over": len(finished) == len(path.lessons)}
+    context = {
+        "course": course,
+        "path": path,
+        "finished": finished,
+        "is_over": len(finished) == len(path.lessons),
+    }
     return render(request, "courses/catalogue/path_end.html", context)
 
 

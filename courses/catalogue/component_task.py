@@ -18,11 +18,6 @@ from k8sarch.sandbox.checks import Part as JudgedPart
 class ComponentTask(Task):
     kind: str = "component"
 
-    @property
-    def needs_terminal(self) -> bool:
-        """The rounds need the room."""
-        return False
-
 
 def _format_move(move: str) -> str:
     """Return the line of a tape for a move, such as "bind worker-3". Raises Mistake."""

@@ -22,10 +22,6 @@ class ExerciseTask(Task):
 
     exercise: Exercise
 
-    @property
-    def needs_terminal(self) -> bool:
-        return True
-
 
 def read(name: str, document: Document) -> ExerciseTask:
     """Read the block as variant 0 of its exercise. Raises LessonError."""

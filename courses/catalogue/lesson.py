@@ -108,6 +108,12 @@ class TaskPart:
         return tuple(PLACEHOLDER.sub("NAME", line) for line in lines)
 
     @property
+    def needs_terminal(self) -> bool:
+        """Whether the learner has to find a command, and type it."""
+        is_unguided = self.is_on_request or not self.buttons
+        return is_unguided and any(map(find_typed_text, self.judged.commands))
+
+    @property
     def details(self) -> str:
         """Everything that tells how to do the part, as Markdown."""
         return " ".join((self.how, *(f"`` {line} ``" for line in self.typed))).strip()
@@ -131,8 +137,7 @@ class StopText:
 class Task:
     """The experiment, in one or more parts.
 
-    The tests play the commands in `answer`, `another` (a second solution) and `wrong`. `invitation` is
-    (fault:machine[:process], label) of a button on the machine itself, or empty. The clock stops at the
+    The tests play the commands in `answer`, `another` (a second solution) and `wrong`. The clock stops at the
     `turning_points`, each of which has one of the `stop_texts`; if there are none, at the usual ones.
     `disproofs` are (misconception, sentence of the
     turning point that disproves it). `seeds` are for learners who repeat the task in another cluster; if
@@ -146,7 +151,6 @@ class Task:
     hints: tuple[Hint, ...]
     another: tuple[str, ...]
     wrong: tuple[str, ...]
-    invitation: tuple[str, str] = ("", "")
     turning_points: tuple[Named, ...] = ()
     stop_texts: tuple[StopText, ...] = ()
     disproofs: tuple[tuple[str, str], ...] = ()
@@ -157,8 +161,8 @@ class Task:
 
     @property
     def template(self) -> str:
-        """Shows what is to be done. A subclass has its own `kind` and template."""
-        return f"courses/lesson/_{'parts' if self.kind == 'task' else self.kind}.html"
+        """Shows the steps of the task."""
+        return f"courses/lesson/_{'exercise' if self.variant else 'parts'}.html"
 
     @property
     def judged(self) -> tuple[JudgedPart, ...]:
@@ -171,19 +175,9 @@ class Task:
         return tuple(stop for stop in self.stop_texts if stop.text)
 
     @property
-    def scenes(self) -> tuple[tuple[str, str], ...]:
-        """The scene and focus of each part."""
-        return tuple((part.scene, part.focus) for part in self.parts)
-
-    @property
     def answer(self) -> tuple[str, ...]:
         """The commands that complete all parts, with "run 30s" where the learner waits."""
         return tuple(line for part in self.judged for line in part.answer)
-
-    @property
-    def needs_terminal(self) -> bool:
-        """Whether the task is done with kubectl."""
-        return any(command.startswith("kubectl ") for command in self.answer)
 
 
 @dataclass(frozen=True, slots=True)

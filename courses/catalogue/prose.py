@@ -158,11 +158,13 @@ def check_inline(text: str) -> str:
     return text
 
 
-def paragraphs(text: str) -> str:
+def paragraphs(text: str, *, links_components: bool = False) -> str:
     """Render Markdown with blocks. Raises Mistake."""
     tokens = MARKDOWN.parse(text)
     for token in tokens:
         check_token(token)
+    if links_components:
+        link_components(tokens)
     return render(tokens)
 
 

@@ -118,7 +118,9 @@ class Question(Model):
 
     def find_reply(self, answer: str | int, misconception: str) -> str:
         """Return the reply to a wrong answer that shows `misconception`, or "" if the lesson has none."""
-        replies = {key: wrong.reply for key, wrong in self.wrong_answers.items() if wrong.belief == misconception}
+        replies = {
+            key: wrong.reply for key, wrong in self.wrong_answers.items() if wrong.belief == misconception
+        }
         if self.kind == "number":
             return replies[min(replies, key=lambda key: abs(int(key) - int(answer)))] if replies else ""
         if self.kind == "shape":

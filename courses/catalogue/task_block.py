@@ -166,7 +166,7 @@ class Stop(Model):
 
 
 class Invitation(Model):
-    """A button on a machine in the picture."""
+    """A button in the picture, in lessons of earlier releases. It has no effect any more."""
 
     act: Annotated[Text, must_match(r"[a-z_]+(:[a-z0-9-]+){1,2}", "an act like power_off:worker-2")]
     message: Text
@@ -194,7 +194,6 @@ class TaskKeys(NamedModel):
             hints=self.hint,
             another=self.another,
             wrong=self.wrong,
-            invitation=(self.invite.act, self.invite.message) if self.invite else ("", ""),
             turning_points=tuple(stop.to_turning_point() for stop in self.stops),
             stop_texts=tuple(StopText(stop.title, stop.text, stop.mark) for stop in self.stops),
             disproofs=tuple((tag, stop.say) for stop in self.stops for tag in stop.disproves),

@@ -82,11 +82,7 @@ class TourStep(Model):
 
     @property
     def html(self) -> str:
-        tokens = prose.MARKDOWN.parse("\n\n".join(self.say))
-        for token in tokens:
-            prose.check_token(token)
-        prose.link_components(tokens)
-        return prose.render(tokens)
+        return prose.paragraphs("\n\n".join(self.say), links_components=True)
 
     @property
     def typed(self) -> tuple[str, ...]:

@@ -122,7 +122,9 @@ def scores_of(
     members = list(classroom.memberships.filter(is_rehearsal=False) if memberships is None else memberships)
     assigned = of_class(classroom) if assignments is None else list(assignments)
     owners, now = [each.learner_id for each in members], timezone.now()
-    lessons = {each.lesson: catalogue.current().find_successor(each.lesson) for each in assigned if each.lesson}
+    lessons = {
+        each.lesson: catalogue.current().find_successor(each.lesson) for each in assigned if each.lesson
+    }
     work = items.load_lesson_work(owners, {*lessons, *(each.number for each in lessons.values() if each)})
     exercises = items.exercise_items(owners, [each.exercise for each in assigned if each.exercise])
     exams = [each for each in assigned if each.kind == Assignment.EXAM]
@@ -140,14 +142,18 @@ def scores_of(
 
     def score_lesson(score: Score, lesson: Lesson | None, done: LessonWork) -> None:
         score.is_begun, score.finished_at = done.progressed_at is not None, done.finished_at
-        _score_items(score, items.lesson_items(lesson, done, grades_predictions=classroom.grades_predictions), now)
+        _score_items(
+            score, items.lesson_items(lesson, done, grades_predictions=classroom.grades_predictions), now
+        )
 
     def score_of(member: Membership, assignment: Assignment) -> Score:
         key = member.pk, assignment.pk
         score = Score(member, assignment, effective(assignment, extensions.get(key)), changes.get(key))
         if lesson := lessons.get(assignment.lesson):
             score_lesson(score, lesson, work.get((member.learner_id, lesson.number)) or LessonWork())
-            if lesson.number != assignment.lesson and (old := work.get((member.learner_id, assignment.lesson))):
+            if lesson.number != assignment.lesson and (
+                old := work.get((member.learner_id, assignment.lesson))
+            ):
                 old_score = Score(member, assignment, score.dates, score.change)
                 score_lesson(old_score, None, old)
                 return _choose_merged_score(old_score, score)

@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from types import MappingProxyType
 from typing import Any
 from uuid import UUID
@@ -277,7 +277,7 @@ def questions_of(lesson: Lesson) -> TaskSpec | None:
         },
         explained=lesson.explain.asked if lesson.explain else None,
         turning_points=lesson.task.turning_points,
-        scenes=lesson.task.scenes,
+        is_stepped=lesson.variant is None,
     )
 
 
@@ -306,10 +306,8 @@ class MasteryConsumer(LessonConsumer):
         return attempt.sandbox, DRIVE
 
     def asked(self) -> TaskSpec | None:
-        task = self.lesson.task
-        if task is None:
-            return None
-        return TaskSpec(task.judged, turning_points=task.turning_points, scenes=task.scenes)
+        asked = questions_of(self.lesson)
+        return asked and replace(asked, measures={}, explained=None)
 
     async def on_verdict(self, verdict: Verdict) -> None:
         if verdict["passed"] and not self.is_passed:

@@ -23,7 +23,13 @@ from courses.learning import incidents, needs
 from courses.learning.chain_cards import Card, first_mistake, solution
 from courses.learning.incidents import Report
 from courses.learning.lesson_rows import progress_in, rows_of
-from courses.learning.progress import TRIES_BEFORE_SOLUTION, catch_up, facts_of, misconceptions_of, seconds_until_hint
+from courses.learning.progress import (
+    TRIES_BEFORE_SOLUTION,
+    catch_up,
+    facts_of,
+    misconceptions_of,
+    seconds_until_hint,
+)
 from courses.models import (
     Classroom,
     Hand,
@@ -185,7 +191,6 @@ class StripState:
 
     is_new: bool
     step: Step
-    done: frozenset[Step]
     prediction: Prediction | None
     scores: tuple[Score, ...]
     is_closed: bool
@@ -200,20 +205,9 @@ class StripState:
     explain_blocks: tuple[BlockState, ...]
 
     @property
-    def current_tab(self) -> Step:
-        """The step that the bar names."""
-        return min(self.step.shown, Step.CHECK)
-
-    @property
-    def reached(self) -> frozenset[Step]:
-        """The steps that the page shows."""
-        shown = {step for step in STRIP_STEPS if step <= self.step and step != Step.WATCH}
-        return frozenset(shown | {Step.WATCH} if self.has_outcome else shown)
-
-    @property
-    def open_quiz(self) -> str:
-        """The name of the first quiz without a correct answer, or ""."""
-        return next((state.quiz.name for state in self.quizzes if not state.is_right), "")
+    def is_begun(self) -> bool:
+        """Whether the learner has done something in the lesson."""
+        return bool(self.marks or self.is_closed or self.step == Step.WATCH)
 
     @property
     def cause(self) -> QuizState | None:
@@ -225,11 +219,6 @@ class StripState:
     @property
     def knows_cause(self) -> bool:
         return self.is_passed and (self.cause is None or self.cause.is_right)
-
-    @property
-    def owes_chain(self) -> bool:
-        """Whether the cards are still to be put in order. The quizzes come after them."""
-        return self.chain is not None and self.chain.is_open
 
     @property
     def has_outcome(self) -> bool:
@@ -430,13 +419,9 @@ def strip_of(owner: str, lesson: Lesson) -> StripState:
     prediction, answers, attempt = rows.prediction, rows.answers, rows.attempt
     facts = facts_of(rows, lesson)
     solved = incidents.find_solved_row(owner, lesson) if is_begun else None
-    is_finished = facts.done[Step.WATCH]  # the experiment is finished
     return StripState(
         is_new=not is_begun,
         step=facts.step,
-        done=frozenset(
-            step for step in STRIP_STEPS if facts.done[step] and (step != Step.ACT or is_finished)
-        ),
         prediction=prediction,
         scores=scores_of(lesson, prediction),
         is_closed=progress is not None and progress.closed and lesson.predict is not None,
@@ -522,7 +507,9 @@ def _hint_state(progress: LessonProgress | None, lesson: Lesson) -> HintState:
 def _quiz_state(quiz: Quiz, answer: QuizAnswer | None) -> QuizState:
     chosen = None
     if answer is not None:  # a right answer stays right if its text has changed
-        matches = [choice.is_right if answer.is_right else choice.text == answer.choice for choice in quiz.choices]
+        matches = [
+            choice.is_right if answer.is_right else choice.text == answer.choice for choice in quiz.choices
+        ]
         chosen = matches.index(True) if any(matches) else None
     if answer is None or chosen is None:
         return QuizState(quiz, chosen=None, is_right=False, misconception="")

@@ -48,11 +48,11 @@ def lesson(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
         "position": course.position_of(lesson),
         "socket": f"/ws/lessons/{module}/{slug}/",
         "preview": preview,
+        "tour": tour_of(lesson),
         "may_see_notes": rights.may_see_answers(request.user),
     }
-    if tour := tour_of(lesson):
-        return render(request, "courses/lesson/tour_page.html", {**context, "tour": tour})
-    return render(request, "courses/lesson/page.html", context)
+    template = "one_page.html" if request.GET.get("view") == "page" else "page.html"
+    return render(request, f"courses/lesson/{template}", context)
 
 
 @never_cache
@@ -60,7 +60,7 @@ def lesson(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
 def strip(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """The current strip. The page requests it when the cluster reports progress."""
     _course, lesson = catalogue.lesson_or_404(module, slug)
-    return render(request, "courses/lesson/_strip.html", {**strip_context(request, lesson), "oob": True})
+    return render(request, "courses/lesson/_strip.html", strip_context(request, lesson))
 
 
 @require_POST
@@ -163,18 +163,7 @@ def strip_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
         "continue_with": following,
         "finished_path": finished_path,
         "spec": catalogue.current().clusters[lesson.cluster],
-        "step_names": [(step, _step_name(lesson, step)) for step in reports.steps_in(lesson)],
-        "act_name": _step_name(lesson, Step.ACT),
     }
-
-
-def _step_name(lesson: Lesson, step: Step) -> str:
-    names = {
-        ("incident", Step.ACT): _("Repair"),
-        ("tour", Step.ACT): _("Tour"),
-        ("challenge", Step.ACT): _("Design"),
-    }
-    return names.get((lesson.form, step), str(step.label))
 
 
 def strip_response(
@@ -184,7 +173,7 @@ def strip_response(
     refused.
     """
     if request.htmx:
-        context = {**strip_context(request, lesson), **forms, "oob": True}
+        context = {**strip_context(request, lesson), **forms}
         return render(request, "courses/lesson/_strip.html", context)
     if "is_hint_early" in forms:
         messages.info(
@@ -233,7 +222,9 @@ def skip(request: HtmxRequest, module: str) -> HttpResponse:
         return render(request, "courses/lesson/skip.html", context)
     answers = [(lesson, quiz, quiz.choices[form.cleaned_data["choice"]]) for lesson, quiz, form in questions]
     chosen_in = [(lesson, chosen) for lesson, _quiz, chosen in answers]
-    if to_repeat := known.grade_test(owner=owner_of(request.session), module=course_module, answers=chosen_in):
+    if to_repeat := known.grade_test(
+        owner=owner_of(request.session), module=course_module, answers=chosen_in
+    ):
         missed = [(quiz, chosen) for _lesson, quiz, chosen in answers if not chosen.is_right]
         context |= {"helpful": to_repeat, "right": len(answers) - len(missed), "missed": missed}
         return render(request, "courses/lesson/skip.html", context)
@@ -296,7 +287,7 @@ async def check(request: HtmxRequest, module: str, slug: str, *, is_again: bool 
             answer = {"refusal": str(error)}
     context = await sync_to_async(_again_context if is_again else strip_context)(request, lesson)
     template = "courses/lesson/_again_strip.html" if is_again else "courses/lesson/_strip.html"
-    return await sync_to_async(render)(request, template, {**context, **answer, "oob": True})
+    return await sync_to_async(render)(request, template, {**context, **answer})
 
 
 @never_cache

@@ -88,7 +88,9 @@ def follow(launch: Launch, classroom: Classroom, user: User) -> tuple[str, str]:
         )
         return classroom.name, start
     Classroom.objects.select_for_update().get(pk=classroom.pk)
-    choice = assigned(classroom).get(key) or choices_of(classroom, user).get(key) or _find_merged(classroom, key)
+    choice = (
+        assigned(classroom).get(key) or choices_of(classroom, user).get(key) or _find_merged(classroom, key)
+    )
     if choice is None:
         raise Refused(
             _(

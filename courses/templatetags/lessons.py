@@ -85,6 +85,13 @@ def paragraphs(text: str) -> SafeString:
 
 
 @register.filter
+@lru_cache(maxsize=1024)
+def step_text(text: str) -> SafeString:
+    """Render the Markdown of a step. The first name of each component marks it in the picture."""
+    return mark_safe(prose.paragraphs(text, links_components=True))
+
+
+@register.filter
 def without_links(html: str) -> SafeString:
     """Remove links, their icons and glossary buttons, for a page without the cluster and the glossary."""
     return mark_safe(re.sub(r"(?s)</?(a|button)\b[^>]*>|<svg\b.*?</svg>", "", html))

@@ -6,12 +6,14 @@ declare var django: { gettext(sentence: string): string } | undefined;
 /** https://htmx.org/api/ */
 declare var htmx: {
   ajax(verb: 'GET', url: string, context: { source?: Element; target: string; swap: string }): Promise<void>;
+  process(element: Element): void;
   createWebSocket(url: string): WebSocket;
 };
 
 type HtmxRequestEvent = CustomEvent<{
   requestConfig: { elt: HTMLElement; verb: string };
   target: Element;
+  serverResponse: string;
   shouldSwap: boolean;
   successful: boolean;
 }>;

@@ -30,7 +30,10 @@ def wrong_answers_in(lesson):
 def steps_in(lesson):
     """Yield (heading, text) for each step that has a text of its own."""
     for section in (*lesson.opening_sections, *lesson.explanation_sections):
-        yield section.heading, strip_tags(" ".join(part.html for part in section.parts if isinstance(part, Prose)))
+        yield (
+            section.heading,
+            strip_tags(" ".join(part.html for part in section.parts if isinstance(part, Prose))),
+        )
     if lesson.task and not lesson.variant:
         yield from ((part.title, f"{part.say} {part.how}") for part in lesson.task.parts)
         yield from ((stop.title, stop.text) for stop in lesson.task.stop_texts)
@@ -59,7 +62,9 @@ def test_a_lesson_has_one_closing_exercise():
 
 
 def test_each_wrong_answer_has_a_reply():
-    missing = [(each.number, text) for each in LESSONS for text, _, reply in wrong_answers_in(each) if not reply]
+    missing = [
+        (each.number, text) for each in LESSONS for text, _, reply in wrong_answers_in(each) if not reply
+    ]
 
     assert missing == []
 
@@ -72,7 +77,9 @@ def test_each_wrong_answer_names_a_misconception_and_each_misconception_is_named
 
 def test_length_does_not_give_the_right_answer_away():
     """It is the longest no more often than chance, and the shortest not significantly more often."""
-    questions = [sorted(choices, key=lambda each: (len(each.text), each.is_right)) for choices in choice_lists()]
+    questions = [
+        sorted(choices, key=lambda each: (len(each.text), each.is_right)) for choices in choice_lists()
+    ]
     by_chance = sum(1 / len(choices) for choices in questions)
 
     assert sum(choices[-1].is_right for choices in questions) <= by_chance
@@ -87,7 +94,9 @@ def test_a_step_is_short():
 
 def test_each_part_and_each_turning_point_has_a_title():
     tasks = {lesson.number: lesson.task for lesson in LESSONS if lesson.task and not lesson.variant}
-    untitled = {number for number, task in tasks.items() for step in (*task.parts, *task.stop_texts) if not step.title}
+    untitled = {
+        number for number, task in tasks.items() for step in (*task.parts, *task.stop_texts) if not step.title
+    }
 
     assert untitled == set()
 

@@ -11,10 +11,10 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import takewhile
-from typing import Any
+from typing import Any, NamedTuple
 
 from k8sarch.cluster import seconds
-from k8sarch.explain.script import PLACEHOLDER, Execute, Step, parse_script, sum_waits
+from k8sarch.explain.script import PLACEHOLDER, Execute, Step, Wait, parse_script, sum_waits
 from k8sarch.sandbox.checks import accidents, detours, general, leaders, machines, rounds, status, workloads
 from k8sarch.sandbox.checks.detours import ComparedCommand
 from k8sarch.sandbox.checks.evidence import DONE, MISSED, TO_DO, WORKING, Evidence, PartState, missed
@@ -22,6 +22,7 @@ from k8sarch.sandbox.checks.history import is_own, stored
 from k8sarch.sandbox.projection.commands import is_read_only
 
 GRACE_PERIOD = seconds(60)  # that a part may take longer than in the lesson's answer
+READING_TIME = seconds(5)  # a shorter wait after a command that only reads is for its output
 OVERDUE = "The step should be done by now."
 
 CHECKS: dict[str, Callable[..., PartState]] = {
@@ -106,6 +107,17 @@ class Part:
         """The time that passes in the answer, in microseconds."""
         return sum_waits(self.steps)
 
+    def wait_before(self, position: int) -> int:
+        """Return the microseconds that pass between a command of the answer, or its end, and the command
+        before it."""
+        waits = [0]
+        for step in self.steps:
+            if isinstance(step, Execute):
+                waits.append(0)
+            elif isinstance(step, Wait):
+                waits[-1] += step.duration
+        return waits[position]
+
     def state(self, evidence: Evidence, since: int) -> PartState:
         """Return where the part stands. `since`: when the part before it was done."""
         state = self._checked(evidence, since)
@@ -136,6 +148,15 @@ class Part:
         if state.name == DONE:
             return missed(removed, f"{state.message.removesuffix('.')}, but you removed {what}.")
         return PartState(TO_DO, _join_sentences(state.message, f"You removed {what}."), removed)
+
+
+class DueCommand(NamedTuple):
+    """The next command of a part's answer: its position among the commands, its line, and the instant from
+    which it is due."""
+
+    position: int
+    line: str
+    at: int
 
 
 @dataclass(slots=True)
@@ -172,16 +193,48 @@ class Judge:
         waiting = takewhile(lambda part: not part.commands, coming[2:])
         return sum(part.takes for part in (*coming[:2], *waiting)) + GRACE_PERIOD
 
+    def find_due_command(self, evidence: Evidence) -> DueCommand | None:
+        """Return the command that follows the last one that was given, if the open part is guided. Call
+        `look` first."""
+        if self.is_passed or not (part := self.parts[len(self.done)]).is_guided:
+            return None
+        given_count = 0
+        at = (self.done[-1].at if self.done else None) or evidence.arrival
+        for command in self._compare_commands(evidence):
+            remaining = part.commands[given_count:] if command.part == len(self.done) else ()
+            if (offset := _find_in_answer(command, remaining)) is not None:
+                given_count, at = given_count + offset + 1, command.change.at
+        if given_count == len(part.commands):
+            return None
+        wait = part.wait_before(given_count)
+        if given_count and is_read_only(part.commands[given_count - 1]) and wait <= READING_TIME:
+            wait = 0
+        return DueCommand(given_count, part.commands[given_count], at + wait)
+
+    @property
+    def last_wait(self) -> int:
+        """The microseconds that pass in the answer between the last command of the parts that are done and
+        the next part. It is 0 if that part only waits, too."""
+        if not self.is_passed and not self.parts[len(self.done)].commands:
+            return 0
+        wait = 0
+        for part in reversed(self.parts[: len(self.done)]):
+            wait += part.wait_before(len(part.commands))
+            if part.commands:
+                break
+        return wait
+
+    def _compare_commands(self, evidence: Evidence) -> list[ComparedCommand]:
+        done_times = [state.at or 0 for state in self.done]
+        return detours.compare_commands(evidence, [part.commands for part in self.parts], done_times)
+
     def _add_undo_hint(self, evidence: Evidence, since: int, state: PartState) -> PartState:
         """Add to the state of the open part what stands in its way, if anything does. Sets `due`."""
         index = len(self.done)
         part = self.parts[index]
         if part.is_goal:  # the learner has to find a way, so no command is a detour
             return state
-        done_times = [done_state.at or 0 for done_state in self.done]
-        history = detours.compare_commands(
-            evidence, [task_part.commands for task_part in self.parts], done_times
-        )
+        history = self._compare_commands(evidence)
         part_commands = [command for command in history if command.part == index]
         strays = [command for command in history if command.is_detour]
         has_strayed = any(command.is_detour for command in part_commands)
@@ -258,6 +311,16 @@ class Judge:
         else:
             blame = f"{suspect.told()}, which differs from the instructions."
         return PartState(state.name, _join_sentences(state.message, blame), suspect.change.at)
+
+
+def _find_in_answer(command: ComparedCommand, lines: tuple[str, ...]) -> int | None:
+    """Return the position of a command in `lines`. Only lines that read something can be left out."""
+    for position, line in enumerate(lines):
+        if line in command.asked:
+            return position
+        if not is_read_only(line):
+            break
+    return None
 
 
 def _join_sentences(*sentences: str) -> str:

@@ -150,9 +150,12 @@ def _is_after(point: Row, stop: Named) -> bool:
 def visible_stops(rows: dict[str, Row], named: tuple[Named, ...], until: int) -> dict[str, TurningPointRow]:
     """Return the rows as pages get them: the commands, and the turning points at which the clock stops, up to
     the instant `until`."""
-    return {number: _to_page_row(rows[number], stop) for number, stop in stops_in(rows, named).items()} | {
-        number: row for number, row in timed_stops(rows, named).items() if row["at"] <= until
-    }
+    shown = {}
+    for number, stop in stops_in(rows, named).items():
+        shown[number] = _to_page_row(rows[number], stop)
+        if stop in named:
+            shown[number]["stop"] = named.index(stop)
+    return shown | {number: row for number, row in timed_stops(rows, named).items() if row["at"] <= until}
 
 
 def _to_page_row(row: Row, stop: Named) -> TurningPointRow:
@@ -211,7 +214,7 @@ def timed_stops(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Tur
     repairs = [row["at"] for row in commands.values() if row["line"].startswith("heal ")]
     points: dict[str, TurningPointRow] = {}
     for number, row in commands.items():
-        for stop in named:
+        for position, stop in enumerate(named):
             if stop.event != TIME or not _is_after(row, stop):
                 continue
             after = stop.seconds * 1_000_000
@@ -223,9 +226,28 @@ def timed_stops(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Tur
                     "of": stop.of,
                     "after": after,
                     "message": stop.message,
+                    "stop": position,
                     **_picture_of(stop, stop.of),
                 }
     return points
+
+
+def find_stop_deadline(rows: dict[str, Row], named: tuple[Named, ...], now: int, wait: int) -> int | None:
+    """Return the instant `wait` microseconds after the last command, if a turning point that the lesson names
+    for that command may come between `now` and then."""
+    command = next((row for row in reversed(rows.values()) if row["event"] == COMMAND), None)
+    if command is None or now >= (deadline := command["at"] + wait):
+        return None
+    seen = {row.get("stop") for row in visible_stops(rows, named, now).values() if row["at"] > command["at"]}
+    for position, stop in enumerate(named):
+        if (
+            stop.command
+            and _is_after(command, stop)
+            and position not in seen
+            and seconds(stop.seconds) <= wait
+        ):
+            return int(deadline)
+    return None
 
 
 def stops_after(since: int, shown: dict[str, TurningPointRow]) -> list[TurningPointRow]:

@@ -58,6 +58,15 @@ class Measurement(TypedDict):
     message: str
 
 
+class NextCommand(TypedDict):
+    """The command that the main button of a lesson gives next."""
+
+    position: int  # among the commands of the open part
+    line: str  # what to type, or else the line of a fault or a repair
+    is_typed: bool
+    at: int  # the instant from which it is due
+
+
 class Verdict(TypedDict):
     """The state of a lesson's task."""
 
@@ -67,7 +76,8 @@ class Verdict(TypedDict):
     begun: int | None  # the instant from which the predicted number counts
     undecided: int  # the instant of the last turning point at which that number was not decided
     explained: bool  # whether the question about causes can be asked
-    scene: NotRequired[tuple[str, str]]  # name and focus, for the last of `parts`
+    next: NotRequired[NextCommand]
+    expects_stop: NotRequired[bool]  # whether a turning point of the parts that are done is still to come
 
 
 class Patch(TypedDict):

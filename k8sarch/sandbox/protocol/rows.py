@@ -220,6 +220,7 @@ class TurningPointRow(StopPicture):
     message: str
     line: NotRequired[str]
     sender: NotRequired[str]  # of a command: learner or instructor
+    stop: NotRequired[int]  # its position among the turning points that the lesson names
     wait: NotRequired[str]
     pod: NotRequired[str]
 

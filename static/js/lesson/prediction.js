@@ -1,4 +1,4 @@
-/** The prediction: the number on its scale, the pick on the stage, and its mark on the timeline. */
+/** The prediction: the number on its scale, and its mark on the timeline. */
 import { t } from '../sandbox/i18n.js';
 import { listPredictionMarks } from '../sandbox/panels/labels.js';
 
@@ -54,33 +54,10 @@ export function paintScale(scale) {
   output.style.setProperty('--at', String((Number(scale.value) - least) / (most - least)));
 }
 
-/**
- * What can be picked on the stage now, and what is picked.
- *
- * @param {HTMLElement | null} section
- * @returns {{among: string[], picked: string | null} | null}
- */
-export function picksOf(section) {
-  const place = section?.querySelector('[data-picks]');
-  if (!place) return null;
-  const among = (place.getAttribute('data-picks') ?? '').trim().split(/\s+/);
-  const field = /** @type {HTMLInputElement | HTMLSelectElement | null} */ (
-    place.querySelector('select, input:checked')
-  );
-  return { among, picked: field?.value || null };
-}
-
-/**
- * Pick a shape in the form in `section`. Returns false if the form does not offer it.
- *
- * @param {HTMLElement | null} section
- * @param {string} shape
- */
-export function pick(section, shape) {
-  if (!picksOf(section)?.among.includes(shape)) return false;
-  const select = section?.querySelector('[data-picks] select');
-  if (select instanceof HTMLSelectElement) select.value = shape;
-  for (const radio of section?.querySelectorAll('[data-picks] input') ?? [])
-    if (radio instanceof HTMLInputElement) radio.checked = radio.value === shape;
-  return true;
-}
+// A click or a tap on the thumb chooses its number, too. A tap there fires no click.
+for (const name of ['input', 'click', 'pointerup'])
+  document.addEventListener(name, ({ target }) => {
+    if (!(target instanceof HTMLInputElement && target.closest('[data-scale]'))) return;
+    delete target.dataset.unset;
+    paintScale(target);
+  });

@@ -1,7 +1,8 @@
 /** What lessons and other pages may do with their cluster. main.js exports the `stage` of the page. */
 import { act } from './actions/index.js';
-import { openEditor, typeCommand } from './actions/terminal.js';
-import { followLesson } from './state/lesson_scene.js';
+import { send } from './actions/send.js';
+import { createInlineTerminal, openEditor, typeCommand } from './actions/terminal.js';
+import { setScene } from './state/scene.js';
 import { findCurrentTurningPoint } from './state/turning_points.js';
 
 /** @import { Request } from './connection/protocol.js' */
@@ -9,6 +10,9 @@ import { findCurrentTurningPoint } from './state/turning_points.js';
 /** @import { Page } from './state/page.js' */
 /** @import { Picks } from './state/selection.js' */
 /** @import { PredictionMark } from './state/timeline.js' */
+
+/** @type {(one: unknown, other: unknown) => boolean} */
+const isEqual = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
 export class Stage {
   #page;
@@ -35,6 +39,37 @@ export class Stage {
     return this.#page.selection.reference;
   }
 
+  /** The shown instant, in microseconds. */
+  get now() {
+    return this.#page.projection.at;
+  }
+
+  /** The last instant of the history. */
+  get end() {
+    return this.isPast ? this.#page.playback.end : this.now;
+  }
+
+  /** Whether the user can change the cluster now. */
+  get mayChange() {
+    return this.#page.mayChange;
+  }
+
+  /** Whether the user can move in time now. */
+  get mayTravel() {
+    return this.#page.mayTravel;
+  }
+
+  /** Whether the clock runs to an instant at which it will stop by itself. */
+  get isRunningToStop() {
+    const { isApproaching, isSearching, seekTarget } = this.#page.playback;
+    return isApproaching || isSearching || seekTarget !== null;
+  }
+
+  /** Whether the clock has stopped because no turning point follows. */
+  get isOver() {
+    return this.#page.playback.isOver;
+  }
+
   get isPaused() {
     return this.#page.playback.playhead.paused;
   }
@@ -54,11 +89,6 @@ export class Stage {
     return findCurrentTurningPoint(this.#page);
   }
 
-  /** The instant, in microseconds, from which a lesson counts its times. Null on other pages. */
-  get clockStart() {
-    return this.#page.clockStart;
-  }
-
   /**
    * Listen for one of the events in state/events.js.
    *
@@ -73,6 +103,45 @@ export class Stage {
    */
   send(request) {
     return this.#page.send(request);
+  }
+
+  /**
+   * Start or end a fault at the shown instant, and leave the clock paused there.
+   *
+   * @param {Request} request
+   */
+  sendFault(request) {
+    if (!this.isPaused && this.mayTravel) this.send({ do: 'pause' });
+    send(this.#page, request);
+  }
+
+  /** @param {boolean} areShown */
+  showCaptions(areShown) {
+    if (areShown === this.#page.showsCaptions) return;
+    this.#page.showsCaptions = areShown;
+    this.#page.redraw();
+  }
+
+  redraw() {
+    this.#page.redraw();
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} focus
+   */
+  showScene(name, focus) {
+    setScene(this.#page, name, focus);
+  }
+
+  /**
+   * Put a terminal into the text of a lesson.
+   *
+   * @param {HTMLElement} container
+   * @param {HTMLElement} editorContainer
+   */
+  createTerminal(container, editorContainer) {
+    return createInlineTerminal(this.#page, container, editorContainer);
   }
 
   /**
@@ -117,18 +186,19 @@ export class Stage {
    * @param {PredictionMark[]} marks
    */
   showPrediction(marks) {
+    if (isEqual(marks, this.#page.timeline.prediction)) return;
     this.#page.timeline.prediction = marks;
     this.#page.redraw();
   }
 
   /**
-   * Mark the candidates of a question in a scene that draws them. Null removes the marks.
+   * Mark the candidates of a question. Null removes the marks.
    *
    * @param {Picks | null} picks
    */
   showPicks(picks) {
+    if (isEqual(picks, this.#page.selection.picks)) return;
     this.#page.selection.picks = picks;
-    followLesson(this.#page);
     this.#page.redraw();
   }
 }

@@ -209,6 +209,7 @@ function drawPage(page, wall, sizes) {
   sendDetailLevel(page);
   drawPanels(page, wall, now, sizes);
   restoreFocus(root);
+  page.events.emit('drawn', null);
 }
 
 const stageElement = document.querySelector('[data-stage]');

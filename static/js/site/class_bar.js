@@ -130,19 +130,6 @@ expandButton?.addEventListener('click', () => {
 });
 addEventListener('resize', collapseToFit);
 
-// Buttons of a lesson that go to an instant would be refused while the instructor controls the clock.
-
-const lessonText = document.getElementById('story');
-if (lessonText && stage) {
-  const { root } = stage;
-  const observer = new MutationObserver(() => {
-    for (const button of lessonText.querySelectorAll('button[data-go]'))
-      button.toggleAttribute('disabled', root.matches('.is-held'));
-  });
-  observer.observe(lessonText, { childList: true, subtree: true });
-  observer.observe(root, { attributeFilter: ['class'] });
-}
-
 followNavigationRequest(false);
 // htmx sets the classes of a new part only when it settles.
 for (const name of ['htmx:afterSettle', 'htmx:wsAfterMessage'])

@@ -248,7 +248,10 @@ stops:
 def test_parts_and_stops_inherit_scene_and_focus():
     task = parse_lesson(SCENES_TASK, FRONT.replace("goal:", "focus: api-server\ngoal:")).task
 
-    assert task.scenes == (("cluster", "api-server"), ("node", "pods/shop/a"))
+    assert [(part.scene, part.focus) for part in task.parts] == [
+        ("cluster", "api-server"),
+        ("node", "pods/shop/a"),
+    ]
     assert [(stop.scene, stop.focus, stop.names) for stop in task.turning_points] == [
         ("cluster", "api-server", ""),
         ("node", "pods/shop/a", ""),

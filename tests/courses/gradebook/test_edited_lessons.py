@@ -41,11 +41,22 @@ def save_old_work(member, number: str, *, is_finished: bool) -> None:
     the other quiz at the first."""
     task, first_quiz, second_quiz = OLD_LESSONS[number]
     keys, now = {"learner": member.learner, "lesson": number}, timezone.now()
-    result = {"value": 362, "begun": 0, "at": 1, "message": "it was so", "is_right": False, "misconception": ""}
+    result = {
+        "value": 362,
+        "begun": 0,
+        "at": 1,
+        "message": "it was so",
+        "is_right": False,
+        "misconception": "",
+    }
     answer = {"choice": "A text that is gone.", "is_right": True, "answered_at": now}
     member.classroom.assignments.create(lesson=number)
     Prediction.objects.create(
-        **keys, choice=answer["choice"], number=50, is_right=False, measured={"choice": result, "number": result}
+        **keys,
+        choice=answer["choice"],
+        number=50,
+        is_right=False,
+        measured={"choice": result, "number": result},
     )
     TaskPass.objects.create(**keys, task=task)
     QuizAnswer.objects.create(**keys, **answer, quiz=first_quiz, tries=2)

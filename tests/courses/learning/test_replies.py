@@ -14,7 +14,11 @@ WRONG = "{belief: same, reply: First.}", "{belief: same, reply: Second.}"
     [
         ("right: C\nwrong: {A: %s, B: %s}", "B", True),
         ("kind: number\nright: 360\nfrom: 0\nto: 600\nwrong: {5: %s, 50: %s}", 45, 360),
-        ("kind: shape\namong: machines/*\nwrong: {machines/cp-*: %s, machines/w*: %s}", "machines/worker-1", ""),
+        (
+            "kind: shape\namong: machines/*\nwrong: {machines/cp-*: %s, machines/w*: %s}",
+            "machines/worker-1",
+            "",
+        ),
     ],
 )
 def test_a_prediction_of_each_kind_gets_the_reply_to_its_own_answer(keys, answer, value):
@@ -22,7 +26,9 @@ def test_a_prediction_of_each_kind_gets_the_reply_to_its_own_answer(keys, answer
     is_right, misconception = progress.grade(question, answer, value)
     result = {"value": value, "is_right": is_right, "misconception": misconception}
 
-    score = reports.score_of(question, Prediction(**{question.kind: answer}, measured={question.kind: result}))
+    score = reports.score_of(
+        question, Prediction(**{question.kind: answer}, measured={question.kind: result})
+    )
 
     assert score.reply == "Second."
 

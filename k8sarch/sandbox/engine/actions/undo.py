@@ -104,6 +104,8 @@ async def _continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_
     if replaces:
         timeline.drop(old)
     playback.recover(sandbox.now)
+    if sandbox.is_stepped and not playback.is_held:
+        playback.pause(sandbox.now)
     if sandbox.task is not None:
         sandbox.task.measured.clear()
     await writing.written(store.save_pace, sandbox.id, playback.speed, paused=playback.is_paused)

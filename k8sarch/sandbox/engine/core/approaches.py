@@ -66,20 +66,26 @@ class LookAheads:
         look-ahead, which may take a whole slice."""
         playback, approach = sandbox.playback, sandbox.playback.approach
         assert approach is not None, "no turning point is approached"
+        task = None if sandbox.is_past or approach.is_for_class else sandbox.task
         if sandbox.look_ahead is None or sandbox.look_ahead.has_failed:  # in the step of another sandbox
             sandbox.absorb()
+            if task is not None and sandbox.is_stepped:
+                approach.last = task.find_next_command_instant(sandbox.cluster, sandbox.projection)
             sandbox.look_ahead = self._begin(sandbox, is_for_class=approach.is_for_class)
             sandbox.spare = None
             return
         ahead = sandbox.look_ahead
         ahead.run(ends)
         approach.to, approach.clear_until = ahead.found, ahead.clear_until
+        if approach.last is not None and _is_clear_until(ahead, approach.last):
+            sandbox.look_ahead = None
+            playback.run_until(approach.last, pauses=True)
+            return
         # A forecast comes last, so the clock may have passed it.
         if not ahead.is_over and (ahead.found is None or ahead.found >= sandbox.now):
             return
         sandbox.look_ahead = None
         # A part that will not be done by itself says so when it is overdue, so the clock runs until then.
-        task = None if sandbox.is_past or approach.is_for_class else sandbox.task
         due = task.due(sandbox.cluster, sandbox.projection) if task is not None else None
         if due is None:
             playback.give_up(sandbox.now)
@@ -104,6 +110,13 @@ class LookAheads:
             sandbox.timeline, stops, sampler=sampler, forecast=forecast, spare=sandbox.spare
         )
         return ahead
+
+
+def _is_clear_until(ahead: LookAhead, instant: int) -> bool:
+    """Whether it is known that no turning point comes up to that instant."""
+    if ahead.found is not None:
+        return ahead.found > instant
+    return ahead.is_over or ahead.clear_until > instant
 
 
 def recorded_stretch(sandbox: Sandbox) -> Stretch | None:

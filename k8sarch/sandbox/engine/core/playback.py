@@ -65,6 +65,7 @@ class Approach:
     is_for_class: bool = False
     clear_until: int = 0
     to: int | None = None
+    last: int | None = None  # the clock stops here if no turning point comes earlier
     spent: float = 0.0  # real seconds since `to` is known
     has_played: bool = False  # a recording of the way; see approaches.py
 

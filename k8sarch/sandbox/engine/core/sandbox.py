@@ -147,6 +147,11 @@ class Sandbox:
         return self.timeline.tape
 
     @property
+    def is_stepped(self) -> bool:
+        """Whether it belongs to a lesson whose clock stands between steps."""
+        return self.task is not None and self.task.asked.is_stepped
+
+    @property
     def is_past(self) -> bool:
         return self.timeline.is_past
 

@@ -7,14 +7,16 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from k8sarch.cluster import Change, Cluster
+from k8sarch.explain import ClusterView
+from k8sarch.explain.script import PLACEHOLDER, find_typed_text
 from k8sarch.sandbox.checks import MEASURES, Begun, Evidence, Explained, Judge, Part, build_cards
 from k8sarch.sandbox.checks.chains import find_chains
 from k8sarch.sandbox.checks.evidence import DONE, MISSED
 from k8sarch.sandbox.checks.links import Find
 from k8sarch.sandbox.limits import INCIDENT_FORECAST_MAX, LOOK_AHEAD_MAX
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.turning_points import Named, clock_start
-from k8sarch.sandbox.protocol.messages import Measurement, Verdict
+from k8sarch.sandbox.projection.turning_points import COMMAND, Named, clock_start, find_stop_deadline
+from k8sarch.sandbox.protocol.messages import Measurement, NextCommand, Verdict
 from k8sarch.sandbox.timeline.look_ahead import Forecast
 
 
@@ -22,13 +24,13 @@ from k8sarch.sandbox.timeline.look_ahead import Forecast
 class TaskSpec:
     """What a lesson wants to know about a sandbox: the parts of its task, the measures for each kind of
     question ("number", "shape", "choice"), each with arguments, the causal chain to explain, if any, and the
-    turning points at which the clock stops. `scenes` has the (scene, focus) of each part."""
+    turning points at which the clock stops. `is_stepped`: it stands between the steps of the lesson."""
 
     parts: tuple[Part, ...]
     measures: dict[str, tuple[str, dict[str, Any]]] = field(default_factory=dict)
     explained: Explained | None = None
     turning_points: tuple[Named, ...] = ()
-    scenes: tuple[tuple[str, str], ...] = ()
+    is_stepped: bool = False
 
 
 @dataclass(slots=True)
@@ -79,9 +81,40 @@ class OpenTask:
             "undecided": 0 if "number" in self.measured else latest,
             "explained": self.has_chain,
         }
-        if self.asked.scenes:
-            verdict["scene"] = self.asked.scenes[len(parts) - 1]
+        if next_command := self._describe_next_command():
+            verdict["next"] = next_command
+        if self._find_stop_deadline() is not None:
+            verdict["expects_stop"] = True
         return verdict
+
+    def _describe_next_command(self) -> NextCommand | None:
+        """Return None while a placeholder has no value, or the sandbox plays a recording."""
+        due, view = self.judge.find_due_command(self.evidence), self.evidence.view
+        if due is None or not isinstance(view, ClusterView):
+            return None
+        try:
+            line = PLACEHOLDER.sub(lambda match: view.word(match[1]), due.line)
+        except LookupError:
+            return None
+        typed = find_typed_text(line)
+        return {"position": due.position, "line": typed or line, "is_typed": bool(typed), "at": due.at}
+
+    def _find_stop_deadline(self) -> int | None:
+        """Return the instant by which the turning points of the parts that are done will have come, or None
+        if none is missing."""
+        rows, done = self.evidence.turning_points, self.judge.done
+        commands = [row["at"] for row in rows.values() if row["event"] == COMMAND]
+        if not done or not commands or commands[-1] > (done[-1].at or 0):
+            return None
+        return find_stop_deadline(rows, self.asked.turning_points, self.evidence.at, self.judge.last_wait)
+
+    def find_next_command_instant(self, cluster: Cluster, projection: Projection) -> int | None:
+        """Return the coming instant at which the answer gives its next command, if the clock is to stop
+        there."""
+        self.evidence.look(cluster, projection)
+        self.judge.look(self.evidence)
+        due = self.judge.find_due_command(self.evidence)
+        return due.at if due is not None and due.at > cluster.now else self._find_stop_deadline()
 
     def forecast(self, cluster: Cluster) -> Forecast:
         """Return what judges a future of the present history. It does not change this task."""

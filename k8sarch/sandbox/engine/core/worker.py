@@ -290,18 +290,23 @@ class Worker:
 
     def step_past_output(self, sandbox: Sandbox) -> None:
         """Move a paused clock by a microsecond if something was printed at this instant. Otherwise the next
-        command could print at the same instant, and the parts of a task compare instants."""
+        command could print at the same instant, and the parts of a task compare instants. In a lesson it
+        always moves after the first command, so that Back can show a step without the next command."""
         cluster, playback = sandbox.cluster, sandbox.playback
         if not playback.is_paused or playback.limit is not None or sandbox.is_past:
             return
         changes = takewhile(lambda change: change.at == cluster.now, cluster.world.journal.backwards())
-        if any(isinstance(change.fact, TerminalPrinted | TerminalWrote) for change in changes):
+        has_printed = any(isinstance(change.fact, TerminalPrinted | TerminalWrote) for change in changes)
+        if has_printed or (sandbox.is_stepped and sandbox.tape.lines):
             cluster.run(cluster.now + 1, events_max=1)
 
     def watch_task(self, sandbox: Sandbox, asked: TaskSpec) -> None:
         """Judge a task from now on. The whole tape so far is evidence."""
         sandbox.task = OpenTask(asked, Evidence.opening(sandbox.cluster, sandbox.projection))
         sandbox.turning_points = asked.turning_points
+        is_untouched = not sandbox.tape.lines and sandbox.now == sandbox.tape.spec.arrival
+        if asked.is_stepped and is_untouched and not sandbox.playback.is_held:
+            sandbox.playback.pause(sandbox.now)
 
     def build_chain_cards(self, sandbox_id: UUID, seed: str) -> list[dict[str, Any]] | None:
         """Return the cards for the question about causes of the open task, or None if there is no chain."""

@@ -23,6 +23,9 @@ export const terminalActions = {
 /** @type {Promise<unknown> | undefined} */
 let styles;
 
+/** @param {Page} page */
+const loadStyles = (page) => (styles ??= loadStylesheet(page.root.dataset.terminalSheet));
+
 /**
  * A part of the page that is created when it is first needed.
  *
@@ -35,10 +38,7 @@ function onFirstUse(importClass) {
   /** @type {WeakMap<Page, Part>} */
   const loaded = new WeakMap();
   const create = async (/** @type {Page} */ page) => {
-    const [Class] = await Promise.all([
-      importClass(),
-      (styles ??= loadStylesheet(page.root.dataset.terminalSheet)),
-    ]);
+    const [Class] = await Promise.all([importClass(), loadStyles(page)]);
     const part = new Class(page);
     loaded.set(page, part);
     page.redraw();
@@ -55,6 +55,16 @@ function onFirstUse(importClass) {
 
 export const terminals = onFirstUse(async () => (await import('../terminal/index.js')).Terminals);
 export const manifestTab = onFirstUse(async () => (await import('../editor/manifest.js')).ManifestTab);
+
+/**
+ * @param {Page} page
+ * @param {HTMLElement} container
+ * @param {HTMLElement} editorContainer
+ */
+export async function createInlineTerminal(page, container, editorContainer) {
+  const [{ InlineTerminal }] = await Promise.all([import('../terminal/inline.js'), loadStyles(page)]);
+  return new InlineTerminal(page, container, editorContainer);
+}
 
 /**
  * Run a command from a lesson's text in the terminal.

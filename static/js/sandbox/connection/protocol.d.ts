@@ -179,6 +179,7 @@ export interface TurningPointRow {
   message: string;
   line?: string;
   sender?: string;
+  stop?: number;
   wait?: string;
   pod?: string;
 }
@@ -425,6 +426,13 @@ export interface Measurement {
   message: string;
 }
 
+export interface NextCommand {
+  position: number;
+  line: string;
+  is_typed: boolean;
+  at: number;
+}
+
 export interface Verdict {
   passed: boolean;
   parts: Array<PartState>;
@@ -432,7 +440,8 @@ export interface Verdict {
   begun: number | null;
   undecided: number;
   explained: boolean;
-  scene?: [string, string];
+  next?: NextCommand;
+  expects_stop?: boolean;
 }
 
 export interface Patch {

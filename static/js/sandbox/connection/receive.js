@@ -1,5 +1,4 @@
 /** Applies messages from the server to the state of the page. Nothing is drawn here. */
-import { followLesson } from '../state/lesson_scene.js';
 import { t } from '../i18n.js';
 import { applyFrame, latestEvents, readProjection } from '../state/projection.js';
 import { listTurningPoints } from '../state/turning_points.js';
@@ -109,8 +108,6 @@ function receiveProjection(page, message) {
   // The routine timers belong to another instant.
   page.timers.routine = null;
   page.timers.at = -1;
-  // A learner who went back to before their first action is invited again.
-  if (page.variant === 'lesson') page.hasActed = false;
 
   applySandboxDetails(page, message);
   restoreMomentView(page, message);
@@ -127,7 +124,6 @@ function receiveProjection(page, message) {
   if (!page.playback.isPast) publishTurningPoints(page, listTurningPoints(page.projection));
   page.events.emit('projection', message);
   if (message.verdict) page.events.emit('verdict', message.verdict);
-  followLesson(page, message.verdict);
 }
 
 /**
@@ -201,7 +197,6 @@ function receiveFrame(page, frame, effects) {
   if (frame.verdict) page.events.emit('verdict', frame.verdict);
   if (frame.rows.some(([table]) => table === 'turning_points'))
     publishTurningPoints(page, listTurningPoints(page.projection));
-  followLesson(page, frame.verdict);
   page.events.emit('frame', frame);
 }
 

@@ -1,7 +1,7 @@
 /** Moves in the scene: drag the subject to a target, click or press Enter on a target, or press a number. */
 import { areLettersOn } from '../actions/keymap.js';
 import { highlight } from '../actions/selection.js';
-import { closestToTarget, requireElement } from '../dom.js';
+import { closestToTarget } from '../dom.js';
 
 /** @import { RoleTurn } from '../connection/protocol.js' */
 /** @import { PageElement } from '../dom.js' */
@@ -76,7 +76,8 @@ export function listenInScene(page, getTurn, sendMove) {
     if (event.detail < 2) sendMove(option.move);
   });
   picture.addEventListener('dblclick', (event) => findOptionAt(event) && event.stopPropagation());
-  requireElement('.stage', page.root).addEventListener('keydown', (event) => {
+  /** @param {KeyboardEvent} event */
+  const onKeyDown = (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const options = getTurn()?.options ?? [];
     const isInPanel = Boolean(closestToTarget(event, '[data-part="role"]'));
@@ -86,5 +87,7 @@ export function listenInScene(page, getTurn, sendMove) {
       : event.key === 'Enter' && options.find(({ target }) => target === findShape(event)?.dataset.see);
     if (option || isNumber) event.stopPropagation(); // elsewhere, a number opens a scene
     if (option && !event.repeat) sendMove(option.move);
-  });
+  };
+  picture.addEventListener('keydown', onKeyDown);
+  page.part('role').addEventListener('keydown', onKeyDown);
 }

@@ -7,7 +7,7 @@ import { closestToTarget } from '../dom.js';
 import { render } from '../stage/svg.js';
 import { loadStylesheet } from '../stylesheets.js';
 import { listenInScene } from './gestures.js';
-import { drawMoves, drawPanel } from './panel.js';
+import { drawPanel } from './panel.js';
 
 /** @import { MoveRow, RoleRow } from '../connection/protocol.js' */
 /** @import { Page } from '../state/page.js' */
@@ -33,15 +33,14 @@ export async function setUpRole(page) {
     if (!send(page, { do: 'move', line })) return;
     lastSent = { turn, wall: performance.now() };
     container.focus({ preventScroll: true }); // the button is about to disappear
-    page.events.emit('move', line);
   };
   container.addEventListener('click', (event) => {
-    const { move: line, back: undoAt } = closestToTarget(event, 'button')?.dataset ?? {};
+    const { move: line, undoMove: undoAt } = closestToTarget(event, 'button')?.dataset ?? {};
     if (event.detail > 1) return;
     if (line) sendMove(line);
     if (undoAt && send(page, { do: 'undo', at: Number(undoAt) })) lastSent.turn = '';
   });
-  listenInScene(page, () => (page.mayChange && !container.hidden ? role?.turn : null), sendMove);
+  listenInScene(page, () => (page.mayChange && container.checkVisibility() ? role?.turn : null), sendMove);
 
   return () => {
     const { tables } = page.scene;
@@ -52,14 +51,9 @@ export async function setUpRole(page) {
     if (!role) return;
     const lastCommandAt = page.projection.tables.metrics?.shop?.act ?? -Infinity;
     const hasMovedOn = lastCommandAt > (moves.at(-1)?.moved_at ?? Infinity);
-    // In a lesson, the prediction comes first.
-    container.hidden = role.state === 'over' ? hasMovedOn : !role.round && page.root.dataset.step === '1';
+    container.hidden = role.state === 'over' && hasMovedOn;
     container.className = `role tone-${role.program}`;
     Object.assign(container.dataset, { state: role.state, round: role.round, made: moves.length });
     render(container, drawPanel(role, moves, page));
-    const list = document.querySelector('[data-moves]');
-    if (!list?.parentElement) return;
-    list.parentElement.hidden = !moves.length;
-    render(list, drawMoves(moves));
   };
 }

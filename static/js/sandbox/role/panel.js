@@ -1,8 +1,8 @@
-/** The turn with its possible moves, and what has become of earlier moves. */
+/** The turn with its possible moves, and what has become of the last move. */
 import { CircleCheck, CircleX, Info, Undo2 } from 'lucide';
 import { t } from '../i18n.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
-import { tag } from '../stage/tag.js';
+import { tag, withCode } from '../stage/tag.js';
 
 /** @import { IconNode } from 'lucide' */
 /** @import { MoveRow, RoleItem, RoleOption, RoleRow } from '../connection/protocol.js' */
@@ -14,10 +14,6 @@ const GRADES = {
   allowed: { icon: Info, tone: 'wait', word: t('Not the best move.') },
   wrong: { icon: CircleX, tone: 'fail', word: t('Wrong.') },
 };
-
-/** @param {string} text With `code` in backticks. */
-const withCode = (text) =>
-  text.split('`').map((piece, index) => (index % 2 ? tag('code', null, piece) : piece));
 
 /**
  * @param {RoleRow} role
@@ -58,11 +54,11 @@ export function drawPanel(role, moves, { mayChange, mayTravel }) {
           options.map((option) => optionButton(option, { 'aria-label': `${option.label} ${title}` })),
         ),
     );
-  /** @type {(className: string, label: string) => Children} */
-  const undoButton = (className, label) =>
+  /** @type {(attributes: Attributes, label: string) => Children} */
+  const undoButton = (attributes, label) =>
     lastMove &&
     mayTravel &&
-    button({ key: 'back', class: className, 'data-back': lastMove.moved_at }, inlineIcon(Undo2), label);
+    button({ key: 'back', 'data-undo-move': lastMove.moved_at, ...attributes }, inlineIcon(Undo2), label);
   const next = role.round + 1;
   return [
     tag(
@@ -77,13 +73,12 @@ export function drawPanel(role, moves, { mayChange, mayTravel }) {
             ? t('You are {title} on {machine}', role)
             : t('You are {title}', role),
       ),
-      state !== 'failed' && undoButton('role-back', t('Undo')),
-      tag('span', null, role.round ? t('{round} of {rounds}', role) : t('{rounds} rounds', role)),
+      state !== 'failed' && undoButton({ class: 'role-back' }, t('Undo')),
     ),
     tag(
       'div',
       { key: 'news', role: 'status' },
-      lastMove && drawJudgement('div', lastMove, `${lastMove.reason} ${lastMove.effect}`),
+      lastMove && drawJudgement(lastMove),
       tag('p', { class: 'role-ask' }, turn ? withCode(turn.ask) : describeState(role)),
     ),
     turn &&
@@ -95,10 +90,10 @@ export function drawPanel(role, moves, { mayChange, mayTravel }) {
       turn?.options.map(numberedButton),
       role.can_start &&
         button(
-          { key: 'start', class: 'primary', 'data-move': `start ${next}` },
+          { key: 'start', 'data-main': '', 'data-move': `start ${next}` },
           t('Start round {next}', { next }),
         ),
-      state === 'failed' && undoButton('primary', t('Go back one move')),
+      state === 'failed' && undoButton({ 'data-main': '' }, t('Go back one move')),
     ),
   ];
 }
@@ -114,26 +109,15 @@ function describeState({ state, round, can_start: canStart }) {
     : t('Each move is a real request. The cluster carries it out, even a bad one.');
 }
 
-/**
- * @param {string} tagName
- * @param {MoveRow} move
- * @param {string} text
- */
-function drawJudgement(tagName, { grade, did, moved_at: key }, text, request = '') {
+/** @param {MoveRow} move */
+function drawJudgement({ grade, did, reason, effect, request, moved_at: key }) {
   const { icon, tone, word } = GRADES[grade];
   return tag(
-    tagName,
+    'div',
     { key, class: `judged tone-${tone}` },
     inlineIcon(icon),
-    tag('p', { lang: 'en' }, tag('b', null, `${word} `), `${did}. `, withCode(text)),
-    request !== '' && tag('pre', null, request),
+    tag('p', { lang: 'en' }, tag('b', null, `${word} `), `${did}. `, withCode(`${reason} ${effect}`)),
+    request !== '' &&
+      tag('details', null, tag('summary', null, t('Your request')), tag('pre', null, request)),
   );
 }
-
-/** @param {MoveRow[]} moves */
-export const drawMoves = (moves) =>
-  moves
-    .map((move, index) =>
-      drawJudgement('li', move, index < moves.length - 1 ? move.reason : '', move.request),
-    )
-    .reverse();

@@ -63,8 +63,9 @@ export function drawStage(page, now, { width, height }) {
   const scene = getOrLoadScene(page, name);
   part('picture').ariaBusy = scene ? null : 'true';
   if (!width || !height || !scene) return; // hidden, or not loaded yet
-  const point = page.hasProjection && !selection.menu ? findCurrentTurningPoint(page) : null;
-  playback.currentPoint = point?.number ?? '';
+  const currentPoint = page.hasProjection ? findCurrentTurningPoint(page) : null;
+  playback.currentPoint = currentPoint?.number ?? '';
+  const point = page.showsCaptions && !selection.menu ? currentPoint : null;
   const subjects = point ? (point.names ?? [point.of]) : [tables?.role?.now.turn?.subject ?? ''];
   const namedReferences = subjects.filter(Boolean);
   const input = {

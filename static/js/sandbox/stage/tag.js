@@ -201,3 +201,7 @@ export function inMinutes(seconds) {
  */
 export const formatRate = (rate) =>
   `${rate >= 10 || Number.isInteger(rate) ? String(Math.round(rate)) : formatDecimal(rate, 1)}/s`;
+
+/** @param {string} text With `code` in backticks. */
+export const withCode = (text) =>
+  text.split('`').map((piece, index) => (index % 2 ? tag('code', null, piece) : piece));

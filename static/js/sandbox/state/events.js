@@ -20,7 +20,7 @@
  * @property {{reference: string, cancel: () => void}} select The user has activated a thing, which is
  *   selected unless a listener calls `cancel`.
  * @property {Depth} depth Another level of detail has been opened.
- * @property {string} move The learner has sent this move in the place of a component.
+ * @property {null} drawn The stage has been drawn.
  */
 
 /** A typed EventTarget. An error in one listener stops neither the others nor the stage. */

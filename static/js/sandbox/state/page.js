@@ -43,6 +43,8 @@ export class Page {
   incidentAt = /** @type {number | null} */ (null);
   /** The instant of the first command of this history, or null. */
   firstCommandAt = /** @type {number | null} */ (null);
+  /** Whether the picture names the turning point at which the clock stands. */
+  showsCaptions = true;
   /** Whether the user has changed the cluster. */
   hasActed = false;
   /**

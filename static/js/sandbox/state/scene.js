@@ -19,11 +19,6 @@ export class Scene {
    * @type {SceneTables | null}
    */
   tables = null;
-  /**
-   * How far the lesson's scenes were followed; see lesson_scene.js. `part` is the number, scene and
-   * focus of the open part, and `moment` the stop or prediction whose scene was shown.
-   */
-  cues = { part: /** @type {string[]} */ ([]), shownPart: '', moment: '' };
 
   /**
    * The request that tells the server which rows to send.

@@ -10,7 +10,6 @@ import * as transcript from './transcript.js';
 /** @import { Page } from '../state/page.js' */
 /** @import { Screen } from './screen.js' */
 
-const PLACEHOLDER = /(?<=[\s/=])(NAME|NODE)\b|…/; // in the commands of lessons
 const NEAR_END = 40; // px
 const hasTouchScreen = matchMedia('(pointer: coarse)');
 
@@ -40,14 +39,12 @@ export class Terminals {
   }
 
   /**
-   * Run a command from a lesson's text. It is only written at the prompt if it is incomplete, or if it
-   * would close a prediction that is still open.
+   * Run a command from a lesson's text, in a tab that is free.
    *
    * @param {string} text
    */
   run(text) {
-    const { terminal, root } = this.#page;
-    const isPredicting = root.dataset.step === '1';
+    const { terminal } = this.#page;
     /** @param {Session} session */
     const isBusy = ({ document, isRemote, running }) => document || isRemote || running.some(isFullScreen);
     const freeTab = [terminal.current, ...terminal.tabs].find(
@@ -55,12 +52,7 @@ export class Terminals {
     );
     if (freeTab) terminal.current = freeTab;
     else terminal.addTab();
-    const { session } = this.#getOrCreatePane(terminal.current);
-    const placeholder = PLACEHOLDER.exec(text);
-    if (placeholder) session.draft = { text, cursor: placeholder.index, selected: placeholder[0].length };
-    else if (text.split(/\s+/).length < 3 || isPredicting || isBusy(session))
-      session.draft = { text: `${text} `, cursor: text.length + 1, selected: 0 };
-    else session.enter(text);
+    this.#getOrCreatePane(terminal.current).session.run(text);
   }
 
   /**
@@ -143,7 +135,7 @@ class Pane {
       (lastEntryNumber !== this.#lastEntryNumber ||
         log.scrollHeight - log.scrollTop - log.clientHeight < NEAR_END);
     const isAnnounced = !running.some(isFullScreen) && (this.#isTouch || !page.terminal.hasScreenReader);
-    render(log, transcript.draw(entries, Boolean(this.#isTouch), isAnnounced));
+    render(log, transcript.draw(entries, { isShown: Boolean(this.#isTouch), isAnnounced }));
     if (shouldScrollToEnd) log.scrollTop = log.scrollHeight;
     this.#lastEntryNumber = lastEntryNumber;
   }

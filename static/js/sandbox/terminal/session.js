@@ -42,6 +42,7 @@ const EXEC_HINT = /^To enter it: (.+)$/m; // what kubectl run and debug say with
 const INTERACTIVE = /\s(?:-(?:it|ti|i|t)|--stdin|--tty)(?=\s|$)/g;
 const KUBECTL = /^k(ubectl)?(?=\s)/;
 const NAMESPACE = /\s(-n|--namespace)[=\s]+\S+/;
+const PLACEHOLDER = /(?<=[\s/=])(NAME|NODE)\b(?![:=,])|…/; // in the commands of lessons
 const IN_BACKGROUND = /[^&]&\s*$/;
 
 /** All tabs share it. */
@@ -131,6 +132,18 @@ export class Session {
     const queue = this.#queue;
     queue.push(...commands);
     for (; isIdle && queue.length; queue.shift()) await this.#execute(queue[0]);
+  }
+
+  /**
+   * Run a command of a lesson on the workstation. If it has a placeholder, only write it at the prompt.
+   *
+   * @param {string} text
+   */
+  run(text) {
+    const placeholder = PLACEHOLDER.exec(text);
+    if (placeholder) this.draft = { text, cursor: placeholder.index, selected: placeholder[0].length };
+    else if (this.#remote) runCommand(this.page, text, { tab: this.tab });
+    else this.enter(text);
   }
 
   /** End the commands in the foreground, and forget those that wait. */

@@ -19,15 +19,18 @@ export class TouchInput {
   #abortController = new AbortController();
   #session;
   #container;
+  #placeholder;
 
   /**
    * @param {Session} session
    * @param {HTMLElement} container
+   * @param {string} [placeholder] In place of the hints of the session.
    */
-  constructor(session, container) {
+  constructor(session, container, placeholder) {
     const { signal } = this.#abortController;
     this.#session = session;
     this.#container = container;
+    this.#placeholder = placeholder;
     container.addEventListener('keydown', (event) => this.#onKey(event), { signal });
     container.addEventListener('click', (event) => this.#onClick(event), { signal });
   }
@@ -55,7 +58,7 @@ export class TouchInput {
   }
 
   #drawControls() {
-    const { prompt, hint, running, isRemote } = this.#session;
+    const { prompt, hint, running, isRemote, page } = this.#session;
     /** @type {(name: string, label: string, text: string, options?: {disabled?: boolean}) => Tree} */
     const keyButton = (name, label, text, { disabled = false } = {}) =>
       tag('button', { key: name, type: 'button', 'data-key': name, 'aria-label': label, disabled }, text);
@@ -71,7 +74,7 @@ export class TouchInput {
           autocomplete: 'off',
           autocapitalize: 'off',
           spellcheck: 'false',
-          placeholder: running.length && !this.#session.page.playback.playhead.paused ? '' : hint,
+          placeholder: this.#placeholder ?? (running.length && !page.playback.playhead.paused ? '' : hint),
         }),
       ),
       tag(

@@ -10,18 +10,19 @@ import { outputOf, withoutEscapes } from './output.js';
 // A table keeps its columns aligned, and scrolls. The fields of `describe` and a table that ends
 // with a message wrap like all other output, because the ends of their lines matter most.
 const TABLE_HEADER = /^(?!\S+:|.*MESSAGE\s*\n).*\S {3,}\S/;
+const SHORT_HYPHENATED = /(?<!\S)((?=\S*-)\S{2,32})(?!\S)/;
 
-/** The tree of each command, which is made again only when its text changes. */
-const cachedTrees = /** @type {WeakMap<Entry, {text: string | null, isShown: boolean, tree: Tree}>} */ (
+/** The tree of each command, which is made again only when its text or the options change. */
+const cachedTrees = /** @type {WeakMap<Entry, {text: string | null, options: string, tree: Tree}>} */ (
   new WeakMap()
 );
 
 /**
  * @param {Entry[]} entries
- * @param {boolean} isShown Whether it is visible.
- * @param {boolean} isAnnounced Whether screen readers announce new output.
+ * @param {{isShown: boolean, isAnnounced: boolean, mark?: string}} options Whether it is visible, whether
+ *   screen readers announce new output, and the text whose lines are marked.
  */
-export const draw = (entries, isShown, isAnnounced) => [
+export const draw = (entries, { isShown, isAnnounced, mark = '' }) => [
   tag(
     'div',
     {
@@ -32,8 +33,9 @@ export const draw = (entries, isShown, isAnnounced) => [
     },
     entries.map((entry) => {
       const { text } = entry;
-      if (cachedTrees.get(entry)?.text !== text || cachedTrees.get(entry)?.isShown !== isShown)
-        cachedTrees.set(entry, { text, isShown, tree: drawEntry(entry, isShown) });
+      const options = `${isShown} ${mark}`;
+      if (cachedTrees.get(entry)?.text !== text || cachedTrees.get(entry)?.options !== options)
+        cachedTrees.set(entry, { text, options, tree: drawEntry(entry, isShown, mark) });
       return cachedTrees.get(entry)?.tree;
     }),
   ),
@@ -42,8 +44,9 @@ export const draw = (entries, isShown, isAnnounced) => [
 /**
  * @param {Entry} entry
  * @param {boolean} isShown
+ * @param {string} mark
  */
-function drawEntry(entry, isShown) {
+function drawEntry(entry, isShown, mark) {
   const output = entry.text === null ? '…' : withoutEscapes(outputOf(entry));
   return tag(
     'pre',
@@ -52,7 +55,32 @@ function drawEntry(entry, isShown) {
       lang: 'en',
       ...(isShown && TABLE_HEADER.test(output) && { class: 'columns', tabindex: 0 }),
     },
-    tag('b', null, `${entry.prompt === PROMPT ? '$' : entry.prompt} ${entry.shown ?? entry.line}`),
-    output !== '' && `\n${output}`,
+    drawCommand(`${entry.prompt === PROMPT ? '$' : entry.prompt} ${entry.shown ?? entry.line}`),
+    output !== '' && markLines(`\n${output}`, mark),
   );
+}
+
+/**
+ * A browser would break a line after the hyphen of an option, so short words with a hyphen are kept whole.
+ *
+ * @param {string} line
+ */
+export const drawCommand = (line) =>
+  tag(
+    'b',
+    null,
+    line.split(SHORT_HYPHENATED).map((text, index) => (index % 2 ? tag('span', null, text) : text)),
+  );
+
+/**
+ * @param {string} output
+ * @param {string} mark
+ */
+function markLines(output, mark) {
+  if (!mark || !output.includes(mark)) return output;
+  return output.split(/(\n)/).map((line) => {
+    const start = line.indexOf(mark);
+    if (start < 0) return line;
+    return tag('mark', null, line.slice(0, start), tag('b', null, mark), line.slice(start + mark.length));
+  });
 }

@@ -1,0 +1,99 @@
+/** The terminal in a step. It shows the commands that were given in this step, and takes others. */
+import { closestToTarget, requireElement } from '../sandbox/dom.js';
+import { t } from '../sandbox/i18n.js';
+
+/** @import { Stage } from '../sandbox/api.js' */
+/** @import { Entry } from '../sandbox/state/terminal.js' */
+/** @import { InlineTerminal } from '../sandbox/terminal/inline.js' */
+/** @import { Step } from './steps.js' */
+
+const COMMAND = /^(kubectl|etcdctl|etcdutl|ipmitool|ssh|scp|mkdir|openssl|echo|for) \S+ ?/;
+
+export class StepTerminal {
+  #stage;
+  #element = requireElement('[data-step-terminal]');
+  #view = /** @type {InlineTerminal | null} */ (null);
+  #loading = /** @type {Promise<InlineTerminal> | null} */ (null);
+  /** @type {Map<string, Set<Entry>>} */
+  #entriesByStep = new Map();
+  /**
+   * The commands that stay in view when the cluster arrives at a turning point.
+   *
+   * @type {Entry[]}
+   */
+  #recent = [];
+  #lastNumber = 0;
+
+  /** @param {Stage} stage */
+  constructor(stage) {
+    this.#stage = stage;
+    document.addEventListener('click', (event) => {
+      const command = closestToTarget(event, 'code.command');
+      if (command && event.detail < 2) this.run(command.textContent); // a double click runs it once
+    });
+    document.addEventListener('keydown', (event) => {
+      const command = closestToTarget(event, 'code.command');
+      if (!command || !['Enter', ' '].includes(event.key)) return;
+      event.preventDefault();
+      if (!event.repeat) this.run(command.textContent);
+    });
+  }
+
+  /** @param {string} line */
+  async run(line) {
+    if (this.#element.closest('[data-frame="workbench"]')) this.#stage.typeCommand(line);
+    else (await this.#load()).run(line);
+  }
+
+  /** The learner goes on, so only commands that still run come along. */
+  leaveOutputBehind() {
+    this.#recent = this.#recent.filter(({ isDone }) => !isDone);
+  }
+
+  /** @param {Step} step */
+  hasOutput({ id }) {
+    return [...(this.#entriesByStep.get(id) ?? [])].some(({ isDone }) => isDone);
+  }
+
+  /**
+   * @param {Step} step
+   * @param {{dueLine: string, mark: string, isNeeded: boolean}} options The command that the main button
+   *   gives, the text to mark in the output, and whether the step is done in the terminal.
+   */
+  draw(step, { dueLine, mark, isNeeded }) {
+    markCommands(requireElement('#strip'));
+    const entries = this.#entriesByStep.get(step.id) ?? new Set();
+    this.#entriesByStep.set(step.id, entries);
+    const all = this.#view?.entries ?? [];
+    this.#recent.push(...all.filter(({ number = 0 }) => number > this.#lastNumber));
+    this.#lastNumber = all.at(-1)?.number ?? this.#lastNumber;
+    for (const entry of this.#recent) entries.add(entry);
+    const shown = all.filter((entry) => entries.has(entry));
+    const isShown =
+      !('workbench' in step.element.dataset) && (isNeeded || dueLine !== '' || shown.length > 0);
+    if (isShown) this.#load();
+    this.#element.hidden = !isShown || !this.#view;
+    this.#view?.draw(shown, { dueLine, mark });
+  }
+
+  #load() {
+    const editor = requireElement('[data-step-editor]');
+    this.#loading ??= this.#stage.createTerminal(this.#element, editor).then((view) => (this.#view = view));
+    return this.#loading;
+  }
+}
+
+/**
+ * Turn the commands in the text into buttons. They stay `code` elements, which can break into lines.
+ *
+ * @param {Element} text
+ */
+function markCommands(text) {
+  for (const code of text.querySelectorAll(
+    ':is(.hint, .is-current .prose) code:not(.command, :is(a, button, pre) *)',
+  )) {
+    if (!COMMAND.test(code.textContent)) continue;
+    code.classList.add('command');
+    Object.assign(code, { role: 'button', tabIndex: 0, title: t('Run this command') });
+  }
+}

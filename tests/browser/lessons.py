@@ -1,35 +1,54 @@
-"""Page objects for a lesson."""
+"""A page object for a lesson."""
 
 import re
+from collections.abc import Sequence
 
 from playwright.sync_api import Locator, Page, expect
 
+from courses import catalogue
 from courses.catalogue.lesson import Lesson as Written
-from tests.browser.stage import LESSON, Stage, box_of
+from tests.browser.stage import Stage
 from tests.support.servers import Server
 
-ELECTION = "/lessons/etcd/raft-leader-election/"
-RIGHT_ANSWERS = {
-    LESSON: ["Its ReplicaSet created a new pod", "It cannot tell a dead machine"],
-    ELECTION: ["The one that stops waiting first", "Four members need a quorum of three"],
-}
+# What the page shows, or false while the main button says that the lesson is busy.
+STATE = """() => {
+  const button = document.querySelector('[data-main-button]');
+  const isBusy = button.ariaDisabled && !/Make your move|waits for you|instructor/.test(button.textContent);
+  const now = document.querySelector('[data-stage]')?.stage.now;
+  const text = document.querySelector('#lesson-text');
+  return location.hash && !isBusy && [location.hash, button.textContent, now, text.scrollTop, text.innerText].join();
+}"""
+PRESSES_MAX = 100
+# The causal chain of lesson 6.1: some text of each card, in order
+CAUSES = ("You cut the power", "heard nothing", "marked worker-2", "a taint", "waited 300 s", "a new web pod")
+# Exchanges the cards with click events, because real clicks take much longer.
+PUT_IN_ORDER = """(step, sentences) => sentences.forEach((sentence, index) => {
+  const cards = [...step.querySelectorAll('.card')];
+  if (cards[index].textContent.includes(sentence)) return;
+  cards.find((card) => card.textContent.includes(sentence)).click();
+  cards[index].click();
+})"""
 
 
-def answer_quizzes(strip: Locator) -> None:
-    """Answer the questions of LESSON correctly."""
-    for answer in RIGHT_ANSWERS[LESSON]:
-        strip.get_by_text(answer).click()
-        strip.locator(".quiz[open] button[type=submit]").first.click()
-        expect(strip.locator(".quiz .holds", has_text="Right.").last).to_be_visible()
+def find_lesson(number: str) -> Written:
+    return catalogue.current().numbered(number)
 
 
 class Lesson:
-    """The page of a lesson."""
+    """The page of a lesson. `headings` has those of the steps that `go_to` has seen."""
 
-    def __init__(self, page: Page, site: Server, path: str) -> None:
-        self.page, self.path = page, path
-        page.goto(f"{site.address}{path}")
+    def __init__(self, page: Page, site: Server | None = None, path: str = "") -> None:
+        self.page = page
+        if site:
+            page.goto(f"{site.address}{path}")
         self.stage = Stage(page)
+        self.strip = page.locator("#strip")
+        self.step = page.locator(".step.is-current")
+        self.button = page.locator("[data-main-button]")
+        self.status = page.locator("[data-step-status]")
+        self.terminal = page.locator("[data-step-terminal]")
+        self.role = page.locator("[data-part='role']")
+        self.headings: list[str] = []
 
     def wait_until_live(self) -> "Lesson":
         """Return when the cluster is drawn."""
@@ -37,124 +56,136 @@ class Lesson:
         return self
 
     @property
-    def strip(self) -> Locator:
-        """The steps, whichever the server sent last."""
-        return self.page.locator("#strip")
+    def written(self) -> Written:
+        return find_lesson(self.page.locator("main").get_attribute("data-lesson"))
 
-    def predict(self) -> None:
-        """Send the prediction that is chosen. A slider that nobody has moved gets the number in its middle."""
-        for slider in self.strip.locator("input[data-unset]").all():
-            slider.click()
-        self.strip.get_by_role("button", name="Predict", exact=True).click()
+    @property
+    def address(self) -> str:
+        """Of the step that is shown."""
+        return self.page.evaluate("location.hash.slice(1)")
 
-    def wait_for_step(self, step: int) -> None:
-        """Return when the strip stands at that step."""
-        expect(self.strip).to_have_attribute("data-step", str(step))
+    def expect_step(self, address: str) -> None:
+        expect(self.page).to_have_url(re.compile(f"#{address}$"))
 
-    def refresh(self) -> None:
-        """Replace the steps as the page does by itself when something happens in the cluster."""
-        self.strip.evaluate(
-            "strip => htmx.ajax('GET', strip.dataset.refresh, { target: '#strip', swap: 'outerHTML' })"
-        )
+    def wait_for_change(self, state: str = "") -> str:
+        """Wait until the lesson is not busy, and shows something other than `state`."""
+        return self.stage.until(f"old => {{ const now = ({STATE})(); return now !== old && now; }}", state)
 
-    def go_on_to(self, step: int) -> None:
-        """Press Continue at each turning point until the lesson reaches that step."""
-        self.stage.go_on_until(f"document.querySelector('#strip').dataset.step === '{step}'")
+    def press(self, label: str = "") -> None:
+        """Press the main button, and wait for what that does."""
+        if label:
+            expect(self.button).to_have_text(label)
+        state = self.wait_for_change()
+        self.button.dispatch_event("click")
+        self.wait_for_change(state)
 
-    def marks(self) -> set[str]:
-        """The marks that the header shows as earned."""
-        return set(self.page.locator("#marks .is-earned").all_inner_texts())
+    def go_to(self, goal: str) -> None:
+        """Press the main button until the address or the heading of the step begins with `goal`. Predictions
+        and moves on the way are made, too."""
+        moves = [line.removeprefix("move ") for line in self.written.task.answer] if self.written.task else []
+        moves = [move for move in moves if not move.startswith(("start ", "run "))]
+        for _ in range(PRESSES_MAX):
+            state = self.wait_for_change()
+            heading = self.step.locator("h2").inner_text().replace("\xa0", " ")
+            self.headings.append(heading)
+            if self.address.startswith(goal) or heading.startswith(goal):
+                return
+            if self.button.inner_text() == "Make your move":
+                self.make_move(moves.pop(0))
+                self.wait_for_change(state)
+            elif self.step.locator("form.predict").count():
+                self.predict()
+            else:
+                self.press()
+        raise AssertionError(f"{goal} did not come after {self.headings}")
 
-    def cards(self) -> list[str]:
-        """The cards of the causal chain, in their order."""
-        return self.strip.locator(".card").all_inner_texts()
+    def make_move(self, line: str) -> None:
+        """Make a move of a role with the keyboard."""
+        made = int(self.role.get_attribute("data-made"))
+        move, has_placeholder, _ = line.partition("{unready-pod")
+        place = self.role.locator("li", has_text="Pending") if has_placeholder else self.role
+        place.locator(f"[data-move^='{move}']").first.press("Enter")
+        expect(self.role).to_have_attribute("data-made", str(made + 1))
+        expect(self.role).not_to_have_attribute("data-state", "settling")
 
+    def predict(self, number: int | None = None) -> None:
+        """Go to the prediction, and send that number, or else any answer."""
+        self.go_to("predict")
+        for radio in self.step.locator("fieldset:not(:has(:checked)) .choice:first-of-type input").all():
+            radio.check()
+        for slider in self.step.locator("input[type=range]").all():
+            if number is None:
+                slider.press("ArrowRight")
+            else:
+                slider.fill(str(number))
+        for select in self.step.locator("select").all():
+            select.select_option(index=1)
+        self.button.click()
+        expect(self.page).not_to_have_url(re.compile("#predict$"))
 
-class Reader(Lesson):
-    """Somebody who reads a lesson and does what it says."""
+    def finish(self) -> None:
+        """After the task, do the closing exercises correctly, and go to the end."""
+        for _ in range(PRESSES_MAX):
+            self.wait_for_change()
+            address = self.address
+            if address == "end":
+                return
+            if self.step.get_attribute("data-open") is None:
+                self.press()
+            elif address == "cards":
+                self.order_cards()
+            elif address.startswith("point-"):
+                self.point_at_each_candidate()
+            else:
+                quiz = self.written.quiz(address.removeprefix("quiz-"))
+                right = next(index for index, choice in enumerate(quiz.choices) if choice.is_right)
+                self.step.get_by_role("radio").nth(right).check()
+                self.button.click()
+                expect(self.step.locator(".holds")).to_be_visible()
+        raise AssertionError(f"The lesson does not end after {self.address}")
+
+    def put_in_order(self, sentences: Sequence[str]) -> None:
+        """Exchange cards until the first ones contain these texts."""
+        self.step.evaluate(PUT_IN_ORDER, list(sentences))
+
+    def order_cards(self) -> None:
+        """Have the solution shown after two wrong tries, and put the cards in that order."""
+        cards = self.step.locator(".cards")
+        for tries, (message, _reason) in enumerate(self.written.explain.asked.wrong[:2], 1):
+            self.put_in_order([max(re.split(r"\{\w+\}", message), key=len)])
+            self.press()
+            expect(cards).to_have_attribute("data-tries", str(tries))
+        self.step.get_by_role("button", name="Show the answer").click()
+        self.step.get_by_text("Try it yourself").click()
+        self.put_in_order(self.step.locator(".solution li > span:last-of-type").all_text_contents())
+        cards.get_by_role("button", name="Check again").click()
+        expect(self.step.locator(".holds")).to_be_visible()
+
+    def point_at_each_candidate(self) -> None:
+        """Pick the candidates in the picture until one is right, by mouse and keyboard in turn."""
+        moment = self.step.get_attribute("data-moment")
+        expect(self.stage.root.locator("[data-clock]")).to_have_attribute("data-at", moment)
+        self.stage.wait_for_scene(self.step.get_attribute("data-in-scene"))
+        drawn = self.stage.root.locator(".pickable[data-see]:not([data-leaving])")
+        expect(drawn.first).to_be_visible()
+        for index, shape in enumerate(sorted(set(drawn.evaluate_all("all => all.map(one => one.dataset.see)")))):
+            if index % 2:
+                self.stage.thing(shape).press("Enter")
+            else:
+                self.stage.thing(shape).click(position={"x": 12, "y": 12})
+            expect(self.step).to_have_attribute("data-picked", shape)
+            if self.step.locator(".holds").count():
+                return
+            expect(self.step.locator(".misread")).to_be_visible()
+        raise AssertionError("The right answer is not in the picture.")
 
     def type(self, line: str) -> Locator:
-        """Type a line in the terminal; its place in the output."""
-        return self.stage.type(line)
+        """Enter a command at the prompt of the step. Returns the command with its output."""
+        prompt = self.terminal.get_by_label("kubectl command")
+        prompt.fill(line)
+        prompt.press("Enter")
+        return self.terminal.locator(".transcript pre").last
 
-    def read(self, line: str) -> str:
-        """Type a line that only reads; the answer, which comes while the clock stands, too."""
-        answer = self.type(line)
-        expect(answer).to_have_text(re.compile(r"\n\S+ .*\n"))
-        return answer.text_content().partition("\n")[2]
-
-    def go_on_until(self, words: str) -> None:
-        """Press Continue until a turning point says this."""
-        message = self.stage.arrive()
-        while words not in message:
-            message = self.stage.go_on()
-
-    def event(self, words: str) -> Locator:
-        """The latest line of the Events tab that says this."""
-        self.stage.open_tab("events")
-        found = self.stage.root.locator(".events li", has_text=re.compile(words)).first
-        expect(found).to_be_visible()
-        return found
-
-    def close_drawer(self) -> None:
-        """Go back from a tab to the causes."""
-        self.stage.open_tab("because")
-
-    def do_to(self, machine: str, words: str) -> None:
-        """Click a machine and choose from its fault menu, by the words that a person reads there."""
-        menu = self.stage.menu(machine)
-        group, _, program = words.partition(": ")
-        place = menu.get_by_role("group", name=group) if program else menu
-        place.get_by_role("menuitem", name=re.compile(f"{program or words}")).first.click()
-
-    def web_pods(self) -> list[str]:
-        """Names of the web pods, as `kubectl get pods` lists them."""
-        return self.pods_of("web")
-
-    def pods_of(self, app: str, ready: str = "") -> list[str]:
-        """Names of the shop's pods of that app, as `kubectl get pods` lists them; only those whose column
-        READY begins with `ready`."""
-        listed = self.read("kubectl get pods -n shop")
-        return re.findall(rf"^({app}-\S+) +{ready}", listed, re.MULTILINE)
-
-    def node_of(self, app: str) -> str:
-        """The node of the first pod of that app."""
-        listed = self.read("kubectl get pods -n shop -o wide")
-        return re.search(rf"^{app}-.*?(worker-\d)", listed, re.MULTILINE)[1]
-
-    def wait_for_parts(self, count: int) -> None:
-        """Press Continue at each turning point until that many parts of the task are done."""
-        done = "document.querySelectorAll('[data-parts] > li[data-state=done]').length"
-        self.stage.go_on_until(f"{done} >= {count}")
-
-    def machine_with_crown(self, program: str) -> str:
-        """The machine on which that program leads."""
-        self.stage.act("scene:cluster:control-plane")
-        self.stage.wait_for_scene("cluster")
-        leader = self.stage.root.locator(
-            f"[data-see^='components/'][data-see$='/{program}'][aria-label*='lead' i]"
-        )
-        return str(leader.first.get_attribute("data-see")).split("/")[1]
-
-    def ask_why(self, reference: str) -> list[str]:
-        """Click a thing and read its causes, newest first."""
-        thing = self.stage.thing(reference)
-        thing.click(position={"x": box_of(thing)["width"] / 2, "y": 10})  # its shape, above its name
-        expect(self.stage.root.locator(f"[data-because='{reference}'] [data-link]").first).to_be_visible()
-        return self.stage.because.all_inner_texts()
-
-
-def predict(reader: Reader, lesson: Written) -> None:
-    """Answer each question of the prediction with anything, and submit."""
-    form = reader.strip.locator("#step-1 form")
-    for group in form.locator("fieldset").all():
-        if group.locator("input[type=radio]").count():
-            group.locator("label").first.click()
-    for slider in form.locator("input[type=range]").all():
-        slider.press("ArrowRight")
-    for select in form.locator("select").all():
-        select.select_option(index=1)
-    form.locator("button[type=submit]").click()
-    reader.wait_for_step(2)
-    if lesson.task and lesson.task.needs_terminal:  # the page opens it by itself
-        expect(reader.stage.root.locator("[data-act='details']")).to_have_attribute("aria-expanded", "true")
+    def marks(self) -> set[str]:
+        """The marks that are earned."""
+        return {text.strip() for text in self.page.locator("#marks .is-earned").all_text_contents()}

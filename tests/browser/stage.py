@@ -11,16 +11,6 @@ from playwright.sync_api import FloatRect, Locator, Page, expect
 from tests.support.timeouts import TIMEOUT
 
 LESSON = "/lessons/a-worker-dies/node-failure-and-eviction/"
-# The causal chain of that lesson: some text of each card, in order
-CAUSES = (
-    "You cut the power",
-    "heard nothing",
-    "marked worker-2",
-    "a taint",
-    "waited 300 s",
-    "counted",
-    "bound",
-)
 # The number of the change of the latest command that the page knows, or 0.
 LAST_COMMAND = """() => {
   const { projection } = document.querySelector('[data-stage]').stage;
@@ -43,23 +33,6 @@ def box_of(element: Locator) -> FloatRect:
     while (box := element.bounding_box()) is None:
         expect(element).to_be_visible()
     return box
-
-
-def put_in_order(strip: Locator, words: tuple[str, ...]) -> None:
-    """Exchange cards by clicks until the first ones have these words."""
-    for index, text in enumerate(words):
-        there = strip.locator(".card").nth(index)
-        if text not in there.inner_text().replace("\xa0", " "):
-            strip.locator(".card", has_text=text).click()
-            there.click()
-        expect(there).to_contain_text(text)
-
-
-def explain(strip: Locator, words: tuple[str, ...] = CAUSES) -> None:
-    """Put the cards of the lesson in order and check them."""
-    put_in_order(strip, words)
-    strip.locator(".cards [type=submit]").first.click()
-    expect(strip.locator(".chain-form .holds")).to_be_visible()
 
 
 class Stage:
@@ -248,11 +221,6 @@ class Stage:
             }}""",
             before,
         )
-
-    def power_on_after_the_long_wait(self) -> None:
-        """When the pods of worker-2 are replaced, do what lesson 6.1 asks for last."""
-        self.go_on_until("document.querySelector('[data-parts] > li:last-child').dataset.state === 'todo'")
-        self.heal("worker-2", "power")
 
     def belief(self, machine: str) -> Locator:
         """The label with what the cluster believes of a worker, shown while that differs from reality."""

@@ -221,15 +221,12 @@ def test_lesson_at_each_step(crawler: Crawler, site: Server):
     move(page, send(page, CUT) + 7 * MINUTE)
     move(page, send(page, {**CUT, "do": "heal"}) + MINUTE)
     lesson = Lesson(page, site, LESSON)
-    lesson.wait_for_step(4)
-    story = {"set_up": partial(pause, page, address), "within": "#story"}
-    crawler.explore(View("explain", address, **story, skip="[type=submit]"))
-    page.goto(address)
-    explain(lesson.strip)
-    answer_quizzes(lesson.strip)
-    lesson.wait_for_step(6)
-    crawler.explore(View("end", address, **story))
-    crawler.explore(View("again", f"{address}again/", within=".story"))
+    lesson.go_to("cards")
+    text = {"set_up": partial(pause, page, address), "within": ".frame-text"}
+    crawler.explore(View("explain", f"{address}#cards", **text, skip="[type=submit], [data-main-button]"))
+    Lesson(page, site, LESSON).finish()
+    crawler.explore(View("end", f"{address}#end", **text))
+    crawler.explore(View("again", f"{address}again/", within=".frame-text"))
     explore_pages(crawler, site, ["review/", "certificates/"])
 
     assert_sound(crawler, "/predict/", "gloss", "scene etcd", "card")
@@ -257,7 +254,7 @@ class Classroom:
         self.address = teacher.url.partition("?")[0]
         self.joined = 0
         self.stay_in_class()
-        Lesson(learner, site, LESSON).wait_until_live().stage.pause()
+        Lesson(learner, site, LESSON).wait_until_live()
         learner.locator(".raise-hand summary").click()
         learner.keyboard.press("Enter")
         teacher.locator("#wall [data-learner]").wait_for()

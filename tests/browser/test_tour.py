@@ -3,38 +3,38 @@
 import pytest
 from playwright.sync_api import expect
 
-from courses import catalogue
 from courses.catalogue.tour import tour_of
 from tests.browser.axe import axe_violations
 from tests.browser.conftest import DESKTOP, PHONE
+from tests.browser.lessons import Lesson, find_lesson
 
 pytestmark = pytest.mark.browser
 
 
 def test_first_lesson_grows_a_cluster_that_the_learner_rebuilds(site, page, take_pictures):
-    lesson = catalogue.current().numbered("0.0")
-    steps = tour_of(lesson).steps
-    picture, title = page.locator(".tour-picture svg"), page.locator(".tour-step.is-current h2")
+    lesson, steps = Lesson(page), tour_of(find_lesson("0.0")).steps
+    picture, title = page.locator(".tour-picture svg"), page.locator(".step.is-current h2")
     page.route("**/tour/", lambda route: route.abort(), times=1)
     page.goto(site.address)
     page.get_by_role("link", name="Start here").click()
     page.get_by_role("button", name="Try again").click()
     expect(picture.locator(".host")).to_have_count(1)
 
-    page.get_by_role("button", name="Crash the container").click()
+    lesson.press("Start")
+    lesson.press("Crash the container")
     expect(picture).to_contain_text("100 % get an error")
-    expect(page.locator("[data-tour-next]")).to_have_text("Skip the question")
+    expect(lesson.button).to_have_text("Skip the question")
     page.get_by_label("A second container").check()
-    expect(page.locator("[data-tour-next]")).to_have_text("Add the kubelet")
+    expect(lesson.button).to_have_text("Add the kubelet")
     expect(page.get_by_text("That helps once")).to_be_visible()
     assert not axe_violations(page)
-    page.keyboard.press("ArrowRight")
+    lesson.button.press("ArrowRight")
     expect(picture).to_contain_text("kubelet")
     page.keyboard.press("ArrowLeft")
     expect(picture).not_to_contain_text("kubelet")
 
     page.set_viewport_size(PHONE)
-    page.get_by_role("button", name="Read on").click()
+    lesson.press("Read on")
     expect(page.get_by_label("A second container")).to_be_in_viewport()
     page.set_viewport_size(DESKTOP)
     for step in steps[2:]:
@@ -47,10 +47,7 @@ def test_first_lesson_grows_a_cluster_that_the_learner_rebuilds(site, page, take
         expect(picture).not_to_contain_text(missed)
         page.locator(".tour-names").get_by_role("button", name=name).dblclick()
     expect(picture).not_to_contain_text("?")
-    page.get_by_role("button", name="Finish the tour").click()
-    for quiz in lesson.quizzes:
-        form = page.locator(f"#quiz-{quiz.name}")
-        form.get_by_label(next(choice.text for choice in quiz.choices if choice.is_right)).check()
-        form.get_by_role("button", name="Answer").click()
-    expect(page.get_by_role("link", name="Start lesson 0.1")).to_be_visible()
+    lesson.finish()
+    expect(lesson.button).to_contain_text("Start lesson")
+    assert lesson.marks() == {"experiment checked", "explained"}
     assert not axe_violations(page)

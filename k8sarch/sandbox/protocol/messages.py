@@ -126,6 +126,7 @@ class ClockState(TypedDict, total=False):
     paused: bool
     searching: bool  # whether the cluster runs as fast as possible until a condition holds
     approaching: bool  # whether it runs to the next turning point
+    judging: bool  # whether a new verdict on the steps of a lesson follows
     over: bool  # whether it is paused because no turning point follows
     past: bool  # whether the instant is before the end of the branch
     held: bool  # whether an instructor controls the clock

@@ -24,6 +24,7 @@ export class Task {
   #steps;
   #status = requireElement('[data-step-status]');
   #role = requireElement('[data-step-role]');
+  #shownTurn = '';
   /** The command that the main button has given, until the verdict knows of it. */
   #givenKey = '';
   /** The parts whose commands the learner has asked for, and those in which the learner has named a cause. */
@@ -136,7 +137,9 @@ export class Task {
     if (command) return this.#chooseCommandAction(command);
     if (stage.isHeld) return { label: t('Your instructor controls the clock') };
     if (stage.isOver && state.state === 'todo') return { label: t('The cluster waits for you') };
-    return letTimePass;
+    // In a part without buttons, the learner has to act first.
+    const { commands, buttons } = this.#steps.openPart?.element.dataset ?? {};
+    return { ...letTimePass, isQuiet: state.state === 'todo' && commands !== undefined && buttons === '[]' };
   }
 
   /**
@@ -187,6 +190,10 @@ export class Task {
     });
     this.#role.hidden = !('round' in partData);
     this.#role.classList.toggle('is-done', this.isDone(step));
+    // The verdict on a move can push the next moves out of view.
+    const turn = `${step.id} ${this.#role.offsetHeight}`;
+    if (turn !== this.#shownTurn) this.#role.scrollIntoView({ block: 'nearest' });
+    this.#shownTurn = turn;
     const status = this.#drawStatus(step, isAtWork);
     this.#status.hidden = !status.length;
     render(this.#status, status);

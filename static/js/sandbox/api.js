@@ -59,10 +59,10 @@ export class Stage {
     return this.#page.mayTravel;
   }
 
-  /** Whether the clock runs to an instant at which it will stop by itself. */
+  /** Whether the clock runs to an instant at which it will stop by itself, or that instant is not judged yet. */
   get isRunningToStop() {
-    const { isApproaching, isSearching, seekTarget } = this.#page.playback;
-    return isApproaching || isSearching || seekTarget !== null;
+    const { isApproaching, isSearching, isJudging, seekTarget } = this.#page.playback;
+    return isApproaching || isSearching || (isJudging && this.isPaused) || seekTarget !== null;
   }
 
   /** Whether the clock has stopped because no turning point follows. */

@@ -127,8 +127,11 @@ def take_frame(sandbox: Sandbox, now: float, evaluation_period: float = 0.0) -> 
     new_verdict = saved_verdict = None
     if task is not None:
         saved_verdict = task.take_settled()
-        if now - task.evaluated_at >= max(STILL_PERIOD, evaluation_period):
-            task.evaluated_at = now
+        # The main button of a lesson waits for the verdict on the instant at which the clock has stopped.
+        position = (sandbox.now, timeline.number)
+        is_awaited = sandbox.is_stepped and sandbox.playback.stands and position != task.evaluated_for
+        if is_awaited or now - task.evaluated_at >= max(STILL_PERIOD, evaluation_period):
+            task.evaluated_at, task.evaluated_for = now, position
             new_verdict = judge_task(sandbox)
     state = read_clock_state(sandbox)
     comparison = _take_comparison_patch(sandbox)
@@ -181,6 +184,7 @@ def read_clock_state(sandbox: Sandbox) -> ClockState:
         "held": playback.is_held,
         "read_only": playback.is_read_only,
         "undone": sandbox.undone,
+        "judging": sandbox.task is not None and sandbox.is_stepped and sandbox.task.is_saving,
     }
     if sandbox.stopped:
         state["stopped"] = sandbox.stopped
@@ -244,6 +248,7 @@ def judge_task(sandbox: Sandbox, *, always: bool = False) -> Verdict | None:
     if verdict == task.last and not always:
         return None
     task.last, task.branch = verdict, sandbox.branch.letter
+    task.is_saving = not always
     return verdict
 
 

@@ -20,6 +20,8 @@ export class Playback {
   isApproaching = false;
   /** Whether the clock stopped because no turning point follows. */
   isOver = false;
+  /** Whether a new verdict on the steps of a lesson follows. */
+  isJudging = false;
   /** Whether an instructor controls the clock. */
   isHeld = false;
   /** Whether an instructor lets nobody change their cluster. */
@@ -49,7 +51,7 @@ export class Playback {
     this.playhead = startPlayhead(message.at, wall, message.speed ?? 1, message.paused ?? false);
     this.end = message.end ?? message.at;
     this.isSearching = this.isApproaching = this.isOver = this.isPast = this.isHeld = false;
-    this.isReadOnly = false;
+    this.isReadOnly = this.isJudging = false;
     this.stopped = this.undone = '';
     this.differs = message.differs ?? null;
     this.#update(message);
@@ -68,6 +70,7 @@ export class Playback {
   #update(state) {
     this.isSearching = state.searching ?? this.isSearching;
     this.isApproaching = state.approaching ?? this.isApproaching;
+    this.isJudging = state.judging ?? this.isJudging;
     this.isOver = state.over ?? this.isOver;
     this.isPast = state.past ?? this.isPast;
     this.isHeld = state.held ?? this.isHeld;

@@ -11,13 +11,17 @@ import { drawArrow, drawChip } from '../kit/shapes.js';
 /** @import { ArrowOptions } from '../kit/shapes.js' */
 /** @import { Workers } from './workers.js' */
 
+const ALWAYS_SHOWN_FROM = 400; // px of height
+
 /**
  * The height of the visitors in px. It is reserved even without responses, so the layout is stable.
  *
  * @param {Canvas} canvas
  */
-export const heightOfVisitors = ({ input, isBare }) =>
-  isBare || rowOf(input.projection, 'metrics', 'shop')?.answered === undefined ? 0 : 44;
+export const heightOfVisitors = ({ input, isBare }) => {
+  const hasRoom = !isBare || input.height >= ALWAYS_SHOWN_FROM;
+  return hasRoom && rowOf(input.projection, 'metrics', 'shop')?.answered !== undefined ? 44 : 0;
+};
 
 /**
  * Returns where the drawing ends.

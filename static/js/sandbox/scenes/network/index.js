@@ -110,11 +110,12 @@ function drawSource(canvas, path, place, hopNumber) {
   const podsHeight =
     path.client || localEndpoint ? POD_HEIGHT + (hasRules && !canvas.isCompact ? 26 : 14) : 0;
   const rulesHeight = hasRules ? heightOfRules(canvas, path) + 8 : 0;
+  const proxyHeight = canvas.isBare ? 36 : 46;
   const policyHeight = path.is_egress ? EGRESS_ARROW_LENGTH + POLICY_HEIGHT : 0;
   const box = {
     ...place,
     y: place.y + (isFromOutside ? (canvas.isCompact ? 46 : 58) : 0),
-    height: MACHINE_HEADER + podsHeight + rulesHeight + policyHeight + 56,
+    height: MACHINE_HEADER + podsHeight + rulesHeight + policyHeight + proxyHeight + 10,
   };
   const room = drawMachine(canvas, node, box);
   const client = { ...room, width: POD_WIDTH, height: POD_HEIGHT };
@@ -194,10 +195,10 @@ function drawSource(canvas, path, place, hopNumber) {
       hopNumber('rule'),
       'kube-proxy',
     );
-  const proxy = { ...room, y: bottomOf(room) - 46, height: 46 };
+  const proxy = { ...room, y: bottomOf(room) - proxyHeight, height: proxyHeight };
   if (isInvitedTo(canvas, `${node}/kube-proxy`)) {
     proxy.width -= INVITATION_WIDTH + 8;
-    drawInvitation(canvas, { x: rightOf(proxy) + 8, y: proxy.y + 7, width: INVITATION_WIDTH, height: 32 });
+    drawInvitation(canvas, { x: rightOf(proxy) + 8, y: bottomOf(proxy) - 36, width: INVITATION_WIDTH, height: 32 });
   }
   const detail = path.is_stale
     ? t('has not updated the rule')

@@ -33,6 +33,12 @@ def test_causal_chain_shows_evidence_and_leads_back_to_the_command(lost):
     panel = lost.root.locator("[data-part='because']")
     ask(lost, sorted(lost.pods_on("worker-2"))[0])
     expect(lost.because.last).to_contain_text(COMMAND)
+    expect(panel).to_contain_text("The smallest thing that a cluster runs")
+    expect(panel.locator("[data-state]")).to_contain_text("worker-2 has no power")
+    panel.locator("[data-waiting]").click()
+    expect(panel.locator("[data-delay]")).to_contain_text("in case the node comes back")
+    panel.locator("[data-act='all-causes']").click()
+    expect(panel.locator("[data-evidence]").first).to_be_visible()
     sentences = lost.because.locator(".message-text").all_inner_texts()
     assert "50\xa0s of grace ended with no news of worker-2" in sentences
     assert "The kubelet of worker-2 stopped: the machine lost its power" in sentences
@@ -88,14 +94,3 @@ def test_effects_of_a_command_are_shown_as_a_tree(lost):
     lost.page.keyboard.press("Shift+B")
     expect(panel.locator("[data-tree]")).to_have_count(0)
     expect(lost.because.last).to_contain_text(COMMAND)
-
-
-def test_panel_explains_why_nothing_has_happened_yet(lost):
-    ask(lost, "machines/worker-2")
-
-    lost.root.locator("[data-waiting]").click()
-
-    expect(lost.root.locator("[data-because-title]")).to_have_text(
-        "Why has nothing happened yet to worker-2?"
-    )
-    expect(lost.root.locator("[data-absent]")).to_contain_text("believed: node worker-2 is Ready=Unknown")

@@ -87,7 +87,7 @@ def seconds(text: str) -> float:
 
 
 def test_comparison_shows_both_branches_and_their_difference(branches, take_pictures):
-    branches.page.get_by_role("button", name="Compare", exact=True).click()
+    branches.stage.press("compare:A")
     a, b = branches.half("A"), branches.half("B")
     expect(b.locator("svg.picture")).to_be_visible()
     expect(a.locator("strong[data-ready]")).to_have_text("5 of 7 ready")

@@ -37,7 +37,15 @@ function readSavedCauses(savedCauses, reference) {
   const saved = savedCauses.answers[reference];
   if (saved) return { ...saved, links: saved.links.map((index) => savedCauses.links[index]) };
   const empty = { title: '', message: '', tables: [], waits: [], absent: [], links: [], command: 0 };
-  return { kind: 'because', of: reference, ...empty, kept_from: null, missing: explainNotSaved() };
+  const unknown = { subject: { name: '', term: '', state: '' }, delay: '', deciding: [] };
+  return {
+    kind: 'because',
+    of: reference,
+    ...empty,
+    ...unknown,
+    kept_from: null,
+    missing: explainNotSaved(),
+  };
 }
 
 /**

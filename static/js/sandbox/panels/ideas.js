@@ -14,21 +14,24 @@ const WEB_PODS = 5;
  */
 export function draw(projection) {
   const { machines = {}, nodes = {}, pods = {} } = projection.tables;
-  const members = Object.keys(nodes).filter((name) => name in machines);
-  const deadMachine = members.find((name) => !machines[name].power);
-  const workers = members.filter((name) => machines[name].role === 'worker').sort();
+  const names = Object.keys(machines).filter((name) => machines[name].role !== 'outside');
+  const deadMachine = names.find((name) => !machines[name].power);
+  const workers = names.filter((name) => machines[name].role === 'worker' && name in nodes).sort();
   const worker = workers[1] ?? workers[0];
   const leader = findEtcdLeader(projection)?.machine;
   const webPods = Object.keys(pods).filter((key) => key.startsWith('shop/web-'));
   const buttons = [];
   if (deadMachine) {
-    buttons.push(drawButton('power', `on:${deadMachine}`, t('Switch {machine} on again', { machine: deadMachine })));
+    buttons.push(
+      drawButton('power', `on:${deadMachine}`, t('Switch {machine} on again', { machine: deadMachine })),
+    );
   } else if (worker) {
     buttons.push(drawButton('power', `off:${worker}`, t('Cut the power of {machine}', { machine: worker })));
   }
   if (hasShop(projection) && webPods.length < WEB_PODS)
     buttons.push(drawButton('scale', `scale:${WEB_PODS}`, t('Ask for five web pods')));
-  if (leader && !deadMachine) buttons.push(drawButton('leader', `leader:${leader}`, t('Switch off the etcd leader')));
+  if (leader && !deadMachine)
+    buttons.push(drawButton('leader', `leader:${leader}`, t('Switch off the etcd leader')));
   return buttons;
 }
 

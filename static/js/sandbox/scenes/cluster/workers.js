@@ -68,7 +68,10 @@ export function drawWorkers(canvas, room, steps) {
   const cells = [];
   for (let first = 0, y = inner.y; first < names.length; first += columns) {
     const rowNames = names.slice(first, first + columns);
-    const height = Math.floor(Math.max(evenHeight, ...rowNames.map(measureMinHeight)));
+    // A row that needs more than its share takes it from the rows below.
+    const rowsLeft = rows - first / columns;
+    const share = Math.min((bottomOf(inner) - y + gap) / rowsLeft - gap, evenHeight);
+    const height = Math.floor(Math.max(share, ...rowNames.map(measureMinHeight)));
     cells.push(...grid({ ...inner, y }, rowNames.length, { columns, height, gap }));
     y += height + gap;
   }

@@ -213,7 +213,7 @@ export function drawPodGrid(canvas, name, pods, box, { isDimmed = () => false, p
   const countRows = (height) => Math.floor((box.height + GAP) / (height + GAP));
   const sizes = [
     { columns: countPodColumns(box.width, Math.max(88, longest + 33)), height: POD_HEIGHT_WITH_STATE },
-    { columns: countPodColumns(box.width, Math.max(66, longest + 33)), height: POD_HEIGHT },
+    { columns: countPodColumns(box.width, Math.max(62, longest + 33)), height: POD_HEIGHT },
     { columns: countPodColumns(box.width, Math.max(60, longest + 28)), height: POD_HEIGHT_SMALL },
   ];
   if (sizes[0].columns === 1 && sizes[1].columns > 1) sizes.shift(); // two side by side look better

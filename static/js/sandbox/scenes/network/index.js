@@ -198,7 +198,12 @@ function drawSource(canvas, path, place, hopNumber) {
   const proxy = { ...room, y: bottomOf(room) - proxyHeight, height: proxyHeight };
   if (isInvitedTo(canvas, `${node}/kube-proxy`)) {
     proxy.width -= INVITATION_WIDTH + 8;
-    drawInvitation(canvas, { x: rightOf(proxy) + 8, y: bottomOf(proxy) - 36, width: INVITATION_WIDTH, height: 32 });
+    drawInvitation(canvas, {
+      x: rightOf(proxy) + 8,
+      y: bottomOf(proxy) - 36,
+      width: INVITATION_WIDTH,
+      height: 32,
+    });
   }
   const detail = path.is_stale
     ? t('has not updated the rule')

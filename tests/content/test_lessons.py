@@ -50,6 +50,7 @@ FORMER_MEASURES = {  # instructors' copies of earlier lessons still name them
     "machine_of_next_etcd_leader",
     "machine_of_next_leader",
     "pods_were_made_anew",
+    "recorded_shape",
     "writer_of_replacement",
 }
 
@@ -295,7 +296,7 @@ def test_replaced_pod_is_paired_with_its_own_replacement():
     evidence = trial_after(lesson, lesson.task.answer).evidence
     message = MEASURES["pods_were_made_anew"](evidence, machine="worker-2").message
 
-    pairs = re.findall(r"\b([a-z]+)-[\w-]+ replaced ([a-z]+)-", message)
+    pairs = re.findall(r"\b([a-z]+)-[\w-]+ replaced shop/([a-z]+)-", message)
 
     assert len({new for new, _ in pairs}) > 1
     assert all(new == old for new, old in pairs), message

@@ -168,7 +168,9 @@ class Lesson:
         self.stage.wait_for_scene(self.step.get_attribute("data-in-scene"))
         drawn = self.stage.root.locator(".pickable[data-see]:not([data-leaving])")
         expect(drawn.first).to_be_visible()
-        for index, shape in enumerate(sorted(set(drawn.evaluate_all("all => all.map(one => one.dataset.see)")))):
+        for index, shape in enumerate(
+            sorted(set(drawn.evaluate_all("all => all.map(one => one.dataset.see)")))
+        ):
             if index % 2:
                 self.stage.thing(shape).press("Enter")
             else:

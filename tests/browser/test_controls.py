@@ -19,11 +19,11 @@ from playwright.sync_api import Page, expect
 from k8sarch.cli import backup
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.controls import Crawler, View
-from tests.browser.lessons import Lesson, answer_quizzes
+from tests.browser.lessons import Lesson
 from tests.browser.people import sign_in
 from tests.browser.sandboxes import open_new
 from tests.browser.site_pages import PATTERNS_WITH_PARAMETERS, PLAIN_PATTERNS, is_page
-from tests.browser.stage import LESSON, Stage, explain
+from tests.browser.stage import LESSON, Stage
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser

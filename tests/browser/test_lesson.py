@@ -210,5 +210,8 @@ def test_lesson_is_one_page_without_javascript_and_in_print(new_page, site):
 def test_one_page_shows_every_step_and_opens_no_cluster(page, site):
     page.goto(f"{site.address}{LESSON}?view=page")
 
-    assert page.locator(".step:not(.needs-script):visible").count() == page.locator(".step:not(.needs-script)").count()
+    assert (
+        page.locator(".step:not(.needs-script):visible").count()
+        == page.locator(".step:not(.needs-script)").count()
+    )
     expect(page.locator("[data-stage]")).to_have_count(0)

@@ -23,7 +23,10 @@ test('a turning point just after the end of a part belongs to that part', () => 
 test('a part whose command is not given yet comes last', () => {
   const points = [command(30), stop(31), stop(50)];
   assert.deepEqual(order([true, true], [done(35), OPEN], points), [0, 's31', 's50', 1]);
-  assert.deepEqual(order([true, true], [done(35), OPEN], [...points, command(60), stop(61)]).slice(3), [1, 's61']);
+  assert.deepEqual(order([true, true], [done(35), OPEN], [...points, command(60), stop(61)]).slice(3), [
+    1,
+    's61',
+  ]);
 });
 
 test('the line of a repair becomes its request', () => {

@@ -1,4 +1,8 @@
 """How long a test waits for something that must happen. It says nothing about how long that may take."""
 
-TIMEOUT = 120  # real seconds; a machine that runs many tests at once is slow
+import os
+
+# Real seconds. A machine that runs many tests at once is slow. While you work on a test, a lower value lets it
+# fail sooner.
+TIMEOUT = int(os.environ.get("K8SARCH_TEST_TIMEOUT", "120"))
 BACKGROUND_TIMEOUT_MS = 4_000 * TIMEOUT  # for work in the background

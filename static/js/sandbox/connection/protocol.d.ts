@@ -483,6 +483,7 @@ export interface ClockState {
   paused?: boolean;
   searching?: boolean;
   approaching?: boolean;
+  judging?: boolean;
   over?: boolean;
   past?: boolean;
   held?: boolean;
@@ -501,6 +502,7 @@ export interface ProjectionMessage {
   paused?: boolean;
   searching?: boolean;
   approaching?: boolean;
+  judging?: boolean;
   over?: boolean;
   past?: boolean;
   held?: boolean;
@@ -533,6 +535,7 @@ export interface FrameMessage {
   paused?: boolean;
   searching?: boolean;
   approaching?: boolean;
+  judging?: boolean;
   over?: boolean;
   past?: boolean;
   held?: boolean;

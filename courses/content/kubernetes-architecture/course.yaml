@@ -31,12 +31,30 @@ modules:
     title: Build a cluster
     icon: hammer
     topics: kubeadm, certificates, upgrades
+main_path: architecture
 paths:
   - slug: architecture
     title: Architecture in 90 minutes
     about: Switch off each component or do its work, and see what it is for. Then a worker dies, and a control plane machine.
     lessons: ["0.0", "0.1", "1.1", "2.3", "3.1", "4.1", "5.1", "5.2", "5.7", "6.1", "7.1", "9.0"]
-  - slug: first-weeks
-    title: First weeks
-    about: What you need to ship, configure and repair an application.
-    lessons: ["0.0", "0.1", "0.3", "0.4", "0.5", "1.2", "1.3", "3.2", "5.3", "5.4", "5.5", "5.7", "5.8", "4.2", "4.4", "6.1", "6.4"]
+    ending: >-
+      You know the seven components, what stops without each of them, and how a cluster repairs itself.
+  - slug: go-deeper
+    title: Go deeper
+    about: Rollouts, access, scheduling rules, probes, the network and upgrades, component by component.
+    lessons: [
+      "0.3", "0.4", "0.5", "1.0", "1.2", "1.3", "1.4", "1.5", "1.6", "2.0", "2.1", "2.2", "2.4", "3.0", "3.2", "3.3",
+      "3.4", "4.0", "4.2", "4.3", "4.4", "4.5", "4.6", "4.7", "5.0", "5.3", "5.4", "5.5", "5.6", "5.8", "5.9", "5.10",
+      "5.11", "6.0", "6.2", "6.3", "6.4", "7.0", "7.2", "7.3", "7.4", "7.5", "9.1", "9.2", "9.3", "9.4", "9.5"
+    ]
+    ending: You have seen each component from the inside.
+  - slug: on-call
+    title: On call
+    about: Something is broken, and nobody tells you why. Find the cause from evidence, and repair it.
+    lessons: ["8.0", "8.1", "8.2", "8.3", "8.4", "8.5", "8.6", "8.7", "8.8", "8.9", "8.10", "8.11", "8.12"]
+    ending: You can narrow down a fault, and repair it without doing harm.
+  - slug: practice
+    title: Practice
+    about: Design challenges. Prepare a cluster for a bad day, and see how your design holds up.
+    lessons: ["0.6", "1.7", "2.5", "3.5", "4.8", "5.12", "6.5", "7.6", "8.13", "9.6"]
+    ending: For more, try the [practice tasks and the mock exam](/practice/).

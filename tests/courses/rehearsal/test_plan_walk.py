@@ -100,8 +100,6 @@ class Instructor:
         for words in re.findall(r"\*\*(.+?)\*\*", step.live):
             if words != "Next event":
                 await self.click(words)
-            elif "until the tiles say Explain" in step.live:
-                await self.wait_until(lambda: self.all_at("Explain", "Check", "Done"), again=words)
             else:
                 await self.go_to_last_event()
         if step.lesson:

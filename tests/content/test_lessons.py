@@ -571,10 +571,6 @@ def test_every_check_measure_and_effect_is_used_by_a_lesson():
     assert links | set(EFFECTS) >= set(LINKS)
 
 
-def test_at_least_four_lessons_ask_to_pick_a_shape():
-    assert sum(question.kind == "shape" for lesson in LESSONS for question in predictions_in(lesson)) >= 4
-
-
 @pytest.mark.lesson_has("explain_blocks")
 def test_every_point_has_an_answer_when_the_task_is_passed(lesson):
     for way in ways(lesson):

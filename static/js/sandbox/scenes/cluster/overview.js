@@ -221,7 +221,7 @@ function choosePodStyle(pod) {
  */
 function drawPods(canvas, node, room) {
   const { projection } = canvas.input;
-  const pods = podsOn(projection, node);
+  const pods = podsOn(projection, node).filter(([key]) => key.startsWith(`${WEB_WORKLOAD}-`));
   const isPod = isIntroduced(canvas, 'kubelet');
   const isUnpowered = rowOf(projection, 'machines', node)?.power === false;
   grid(room, pods.length, { height: room.height, gap: 4 }).forEach((box, index) => {

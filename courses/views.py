@@ -95,7 +95,7 @@ def lessons(request: HttpRequest) -> HttpResponse:
 @never_cache
 @require_safe
 def path_end(request: HttpRequest, path_slug: str) -> HttpResponse:
-    """Sum up a path, and offer the others. The summary gives answers away, so it has only finished lessons."""
+    """Sum up a path, and offer the others. A summary gives answers away, so open lessons have none."""
     course, steps = catalogue.current().course, reports.steps_of(owner_of(request.session))
     path = course.path(path_slug)
     if path is None:

@@ -74,7 +74,7 @@ class Answer(NamedTuple):
 class LessonWork:
     """What one learner did in one lesson. `steps` are those that it had when the learner began."""
 
-    steps: Sequence[str] = ()
+    steps: Sequence[str] | None = None
     progressed_at: datetime | None = None
     finished_at: datetime | None = None
     blocks: dict[str, dict[str, Any]] = field(default_factory=dict)

@@ -44,7 +44,7 @@ class LessonProgress(models.Model):
     - `active_seconds`: how long the page of the lesson was open and in use
     - `need`: the help that the latest actions suggest, or {}; see `learning/needs.py`
     - `blocks`: {key of a `Block`: its state, such as {"is_done": true}}
-    - `scored_steps`: those of the lesson when the learner began it; [] for those in `earlier.yaml`
+    - `scored_steps`: those of the lesson when the learner began it; None for those in `earlier.yaml`
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="progress")
@@ -59,7 +59,7 @@ class LessonProgress(models.Model):
     active_seconds = models.PositiveIntegerField(default=0)
     need = models.JSONField(default=dict, blank=True)
     blocks = models.JSONField(default=dict, db_default={}, blank=True)
-    scored_steps = models.JSONField(default=list, db_default=[], blank=True)
+    scored_steps = models.JSONField(null=True, blank=True)
     opened_at = models.DateTimeField(auto_now_add=True)
     progressed_at = models.DateTimeField()
     finished_at = models.DateTimeField(null=True, blank=True)

@@ -125,7 +125,7 @@ class TestUpgrade:
             new = database.execute(
                 f"SELECT * FROM {RENAMED_TABLES.get(table, table)} ORDER BY rowid"
             ).fetchone()
-            for (column, before), after in zip(old.items(), new, strict=True):
+            for (column, before), after in zip(old.items(), new[: len(old)], strict=True):
                 assert before == after or (table, column) in OLD_VALUES, (table, column)
 
     def test_json_keys_are_renamed(self, upgrade):

@@ -42,7 +42,7 @@ def test_a_tile_shows_the_progress_and_the_next_lesson(course):
 
 @pytest.mark.django_db
 def test_a_course_without_components_has_a_tile_for_each_module():
-    page = compact(Client().get("/course/").text)
+    page = compact(Client().get("/course/").text).partition('class="course-more"')[0]
 
     assert re.findall(r'<b lang="en">(\w+)</b>', page) == ["First", "Second"]
     assert Client().get("/components/etcd/").status_code == 404

@@ -1,4 +1,4 @@
-"""A lesson that was written before the page had steps still works. `old_lesson.md` is 6.1 of commit 924f6d8c."""
+"""A lesson in the older format still works. `old_lesson.md` is 6.1 of commit 924f6d8c."""
 
 import shutil
 from pathlib import Path

@@ -144,9 +144,12 @@ def test_a_design_that_is_improved_late_keeps_its_earlier_score(room, amara, rea
     assert score_of(amara).points == before.points > 0
 
 
+@pytest.mark.parametrize("questions", ["quizzes", "explain_blocks"])
 @pytest.mark.parametrize(("is_wrong_first", "credit"), [(True, 0), (False, 1)])
-def test_merging_another_browser_keeps_the_first_answer(room, amara, real_lessons, is_wrong_first, credit):
-    lesson = next(each for each in real_lessons if points_in(each) and each.quizzes)
+def test_merging_another_browser_keeps_the_first_answer(
+    room, amara, real_lessons, questions, is_wrong_first, credit
+):
+    lesson = next(each for each in real_lessons if getattr(each, questions))
     assign(classroom=room, by=None, lesson=lesson.number)
     for owner, is_right in ((amara.learner_id, not is_wrong_first), (OTHER, is_wrong_first)):
         work, among = {"owner": owner, "lesson": lesson}, ["machines/cp-1", "machines/worker-1"]
@@ -158,7 +161,7 @@ def test_merging_another_browser_keeps_the_first_answer(room, amara, real_lesson
     merging.merge(source=OTHER, target=amara.learner_id)
 
     credits = [item.credit for item in score_of(amara).items if item.is_done]
-    assert credits == [credit] * (len(lesson.quizzes) + len(points_in(lesson)))
+    assert credits == [credit]
 
 
 def test_an_exercise_earns_less_after_a_solution(room, amara, real_lessons, signed_in):

@@ -3,7 +3,7 @@
  * and points at it. If there is no such space, it gets a row of its own below the picture.
  */
 import { t } from '../i18n.js';
-import { findFreeRoom, findTip } from './free_room.js';
+import { findFreeRoom, findTip, measureLeader } from './free_room.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
 
@@ -66,6 +66,9 @@ export function placeCaption(box, drawing, subject, room) {
   box.classList.toggle('has-tip', Boolean(tip));
   box.style.setProperty('--tip-x', `${tip?.x ?? 0}px`);
   box.style.setProperty('--tip-y', `${tip?.y ?? 0}px`);
+  const leader = freeRoom && subject && !tip ? measureLeader(place, subject) : { length: 0, angle: 0 };
+  box.style.setProperty('--leader-length', `${leader.length}px`);
+  box.style.setProperty('--leader-angle', `${leader.angle}rad`);
   return freeRoom ? 0 : place.height + 2 * MARGIN;
 }
 

@@ -65,3 +65,17 @@ export function findTip(caption, subject) {
     return { x: subject.x < caption.x ? 0 : caption.width, y };
   return null;
 }
+
+/**
+ * The line from the centre of a caption to the nearest point of its subject: px and radians.
+ *
+ * @param {Box} caption
+ * @param {Box} subject
+ */
+export function measureLeader(caption, subject) {
+  const centreX = caption.x + caption.width / 2;
+  const centreY = caption.y + caption.height / 2;
+  const x = Math.min(Math.max(centreX, subject.x), rightOf(subject)) - centreX;
+  const y = Math.min(Math.max(centreY, subject.y), bottomOf(subject)) - centreY;
+  return { length: Math.hypot(x, y), angle: Math.atan2(y, x) };
+}

@@ -26,6 +26,8 @@ def lost(page: Page, site: Server) -> Stage:
 def ask(stage: Stage, reference: str) -> None:
     """Click a shape and wait for its causes."""
     stage.thing(reference).click(position={"x": 20, "y": 10})  # other shapes cover parts of a machine
+    if reference.startswith("machines/"):
+        stage.root.get_by_role("menuitem", name="Why?").click()
     stage.root.locator(f"[data-because='{reference}']").wait_for()
 
 

@@ -2,6 +2,7 @@
 import { areBothShown } from '../compare/comparison.js';
 import { leaveDepth } from '../components/depth.js';
 import { t } from '../i18n.js';
+import { placeCard } from '../panels/frame.js';
 import { showToast } from '../panels/notices.js';
 import { SPEEDS } from '../panels/transport.js';
 import { findCurrentTurningPoint } from '../state/turning_points.js';
@@ -25,6 +26,7 @@ export function runShortcut(page, name) {
     case 'escape':
       return closeTopmost(page);
     case 'because':
+      if (focused) placeCard(page, focused);
       return reference && askWhy(page, reference);
     case 'faults': {
       const machine = reference.startsWith('pods/')

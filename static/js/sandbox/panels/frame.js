@@ -35,7 +35,10 @@ export function drawFrame(page) {
 export function placeCard({ part }, thing) {
   const box = thing.getBoundingClientRect();
   const room = part('viewport').getBoundingClientRect();
-  const side = box.left - room.left > room.right - box.right ? 'left' : 'right';
+  const roomLeft = box.left - room.left;
+  const roomRight = room.right - box.right;
+  const side = roomLeft > roomRight ? 'left' : 'right';
   const half = box.top - room.top > room.bottom - box.bottom ? 'top' : 'bottom';
   part('panel').dataset.place = `${side} ${half}`;
+  part('panel').style.setProperty('--free-width', `${Math.max(roomLeft, roomRight)}px`);
 }

@@ -54,10 +54,12 @@ export function paintScale(scale) {
   output.style.setProperty('--at', String((Number(scale.value) - least) / (most - least)));
 }
 
-// A click or a tap on the thumb chooses its number, too. A tap there fires no click.
-for (const name of ['input', 'click', 'pointerup'])
-  document.addEventListener(name, ({ target }) => {
-    if (!(target instanceof HTMLInputElement && target.closest('[data-scale]'))) return;
-    delete target.dataset.unset;
-    paintScale(target);
-  });
+/** A click or a tap on the thumb chooses its number, too. A tap there fires no click. */
+export function listenForScales() {
+  for (const name of ['input', 'click', 'pointerup'])
+    document.addEventListener(name, ({ target }) => {
+      if (!(target instanceof HTMLInputElement && target.closest('[data-scale]'))) return;
+      delete target.dataset.unset;
+      paintScale(target);
+    });
+}

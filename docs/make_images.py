@@ -181,26 +181,17 @@ def make_scene_screenshots(browser: Browser, site: Server) -> None:
     """Take two lessons at a stop."""
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "tests.settings")
     django.setup()
-    from courses import catalogue
-    from tests.browser.lessons import Reader, predict
+    from tests.browser.lessons import Lesson, find_lesson
 
-    for name, number, scheme, words in (
-        ("objects", "0.3", "light", "old pod"),
-        ("node", "5.4", "dark", "kill"),
-    ):
-        lesson = catalogue.current().numbered(number)
+    for name, number, scheme in (("objects", "0.3", "light"), ("node", "5.4", "dark")):
         page = browser.new_page(
             viewport={"width": 1440, "height": 900}, color_scheme=scheme, reduced_motion="reduce"
         )
         page.set_default_timeout(TIMEOUT_MS)
-        reader = Reader(page, site, f"/lessons/{lesson.module_slug}/{lesson.slug}/")
-        stage = reader.wait_until_live().stage
-        predict(reader, lesson)
-        stage.type(lesson.task.answer[0])
-        message = stage.arrive()
-        while words not in message:
-            message = stage.go_on()
-        stage.wait_for_scene(name)
+        lesson = Lesson(page, site, find_lesson(number).url).wait_until_live()
+        lesson.go_to("event-")
+        lesson.press("Let time pass")
+        lesson.stage.wait_for_scene(name)
         page.wait_for_timeout(600)
         save_screenshot(page, name)
         page.close()

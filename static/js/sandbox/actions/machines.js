@@ -1,5 +1,4 @@
 /** Actions that inject and heal faults, and add and remove workers. */
-import { focusElement } from '../dom.js';
 import { closeMenu } from './fault_menu.js';
 import { sendAndApproach } from './playback.js';
 import { select } from './selection.js';
@@ -28,9 +27,6 @@ function sendFault(page, request) {
   const isSent = sendAndApproach(page, () => send(page, request));
   closeMenu(page);
   if (!isSent) return;
-  // The button of the invitation is about to disappear.
-  if (document.activeElement?.closest('[data-invitation]'))
-    focusElement(page.root.querySelector(`[data-see="machines/${machine}"]`), { preventScroll: true });
   page.hasActed = true;
   select(page, process ? `components/${machine}/${process}` : `machines/${machine}`);
 }

@@ -42,7 +42,6 @@ import { t } from '../i18n.js';
  * @property {string[]} [named] Patterns of what the caption names. These things are marked, and never dimmed.
  * @property {Picks | null} [picks]
  * @property {boolean} [isAsked] A block `point` is open, so the picture must not tell who does what.
- * @property {Invitation | null} [invitation]
  * @property {string[]} [introduced] The workers and components that the overview of a tour draws.
  * @property {string[]} [blanks] The components that it leaves for the learner to name.
  * @property {boolean} [isRecording] Whether the user cannot change the focus.
@@ -58,17 +57,6 @@ import { t } from '../i18n.js';
  * @property {string[]} among Patterns of references.
  * @property {string | null} picked
  * @property {string[]} [right] Patterns of the right answers, once they are revealed.
- */
-
-/**
- * The suggested first action.
- *
- * @typedef {object} Invitation
- * @property {string} machine Where its button is drawn.
- * @property {string} act Such as "inject:power_off:worker-2".
- * @property {string} words
- * @property {string} short Shown if `words` do not fit.
- * @property {string | null} lang The language of the text, if it is not that of the page.
  */
 
 /**

@@ -4,7 +4,7 @@ import { t } from '../i18n.js';
 import { SCENES } from '../scenes/index.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
 import { findLearnerProgram } from '../scenes/kit/roles.js';
-import { hasNodes, rowOf, withSystemRows } from '../state/projection.js';
+import { rowOf, withSystemRows } from '../state/projection.js';
 import { findCurrentTurningPoint } from '../state/turning_points.js';
 import { placeCaption, showCaption } from './caption.js';
 import { boxAround, fitScene } from './fit.js';
@@ -63,6 +63,7 @@ export function drawStage(page, now, { width, height }) {
   const scene = getOrLoadScene(page, name);
   part('picture').ariaBusy = scene ? null : 'true';
   if (!width || !height || !scene) return; // hidden, or not loaded yet
+  page.root.classList.toggle('acted', isChangedByUser(page));
   const currentPoint = page.hasProjection ? findCurrentTurningPoint(page) : null;
   playback.currentPoint = currentPoint?.number ?? '';
   const point = page.showsCaptions && !selection.menu ? currentPoint : null;
@@ -185,7 +186,6 @@ const describeViewer = (page, namedReferences) => ({
   named: namedReferences,
   picks: findLearnerProgram(page.scene) ? null : page.selection.picks, // they would look like hints
   isAsked: Boolean(page.selection.picks?.scene && page.selection.picks.among.length),
-  invitation: chooseInvitation(page),
   mayAct: page.mayChange && page.hasProjection,
   showsSystem: page.scene.system || page.scene.isSystemFixed,
   isMoving: !page.playback.playhead.paused && !prefersReducedMotion(),
@@ -204,33 +204,16 @@ export function bringIntoView(scroller, box) {
 }
 
 /**
- * The suggested first action, until the user has done something.
+ * Whether the user has changed the cluster, now or at an earlier visit.
  *
  * @param {Page} page
  */
-function chooseInvitation(page) {
-  const { projection, root, variant } = page;
+function isChangedByUser({ hasActed, projection }) {
   /** @param {MachineRow} machine */
   const isDown = (machine) => !machine.power && machine.role !== 'outside' && machine.since > 0;
-  const hasActed =
-    page.hasActed ||
+  return (
+    hasActed ||
     rowOf(projection, 'metrics', 'shop')?.act !== undefined ||
-    Object.values(projection.tables.machines ?? {}).some(isDown);
-  root.classList.toggle('acted', hasActed);
-  const isLesson = variant === 'lesson';
-  const [fault, name, process] = (root.dataset.invitation ?? (isLesson ? '' : 'power_off:worker-2')).split(
-    ':',
+    Object.values(projection.tables.machines ?? {}).some(isDown)
   );
-  // The home page has a button of its own, and in a lesson the prediction comes first.
-  const mustWait = !hasNodes(projection) || variant === 'home' || (isLesson && root.dataset.step === '1');
-  if (hasActed || mustWait || !fault || !page.hasProjection || !page.mayChange) return null;
-  const machine = rowOf(projection, 'machines', name) ? name : 'worker-1';
-  const message = root.dataset.invitationMessage || t('Cut the power');
-  return {
-    machine,
-    act: ['inject', fault, machine, process].filter(Boolean).join(':'),
-    words: isLesson ? message : t('Cut the power of {machine}', { machine }),
-    short: message,
-    lang: root.dataset.invitationMessage ? 'en' : null, // text of the lesson
-  };
 }

@@ -150,13 +150,6 @@ export function findLastChange(projection, reference) {
 export const hasShop = (projection) => Boolean(rowOf(projection, 'metrics', 'shop')?.desired);
 
 /**
- * Whether the cluster has any Node. Empty machines have none.
- *
- * @param {Projection} projection
- */
-export const hasNodes = (projection) => Object.keys(projection.tables.nodes ?? {}).length > 0;
-
-/**
  * The component row of the etcd member that leads, if there is one.
  *
  * @param {Projection} projection

@@ -6,7 +6,6 @@ import { inMinutes } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { computeBoundingBox, bottomOf, clamp, countColumns, grid, inset } from '../kit/boxes.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
-import { drawInvitation } from '../kit/invitation.js';
 import {
   drawComponent,
   drawMachine,
@@ -113,15 +112,12 @@ const notesOf = ({ input: { projection } }, name) =>
 /** @type {(canvas: Canvas, name: string) => number} */
 function measureNotesHeight(canvas, name) {
   const { belief, chips } = notesOf(canvas, name);
-  const isInvited = canvas.input.viewer.invitation?.machine === name && !belief;
-  return (
-    (belief ? BELIEF_HEIGHT + GAP : 0) + (chips.length ? CHIP_HEIGHT + GAP : 0) + (isInvited ? 32 + GAP : 0)
-  );
+  return (belief ? BELIEF_HEIGHT + GAP : 0) + (chips.length ? CHIP_HEIGHT + GAP : 0);
 }
 
 /** @type {(canvas: Canvas, name: string, box: Box, mayStack: boolean, steps: Steps) => void} */
 function drawWorker(canvas, name, box, mayStack, steps) {
-  const { projection, viewer } = canvas.input;
+  const { projection } = canvas.input;
   const row = machineRow(projection, name);
   const { belief, chips } = notesOf(canvas, name);
   const state = machineState(projection, name, row).word;
@@ -139,9 +135,6 @@ function drawWorker(canvas, name, box, mayStack, steps) {
   if (belief) {
     drawBelief(canvas, name, { ...room, y, height: BELIEF_HEIGHT });
     y += BELIEF_HEIGHT + GAP;
-  } else if (viewer.invitation?.machine === name) {
-    drawInvitation(canvas, { ...room, y, height: 32 });
-    y += 32 + GAP;
   }
   if (chips.length) {
     const more = chips.length > 1 ? ` +${chips.length - 1}` : '';

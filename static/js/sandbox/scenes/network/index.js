@@ -9,7 +9,6 @@ import { formatInstant } from '../../stage/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { bottomOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, TONED } from '../kit/canvas.js';
-import { drawInvitation, INVITATION_WIDTH, isInvitedTo } from '../kit/invitation.js';
 import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { POD_HEIGHT, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawArrow, drawMarker, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
@@ -196,15 +195,6 @@ function drawSource(canvas, path, place, hopNumber) {
       'kube-proxy',
     );
   const proxy = { ...room, y: bottomOf(room) - proxyHeight, height: proxyHeight };
-  if (isInvitedTo(canvas, `${node}/kube-proxy`)) {
-    proxy.width -= INVITATION_WIDTH + 8;
-    drawInvitation(canvas, {
-      x: rightOf(proxy) + 8,
-      y: bottomOf(proxy) - 36,
-      width: INVITATION_WIDTH,
-      height: 32,
-    });
-  }
   const detail = path.is_stale
     ? t('has not updated the rule')
     : [t('writes the rules; no packet passes through it'), t('writes the rules')];

@@ -3,7 +3,6 @@ import { Cpu } from 'lucide';
 import { t } from '../../i18n.js';
 import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, SOFT, TONED, widthOf } from '../kit/canvas.js';
-import { drawInvitation, INVITATION_WIDTH, isInvitedTo } from '../kit/invitation.js';
 import { drawComponent, drawMachine } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
 import { drawArrow, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
@@ -107,9 +106,7 @@ export function draw(input) {
     width: layout.host.width - left - 120,
     height: 22,
   };
-  if (isInvitedTo(canvas, `${subject.machine}/kubelet`))
-    drawInvitation(canvas, { x: header.x, y: header.y - 6, width: INVITATION_WIDTH, height: 32 });
-  else drawOtherWorkers(canvas, header, subject);
+  drawOtherWorkers(canvas, header, subject);
   drawPrograms(canvas, layout, subject, activity);
   drawConnections(canvas, layout, subject, isWide);
   if (layout.outside) drawOutside(canvas, layout.outside, subject);

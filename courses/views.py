@@ -118,7 +118,7 @@ def search_lessons(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def glossary(request: HttpRequest) -> HttpResponse:
-    return render(request, "courses/catalogue/glossary.html", {"terms": search.terms()})
+    return render(request, "courses/catalogue/glossary.html", {"terms": catalogue.current().terms})
 
 
 @require_safe

@@ -11,6 +11,7 @@
     content/clusters/NAME.yaml          cluster specs
     content/glossary.yaml               terms that lessons explain
     content/misconceptions.yaml         what is true instead of each misconception
+    content/questions.yaml              for the search: questions that no lesson covers
 
 The result is immutable. An invalid file raises LessonError with its line.
 """
@@ -24,14 +25,15 @@ from django.conf import settings
 from django.http import Http404
 from pydantic import BeforeValidator, ConfigDict, model_validator
 
-from courses.catalogue import chains, components, earlier, glossary, lesson_file, plans, what_next
+from courses.catalogue import answers, chains, components, earlier, glossary, lesson_file, plans, what_next
+from courses.catalogue.answers import UncoveredQuestion
 from courses.catalogue.chains import Chain
 from courses.catalogue.components import ComponentPage
 from courses.catalogue.document import Document, LessonError, Mistake, Model, require_known
 from courses.catalogue.earlier import EarlierLesson
 from courses.catalogue.fields import NOT_EMPTY, Line, Lines, Text, must_match
 from courses.catalogue.glossary import Glossary
-from courses.catalogue.lesson import Lesson, NumberedLessons
+from courses.catalogue.lesson import Lesson, NumberedLessons, Word
 from courses.catalogue.lesson_file import FILE_NAME
 from courses.catalogue.plans import Plan
 from courses.catalogue.what_next import WhatNext
@@ -157,7 +159,7 @@ class Course:
         return before, after
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False)
 class Catalogue:
     """All courses, and the clusters that their lessons start with."""
 
@@ -165,7 +167,8 @@ class Catalogue:
     clusters: dict[str, dict[str, Any]]
     by_number: dict[str, Lesson]
     corrections: dict[str, str]  # by misconception
-    synonyms: dict[str, tuple[str, ...]]  # for the search: a word, and the words that the lessons use for it
+    synonyms: dict[str, tuple[str, ...]]  # for the search: a word, and the words that it is read as
+    uncovered: tuple[UncoveredQuestion, ...]
 
     @property
     def course(self) -> Course:
@@ -175,6 +178,12 @@ class Catalogue:
     @property
     def lessons(self) -> tuple[Lesson, ...]:
         return tuple(lesson for course in self.courses for lesson in course.lessons)
+
+    @property
+    def terms(self) -> list[Word]:
+        """All terms that lessons explain, sorted."""
+        words = {word for lesson in self.lessons for word in lesson.words}
+        return sorted(words, key=lambda word: word.term.lower())
 
     def find(self, module_slug: str, slug: str) -> tuple[Course, Lesson] | None:
         for course in self.courses:
@@ -255,7 +264,8 @@ def _read(content: Path) -> Catalogue:
                 raise LessonError(name, 1, f"there is no clusters/{lesson.cluster}.yaml")
     lessons = [lesson for course in courses for lesson in course.lessons]
     by_number = {lesson.number: lesson for lesson in reversed(lessons)}  # the first of duplicates wins
-    return Catalogue(courses, clusters, by_number, read_corrections(content), _read_synonyms(content))
+    uncovered = answers.read_uncovered(content / "questions.yaml")
+    return Catalogue(courses, clusters, by_number, read_corrections(content), _read_synonyms(content), uncovered)
 
 
 def read_corrections(content: Path) -> dict[str, str]:

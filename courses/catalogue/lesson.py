@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from pydantic import AfterValidator, ValidateAs, ValidationInfo
 
+from courses.catalogue.answers import AnsweredQuestion
 from courses.catalogue.document import Mistake, Model, NamedModel
 from courses.catalogue.explain_block import Explain
 from courses.catalogue.fields import Line, OneOrMore, Text, must_match
@@ -222,7 +223,7 @@ class Lesson:
     `number` is the number of the module's folder and of the file, such as "6.1". `slug` is the rest of the
     file name. `title` names the topic, unless the lesson is an incident. `remember` sums the lesson up in one
     or two sentences. `reading` lists pages of the official documentation: (title, URL). `chain` is
-    for the handout; see `chains.py`.
+    for the handout; see `chains.py`. `questions` are for the search.
     """
 
     number: str
@@ -242,6 +243,7 @@ class Lesson:
     remember: str = ""
     reading: tuple[tuple[str, str], ...] = ()
     chain: tuple[tuple[str, str], ...] = field(default=(), repr=False)
+    questions: tuple[AnsweredQuestion, ...] = field(default=(), repr=False)
 
     @property
     def url(self) -> str:

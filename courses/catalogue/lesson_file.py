@@ -13,6 +13,7 @@ from typing import Annotated, Any
 from markdown_it.token import Token
 
 from courses.catalogue import exercise_block, prose, scenes
+from courses.catalogue.answers import AnsweredQuestion
 from courses.catalogue.challenges import Challenge
 from courses.catalogue.component_task import ComponentBlock
 from courses.catalogue.document import Document, LessonError, Mistake, Model
@@ -65,6 +66,7 @@ class FrontMatter(Model):
     reading: Links = ()
     sources: Lines
     speaks: dict[str, Annotated[str, must_match(prose.SHAPE, "the name of a shape")]] = {}
+    questions: tuple[AnsweredQuestion, ...] = ()
 
 
 def read(path: Path, glossary: Glossary = EMPTY_GLOSSARY) -> Lesson:
@@ -126,6 +128,7 @@ def parse(
         scene=front_matter.scene,
         focus=front_matter.focus,
         words=glossary_terms,
+        questions=front_matter.questions,
     )
 
 

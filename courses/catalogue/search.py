@@ -1,207 +1,183 @@
-"""Find components, lessons, glossary terms and passages of the other pages by their words."""
+"""Answer a question in plain words: first a short answer, then a few places that say more.
 
-import re
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+A text need not have all words of a query, but it must have enough of them. Rare words count more.
+"""
+
+from collections import defaultdict
+from dataclasses import dataclass, replace
 from difflib import get_close_matches
-from functools import cache
-from html import unescape
-
-from django.urls import reverse
-from django.utils.html import strip_tags
+from functools import lru_cache
+from math import log
 
 from courses import catalogue
-from courses.catalogue import simplifications
-from courses.catalogue.components import ComponentPage
-from courses.catalogue.exercises import practice
-from courses.catalogue.lesson import Lesson, Part, Prose, Word
-from k8sarch.cluster import KINDS_WITHOUT_EFFECT
+from courses.catalogue.document import T
+from courses.catalogue.passages import Answer, Page, Passage, list_answers, list_passages
+from courses.catalogue.text_index import TextIndex, split_into_words
 
-LETTERS_MAX = 100  # of a query
-WORDS_MAX = 10  # of a query
-PASSAGES_MAX = 8  # of each page
-WORD = re.compile(r"[\w.-]+")
-STOP_WORDS = {
-    "a", "an", "and", "are", "can", "do", "does", "how", "i", "in", "is", "my", "of", "on", "the", "to",
-    "what", "when", "why", "with", "work", "works",
-}  # fmt: skip
-BLOCK_END = re.compile(r"</(?:p|li|tr|h\d|pre)>\s*")
-SENTENCE_END = re.compile(r"(?<=[.?])\s+|\n")
-TITLE, SUMMARY, COMMAND, TEXT = 8, 4, 3, 1  # the weight of a word, by where it is found
+LETTERS_MAX = 200  # of a query
+WORDS_MAX = 16  # of a query
+PLACES_MAX = 5
+ANSWERING_PLACES_MAX = 4  # those that are listed because one of their questions fits
+ANSWER_COVERAGE_MIN = 0.45
+RELATED_COVERAGE_MIN = 0.3  # of an answer that is only listed as a place
+PASSAGE_COVERAGE_MIN = 0.6
+SCORE_MIN = 0.4  # of an answer or a passage, as a share of the best one's
+EXACT_FACTOR = 2  # for a question that has just the words of the query
+WEIGHT_MAX = 3.5  # of a word, so that one unusual word does not outweigh the rest of a query
+IMPLIED_WORD, IMPLIED_WEIGHT = "kubernetes", 0.3  # it says little in a query that has other words
 
-Query = list[tuple[str, ...]]  # for each word that was typed, the words that count as it
+Weights = dict[str, float]  # of the words of a query
+
+
+@dataclass(slots=True)
+class Hit:
+    """How well a text fits a query. `coverage` is the share of the query's words that it has, by weight."""
+
+    bm25: float = 0
+    coverage: float = 0
+
+    @property
+    def score(self) -> float:
+        return self.bm25 * self.coverage
 
 
 @dataclass(frozen=True, slots=True)
-class Passage:
-    """A place on a page that is not a lesson. `text` is one line of Markdown."""
+class Match:
+    """An answer that fits a query, with one of its questions."""
 
-    title: str
-    text: str
-    url: str
+    question: str
+    answer: Answer
+    coverage: float
+
+    @property
+    def text(self) -> str:
+        separator = " " if self.question.endswith("?") else ": "
+        return self.question + separator + self.answer.text
 
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """What contains all words of a query, or their synonyms; for a term, one word is enough.
+    """`match` has the short answer, if there is one. `unknown` has the words that no text has."""
 
-    `lessons` has the best first. If only the text of a lesson mentions the query, its value is that sentence.
-    """
-
-    lessons: dict[Lesson, str]
-    terms: tuple[Word, ...] = ()
-    what_next: tuple[Passage, ...] = ()
-    not_simulated: tuple[Passage, ...] = ()
-    components: tuple[Passage, ...] = ()
-
-    def __bool__(self) -> bool:
-        return bool(self.lessons or self.terms or self.what_next or self.not_simulated or self.components)
+    match: Match | None
+    places: tuple[Passage, ...]
+    unknown: tuple[str, ...]
 
 
 def find(text: str) -> Found:
-    """Search the course. Words may be incomplete: "taint" finds "tainted". If nothing is found, typing
-    errors are corrected."""
-    words = _words_of(text)
-    found = _find([_with_synonyms(word) for word in words])
-    if found:
-        return found
-    corrected = [(get_close_matches(word, _vocabulary(), n=1, cutoff=0.85) or [word])[0] for word in words]
-    return found if corrected == words else _find([_with_synonyms(word) for word in corrected])
+    """Search the current catalogue. `text` can be anything."""
+    return _build_search(catalogue.current()).find(text[:LETTERS_MAX])
 
 
-def _words_of(text: str) -> list[str]:
-    """The significant words. A phrase that has synonyms, such as "split brain", counts as one."""
-    words: list[str] = []
-    for word in WORD.findall(text.lower())[:WORDS_MAX]:
-        if words and f"{words[-1]} {word}".removesuffix("s") in catalogue.current().synonyms:
-            words[-1] += f" {word}"
-        else:
-            words.append(word)
-    return [word for word in words if word not in STOP_WORDS] or words
+class Search:
+    """The indexes of one catalogue."""
+
+    def __init__(self, content: catalogue.Catalogue) -> None:
+        self._synonyms = content.synonyms
+        self._answers = list(list_answers(content))
+        self._questions = [
+            (index, each) for index, answer in enumerate(self._answers) for each in answer.questions
+        ]
+        self._passages = list(list_passages(content))
+        question_words = [self._split(question) for _index, question in self._questions]
+        self._vocabulary = {word for words in question_words for word in words}
+        self._question_index = TextIndex(question_words)
+        self._answer_index = TextIndex(self._split(*each.questions, each.text) for each in self._answers)
+        self._passage_index = TextIndex(
+            self._split(each.page.title, each.heading, each.text) for each in self._passages
+        )
+
+    def find(self, text: str) -> Found:
+        words = [self._correct(word) for word in self._split(text)[:WORDS_MAX]]
+        weights = {word: self._weigh(word) for word in words}
+        unknown = tuple(word for word in weights if not self._count(word))
+        matches = self._rank_answers(weights)
+        given = matches[0] if matches and matches[0].coverage > ANSWER_COVERAGE_MIN else None
+        return Found(given, self._choose_places(weights, matches, given), unknown)
+
+    def _split(self, *texts: str) -> list[str]:
+        return split_into_words(" ".join(texts), self._synonyms)
+
+    def _count(self, word: str) -> int:
+        """Count the texts that have the word."""
+        return len(self._passage_index.score(word)) + len(self._answer_index.score(word))
+
+    def _correct(self, word: str) -> str:
+        """Correct a typing error."""
+        if self._count(word):
+            return word
+        candidates = [each for each in self._vocabulary if each[0] == word[0]]
+        return next(iter(get_close_matches(word, candidates, n=1, cutoff=0.82)), word)
+
+    def _weigh(self, word: str) -> float:
+        if word == IMPLIED_WORD:
+            return IMPLIED_WEIGHT
+        return min(log(1 + len(self._answers) / (1 + len(self._answer_index.score(word)))), WEIGHT_MAX)
+
+    def _rank_answers(self, weights: Weights) -> list[Match]:
+        """Return the answers that fit, the best first. An answer can occur once for each of its questions."""
+        answer_hits = _find_hits(self._answer_index, weights)
+        scores: dict[Match, float] = {}
+        for position, hit in sorted(_find_hits(self._question_index, weights).items()):
+            index, question = self._questions[position]
+            whole = answer_hits[index]
+            if whole.coverage > RELATED_COVERAGE_MIN:
+                words = set(self._split(question))
+                factor = EXACT_FACTOR if words ^ weights.keys() <= {IMPLIED_WORD} else 1
+                match = Match(question, self._answers[index], whole.coverage)
+                scores[match] = factor * hit.score + whole.score
+        return _select_best(scores)
+
+    def _choose_places(self, weights: Weights, matches: list[Match], given: Match | None) -> tuple[Passage, ...]:
+        """Return the steps that explain the best answers, and then the best passages of other pages."""
+        places: dict[Page, Passage] = {}
+        for match in matches:
+            page = match.answer.page
+            if page and page not in places and len(places) < ANSWERING_PLACES_MAX:
+                step = self._find_step(page, match.text)
+                places[page] = step if match is given else replace(step, text=match.text)
+        for passage in self._rank_passages(weights, given.answer.text if given else ""):
+            places.setdefault(passage.page, passage)
+        return tuple(places.values())[:PLACES_MAX]
+
+    def _rank_passages(self, weights: Weights, answer_text: str) -> list[Passage]:
+        """Return the passages that fit, the best first. Those that are like the answer count more."""
+        likeness = self._measure_likeness(answer_text)
+        scores = {
+            index: hit.score * likeness.get(index, 1) * self._passages[index].page.weight
+            for index, hit in _find_hits(self._passage_index, weights).items()
+            if hit.coverage > PASSAGE_COVERAGE_MIN
+        }
+        return [self._passages[index] for index in _select_best(scores)]
+
+    def _find_step(self, page: Page, text: str) -> Passage:
+        """Return the passage of a page that is most like the text."""
+        likeness = self._measure_likeness(text)
+        indexes = (index for index, passage in enumerate(self._passages) if passage.page == page)
+        return self._passages[max(indexes, key=lambda index: likeness.get(index, 0))]
+
+    def _measure_likeness(self, text: str) -> dict[int, float]:
+        """Score each passage by the words that it shares with the text."""
+        return self._passage_index.score(*dict.fromkeys(self._split(text)))
 
 
-def _vocabulary() -> set[str]:
-    """The vocabulary for correcting typos."""
-    current = catalogue.current()
-    names = [lesson.title for lesson in current.lessons] + [term.term for term in terms()]
-    return {*WORD.findall(" ".join(names).lower()), *current.synonyms}
+@lru_cache(maxsize=1)
+def _build_search(content: catalogue.Catalogue) -> Search:
+    return Search(content)
 
 
-def _find(query: Query) -> Found:
-    if not query:
-        return Found({})
-    scores = {lesson: [score_of(lesson, words) for words in query] for lesson in catalogue.current().lessons}
-    best = sorted((each for each in scores if all(scores[each])), key=lambda each: -sum(scores[each]))
-    return Found(
-        {lesson: _mention(lesson, query) if max(scores[lesson]) == TEXT else "" for lesson in best},
-        tuple(term for term in terms() if any(_has(term.term, words) for words in query)),
-        _matching(_what_next(), query),
-        _matching(_not_simulated(), query),
-        _components(query),
-    )
+def _find_hits(index: TextIndex, weights: Weights) -> dict[int, Hit]:
+    """Return the texts that have any word of a query, by position."""
+    hits: dict[int, Hit] = defaultdict(Hit)
+    total = sum(weights.values())
+    for word, weight in weights.items():
+        for position, bm25 in index.score(word).items():
+            hits[position].bm25 += bm25 * min(weight, 1)
+            hits[position].coverage += weight / total
+    return hits
 
 
-def _with_synonyms(word: str) -> tuple[str, ...]:
-    synonyms = catalogue.current().synonyms
-    singular = word.removesuffix("s") if len(word) > 4 and not word.endswith("ss") else word
-    return singular, *synonyms.get(word, ()), *synonyms.get(word.removesuffix("s"), ())
-
-
-def _has(text: str, words: Iterable[str]) -> bool:
-    """Whether a word of the text, or a part of one in CamelCase, begins with one of the words. So "oom" is
-    not found in "room", but "backoff" is in "ImagePullBackOff"."""
-    lower = text.lower()
-    return any(
-        word in lower and re.search(rf"(?:(?<![A-Za-z])|(?=[A-Z]))(?i:{re.escape(word)})", text)
-        for word in words
-    )
-
-
-def score_of(lesson: Lesson, words: tuple[str, ...]) -> int:
-    return sum(weight for weight, text in texts_of(lesson).items() if _has(text, words))
-
-
-@cache
-def texts_of(lesson: Lesson) -> dict[int, str]:
-    """The texts of a lesson, by their weight."""
-    return {
-        TITLE: lesson.title,
-        SUMMARY: f"{lesson.subtitle} {lesson.goal} {lesson.remember}",
-        COMMAND: " ".join(part.details for part in lesson.task.parts) if lesson.task else "",
-        TEXT: "\n".join(
-            [
-                _prose_of(lesson.parts),
-                lesson.variant.explanation if lesson.incident and lesson.variant else "",
-                *(re.sub(r"\*\*|`", "", line) for each in lesson.act_blocks for line in each.summary),
-            ]
-        ),
-    }
-
-
-def _prose_of(parts: tuple[Part, ...]) -> str:
-    """The text, with a line for each paragraph, list item and table row."""
-    html = " ".join(" ".join(part.html.split()) for part in parts if isinstance(part, Prose))
-    return unescape(strip_tags(BLOCK_END.sub("\n", html)))
-
-
-def _mention(lesson: Lesson, query: Query) -> str:
-    """The first sentence of the lesson's text that has most words of the query. Of an incident, only the
-    opening is quoted."""
-    is_hidden = lesson.hides_cause(is_passed=False)
-    sentences = SENTENCE_END.split(_prose_of(lesson.opening) if is_hidden else texts_of(lesson)[TEXT])
-    return max(sentences, key=lambda sentence: sum(_has(sentence, words) for words in query))
-
-
-def terms() -> tuple[Word, ...]:
-    """All terms that lessons explain, sorted."""
-    words = {word for lesson in catalogue.current().lessons for word in lesson.words}
-    return tuple(sorted(words, key=lambda word: word.term.lower()))
-
-
-def _matching(passages: Iterable[Passage], query: Query) -> tuple[Passage, ...]:
-    found = [each for each in passages if all(_has(f"{each.title} {each.text}", words) for words in query)]
-    found.sort(key=lambda each: -sum(_has(each.title, words) for words in query))
-    return tuple(found[:PASSAGES_MAX])
-
-
-def _components(query: Query) -> tuple[Passage, ...]:
-    """The components that the query names. If it names none, the best passage of each reference page."""
-    pages = catalogue.current().course.components.values()
-    named = _matching((Passage(page.title, page.program, page.url) for page in pages), query)
-    if named:
-        urls = {each.url for each in named}
-        return tuple(Passage(page.title, page.summary, page.url) for page in pages if page.url in urls)
-    return tuple(best for page in pages for best in _matching(_passages_of(page), query)[:1])
-
-
-def _passages_of(page: ComponentPage) -> Iterator[Passage]:
-    sections = {
-        "does": (page.summary, *page.does, page.runs),
-        "ports": [f"Port `{port}`: {text}" for port, text in page.ports],
-        "flags": [f"`{flag.name}`: {flag.about}" for flag in page.flags],
-        "stores": [page.stores],
-    }
-    for section, texts in sections.items():
-        yield from (Passage(page.title, text, f"{page.url}#{section}") for text in texts)
-
-
-def _what_next() -> Iterator[Passage]:
-    page, url = catalogue.current().course.what_next, reverse("courses:what_next")
-    if page is None:
-        return
-    for slug, task in practice().items():
-        objectives = "; ".join(objective for _domain, objective in task.exams.values())
-        yield Passage(task.title, objectives, reverse("courses:exercise", args=[slug]))
-    yield from (Passage(each.title, each.about, f"{url}#projects") for each in page.projects)
-    for exam in page.exams:
-        for topic in exam.topics:
-            yield Passage(f"{exam.name}: {topic.title}", topic.left, f"{url}#{exam.name.lower()}")
-
-
-def _not_simulated() -> Iterator[Passage]:
-    url = reverse("courses:not_simulated")
-    for kind in KINDS_WITHOUT_EFFECT:
-        yield Passage(kind, "Objects of this kind are stored, but nothing acts on them.", f"{url}#stored")
-    for activity, notes in simplifications.notes_by_activity().items():
-        for module, note in notes:
-            yield Passage(module, note, f"{url}#{activity.slug}")
+def _select_best(scores: dict[T, float]) -> list[T]:
+    """Return the keys whose scores are close to the highest, the best first."""
+    lowest = SCORE_MIN * max(scores.values(), default=0)
+    return sorted((key for key in scores if scores[key] >= lowest), key=lambda key: -scores[key])

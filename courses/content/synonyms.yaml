@@ -1,92 +1,140 @@
-# For the search: what people type, in the singular and in lower case, and the words that the course uses for it.
-# A word of the course may be incomplete: "autoscal" finds "autoscaler" and "autoscaling".
-# What people type may also be a phrase of two words.
-"502": [graceful, kube-proxy, readiness]
-admission: [quota, webhook]
-affinity: [node selector, spread]
-anti-affinity: spread
-apiserver: api server
-auth: [authentication, authorization]
-autoscale: autoscal
-autoscaler: autoscal
-autoscaling: autoscal
-az: zone
-backoff: back-off
-backup: snapshot
+# For the search: it reads each word on the left as the words on the right, in a query and in the course alike.
+# Write one or two words on the left, in the singular and in lower case. To answer a question, list it in a lesson instead.
+access: reach
+accessible: reach
+accessing: reach
+api server: apiserver
+application: app
+auto: automatically
+automatic: automatically
+autoscaler: autoscaling
+back up: backup
+boot: start
+broke: not work
+broken: not work
 cert: certificate
-chart: helm
+certain: specific
 cm: configmap
-config: [configmap, setting]
-configuration: [configmap, setting]
-consensus: [raft, quorum]
-containerd: container runtime
-coredns: dns
-crashloop: crash loop
-crd: [custom resource, customresourcedefinition]
-cri-o: container runtime
-cron: job
-cronjob: job
-debug: [kubectl describe, kubectl logs, troubleshoot]
-disaster recovery: [restore, snapshot]
-downtime: [outage, interruption]
-ds: daemonset
-election: elect
-env var: [variable, configmap]
-env: [variable, setting]
-environment: variable
-errimagepull: imagepullbackoff
-evicted: evict
-failover: [takes over, standby, new leader]
-firewall: networkpolic
-garbage collection: [garbage collector, finalizer]
-ha: control plane
-health: probe
-healthcheck: probe
-high availability: [failover, quorum]
-hpa: autoscal
-iptables: kube-proxy
-ipvs: kube-proxy
-istio: [gateway, sidecar]
+communicate: talk
+communication: talk
+compare: difference
+comparison: difference
+computer: node
+config: configuration
+config map: configmap
+configure: configuration
+container: container pod
+copies: replica
+crash loop: crashloopbackoff
+crashloop: crashloopbackoff
+crd: customresourcedefinition
+credential: password
+cron job: cronjob
+daemon set: daemonset
+db: database
+dead: die
+destroy: delete
+diagnose: debug
+died: die
+dies: die
+differ: difference
+different: another
+directory: folder
+disappear: lost
+disappeared: lost
+display: see
+dying: die
+env: environment
+external: outside
+externally: outside
+failure: fail
+get rid: delete
+ha: highly available
+hang: stuck
+hanging: stuck
+healthcheck: health check
+high availability: highly available
+hpa: autoscaling
+inspect: see
+instance: replica
 k8s: kubernetes
-kubeproxy: kube-proxy
+kubeproxy: kube proxy
+launch: start
+list: see
 loadbalancer: load balancer
-maintenance: drain
-manifest: yaml
+lose: lost
+losing: lost
+macbook: laptop
+machine: node
+make: create
 master: control plane
-multi-az: zone
-netpol: networkpolic
-networking: [service, dns, networkpolic]
-notready: [not ready, unknown]
+microservice: app
+modify: update
+mongo: database
+mongodb: database
+mysql: database
+netpol: network policy
+networkpolicies: network policy
+networkpolicy: network policy
+notready: not ready
 ns: namespace
+online: public
 oom: oomkilled
-password: secret
-pdb: [poddisruptionbudget, budget]
-permission: [rbac, rights]
-persistentvolume: [disk, claim]
-persistentvolumeclaim: claim
-policies: policy
-prometheus: metrics
-pv: [disk, claim]
-pvc: claim
-qos: [memory limit, resource request]
-quorum: majority
+other: another
+particular: specific
+pc: laptop
+pdb: disruption budget
+persist: keep
+persistentvolume: persistent volume
+persistentvolumeclaim: persistent volume claim
+poddisruptionbudget: disruption budget
+postgres: database
+postgresql: database
+prevent: restrict
+program: app
+publicly: public
+pv: persistent volume
+pvc: persistent volume claim
 ram: memory
-rbac: rolebinding
-rollback: [undo, go back]
-scaling: [scale, autoscal]
-security: [rights, networkpolic, secret, certificate]
-service mesh: [gateway, sidecar]
+reachable: reach
+redis: database
+remove: delete
+replica set: replicaset
+revert: rollback
+roll back: rollback
+same as: difference
+security: secure
+server: node
 serviceaccount: service account
-shutdown: [sigterm, grace period]
-split brain: [quorum, leader election]
-ssl: certificate
-stateful: statefulset
-storage: [disk, volume]
+setting: configuration
+setup: set up
+several: multiple
+show: see
+showing: see
+shutdown: shut down
+site: website
+speak: talk
+ssl: tls
+stateful set: statefulset
+storageclass: storage class
 sts: statefulset
 svc: service
-throttling: [throttl, cpu limit]
-tls: certificate
-update: [rollout, new version]
-upgrade: [rollout, new version]
-volume: [disk, claim]
-zero downtime: [rolling update, graceful]
+troubleshoot: debug
+troubleshooting: debug
+two: multiple
+uninstall: delete
+unreachable: not reach
+vanish: lost
+vanished: lost
+var: variable
+versus: difference
+view: see
+visit: reach
+vm: virtual machine
+vps: node
+vs: difference
+web app: website
+web page: website
+webapp: app
+wiped: lost
+yml: yaml

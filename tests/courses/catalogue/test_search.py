@@ -1,10 +1,13 @@
-"""The search over lessons, their commands and the glossary."""
+"""The search: a short answer, and then a few places."""
+
+import re
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from django.test import Client
 
 from courses import catalogue
-from courses.catalogue.search import find
+from courses.catalogue.passages import list_passages
+from courses.catalogue.search import PLACES_MAX, find
 
 
 @pytest.fixture(autouse=True)
@@ -13,87 +16,85 @@ def real_course(settings):
 
 
 @pytest.mark.parametrize(
-    ("query", "number"),
-    [("OOMKilled", "5.4"), ("kubectl drain", "6.4"), ("crash loop", "0.5"), ("403", "1.2")],
-)
-def test_a_word_from_an_error_message_finds_its_lesson(query, number):
-    assert number in [lesson.number for lesson in find(query).lessons][:3]
-
-
-@pytest.mark.parametrize(
-    ("query", "numbers"),
+    ("query", "answer", "number"),
     [
-        ("volume", {"4.4", "6.3"}),
-        ("PVCs", {"4.4"}),
-        ("rbac", {"1.2"}),
-        ("rollback", {"0.3"}),
-        ("tls", {"8.6"}),
-        ("zero downtime", {"0.3", "5.6"}),
-        ("why is my pod pending", {"3.2"}),
-        ("kublet", {"5.1"}),
+        ("what is a pod", "smallest thing", "0.0"),
+        ("how do I expose my app to the internet", "LoadBalancer", "5.10"),
+        ("my container keeps restarting", "CrashLoopBackOff", "0.5"),
+        ("deployment vs statefulset", "interchangeable", "4.4"),
+        ("docker compose", "Compose file", "1.3"),
+        ("how do I deploy my flask app", "kubectl create deployment", "0.1"),
+        ("why is my pod pending", "no node can take it", "3.2"),
+        ("can't reach my service", "endpoints", "5.7"),
+        ("where to put passwords", "Secret", "5.5"),
+        ("roll back", "rollout undo", "0.3"),
+        ("OOM", "memory limit", "5.4"),
+        ("PVCs", "PersistentVolumeClaim", "4.4"),
+        ("403", "no rule allows", "1.2"),
+        ("taint", "A mark on a node", "3.3"),
+        ("kublet", "containers of the pods", "Reference"),
     ],
 )
-def test_a_synonym_finds_the_lessons(query, numbers):
-    assert numbers <= {lesson.number for lesson in list(find(query).lessons)[:4]}
+def test_a_plain_question_gets_an_answer_and_its_lesson(query, answer, number):
+    found = find(query)
+
+    assert answer in found.match.answer.text
+    assert found.places[0].page.label == number
+    assert len(found.places) <= PLACES_MAX
 
 
 @pytest.mark.parametrize(
     ("query", "url"),
     [
-        ("kube-apiserver", "/components/api-server/"),
-        ("what is etcd?", "/components/etcd/"),
         ("10250", "/components/kubelet/#ports"),
         ("--node-monitor-grace-period", "/components/controller-manager/#flags"),
+        ("ingress", "/practice/tasks/route-with-an-ingress/"),
     ],
 )
-def test_a_name_a_port_or_a_flag_finds_the_component(query, url):
-    assert [passage.url for passage in find(query).components] == [url]
+def test_other_pages_are_found(query, url):
+    assert url in [place.url for place in find(query).places]
 
 
-def test_a_word_is_not_found_in_the_middle_of_another():
-    assert next(iter(find("oom").lessons)).number == "5.4", "not “Room for everybody”"
-    assert "0.4" in [lesson.number for lesson in find("pullbackoff").lessons]
+@pytest.mark.django_db
+@pytest.mark.parametrize("number", ["0.0", "0.5"])
+def test_a_place_links_to_a_step_that_exists(client, number):
+    lesson = catalogue.current().numbered(number)
+    passages = [each for each in list_passages(catalogue.current()) if each.page.url == lesson.url]
+    steps = {each.anchor.removeprefix("?view=page#") for each in passages if each.anchor}
 
+    page = client.get(lesson.url, {"view": "page"}).text
 
-def test_every_synonym_leads_somewhere():
-    assert [word for word in catalogue.current().synonyms if not find(word)] == []
+    assert steps and steps <= set(re.findall(r'\bid="([^"]+)"', page))
 
 
 @pytest.mark.django_db
 @pytest.mark.parametrize(
     ("query", "shown"),
     [
-        ("ingress", 'href="/practice/tasks/route-with-an-ingress/"'),
-        ("helm", "Use the Helm package manager"),
-        ("autoscaling", 'href="/practice/tasks/scale-with-the-load/"'),
-        ("scheduler", 'href="/not-simulated/#scheduling"'),
-        ("docker compose", "as with Docker Compose."),
+        ("helm", "No lesson covers this."),
+        ("terraform with kubernetes", "does not seem to cover this"),
+        ("<script>", 'value="&lt;script&gt;"'),
     ],
 )
-def test_the_page_shows_other_pages_and_passing_mentions(query, shown):
-    assert shown in Client().get("/search/", {"q": query}).content.decode()
+def test_the_page_says_what_the_course_lacks_and_escapes_the_query(client, query, shown):
+    assert shown in client.get("/search/", {"q": query}).text
+
+
+def test_any_input_is_safe_from_any_thread():
+    queries = ["", '"', "pod* OR NEAR(a b) NOT -^words:", "\0\ud800", "что такое под", "容器 ½ İ", "pod " * 10_000]
+    expected = [find(query) for query in queries]
+
+    with ThreadPoolExecutor(4) as pool:
+        assert list(pool.map(find, queries)) == expected
+
+
+def test_only_the_opening_of_an_incident_is_searched():
+    incidents = {lesson.url for lesson in catalogue.current().lessons if lesson.incident}
+    anchors = {each.anchor for each in list_passages(catalogue.current()) if each.page.url in incidents}
+
+    assert anchors and all(not anchor or "#start" in anchor for anchor in anchors)
 
 
 @pytest.mark.django_db
-def test_the_glossary_lists_the_terms():
-    assert "<dt>taint</dt>" in Client().get("/glossary/").content.decode()
-
-
-def test_terms_are_found_and_nonsense_is_not():
-    assert "taint" in [word.term for word in find("taint").terms]
-    assert not find("xyzzy").lessons and not find("").lessons
-
-
-@pytest.mark.django_db
-def test_the_page_escapes_what_was_searched_for():
-    page = Client().get("/search/", {"q": "<script>"}).content.decode()
-
-    assert 'value="&lt;script&gt;"' in page
-
-
-@pytest.mark.django_db
-def test_search_does_not_quote_the_cause_of_an_incident():
-    page = Client().get("/search/", {"q": "port 53"}).content.decode()
-
-    assert "The names are gone" in page
-    assert "No policy allowed" not in page
+def test_the_glossary_lists_the_terms(client):
+    assert "<dt>taint</dt>" in client.get("/glossary/").text

@@ -49,11 +49,15 @@ class Passage:
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """A short answer in Markdown to each of `questions`, and the page that says more, if there is one."""
+    """A short answer in Markdown to each of `questions`, and the page that says more, if there is one.
+
+    A definition is given only for its own name.
+    """
 
     questions: tuple[str, ...]
     text: str
     page: Page | None = None
+    is_definition: bool = False
     is_covered: bool = True
     reading: Pairs = ()
 
@@ -66,8 +70,8 @@ def list_answers(catalogue: Catalogue) -> Iterator[Answer]:
     for each in catalogue.uncovered:
         yield Answer(each.ask, each.answer, is_covered=False, reading=each.reading)
     for component in catalogue.course.components.values():
-        yield Answer((component.title, component.program), component.summary, _reference_of(component))
-    yield from (Answer((word.term,), word.message) for word in catalogue.terms)
+        yield Answer((component.title, component.program), component.summary, _reference_of(component), is_definition=True)
+    yield from (Answer((word.term,), word.message, is_definition=True) for word in catalogue.terms)
 
 
 def list_passages(catalogue: Catalogue) -> Iterator[Passage]:
@@ -81,6 +85,11 @@ def list_passages(catalogue: Catalogue) -> Iterator[Passage]:
     if catalogue.course.what_next:
         yield from _list_what_next(catalogue.course.what_next)
     yield from _list_simplifications()
+
+
+def link_to_answer(question: str) -> Page:
+    """Return the page of the search that answers the question."""
+    return Page(_("Answer"), question, reverse("courses:search", query={"q": question}))
 
 
 def _page_of(lesson: Lesson) -> Page:

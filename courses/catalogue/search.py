@@ -11,7 +11,7 @@ from math import log
 
 from courses import catalogue
 from courses.catalogue.document import T
-from courses.catalogue.passages import Answer, Page, Passage, list_answers, list_passages
+from courses.catalogue.passages import Answer, Page, Passage, link_to_answer, list_answers, list_passages
 from courses.catalogue.text_index import TextIndex, split_into_words
 
 LETTERS_MAX = 200  # of a query
@@ -48,11 +48,6 @@ class Match:
     question: str
     answer: Answer
     coverage: float
-
-    @property
-    def text(self) -> str:
-        separator = " " if self.question.endswith("?") else ": "
-        return self.question + separator + self.answer.text
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,30 +110,34 @@ class Search:
         return min(log(1 + len(self._answers) / (1 + len(self._answer_index.score(word)))), WEIGHT_MAX)
 
     def _rank_answers(self, weights: Weights) -> list[Match]:
-        """Return the answers that fit, the best first. An answer can occur once for each of its questions."""
+        """Return the answers that fit, the best first, each with its question that is closest to the query."""
         answer_hits = _find_hits(self._answer_index, weights)
         scores: dict[Match, float] = {}
         for position, hit in sorted(_find_hits(self._question_index, weights).items()):
             index, question = self._questions[position]
-            whole = answer_hits[index]
-            if whole.coverage > RELATED_COVERAGE_MIN:
-                words = set(self._split(question))
-                factor = EXACT_FACTOR if words ^ weights.keys() <= {IMPLIED_WORD} else 1
-                match = Match(question, self._answers[index], whole.coverage)
-                scores[match] = factor * hit.score + whole.score
-        return _select_best(scores)
+            answer, whole = self._answers[index], answer_hits[index]
+            is_exact = set(self._split(question)) ^ weights.keys() <= {IMPLIED_WORD}
+            if is_exact or (whole.coverage > RELATED_COVERAGE_MIN and not answer.is_definition):
+                factor = EXACT_FACTOR if is_exact else 1
+                scores[Match(question, answer, whole.coverage)] = factor * hit.score + whole.score
+        matches: dict[Answer, Match] = {}
+        for match in _select_best(scores):
+            matches.setdefault(match.answer, match)
+        return list(matches.values())
 
     def _choose_places(self, weights: Weights, matches: list[Match], given: Match | None) -> tuple[Passage, ...]:
         """Return the steps that explain the best answers, and then the best passages of other pages."""
-        places: dict[Page, Passage] = {}
-        for match in matches:
-            page = match.answer.page
-            if page and page not in places and len(places) < ANSWERING_PLACES_MAX:
-                step = self._find_step(page, match.text)
-                places[page] = step if match is given else replace(step, text=match.text)
+        places = []
+        for match in matches[:ANSWERING_PLACES_MAX]:
+            if match.answer.page:
+                step = self._find_step(match.answer.page, f"{match.question} {match.answer.text}")
+                places.append(step if match is given else replace(step, heading=match.question, text=match.answer.text))
+            elif match is not given:
+                places.append(Passage(link_to_answer(match.question), match.answer.text))
         for passage in self._rank_passages(weights, given.answer.text if given else ""):
-            places.setdefault(passage.page, passage)
-        return tuple(places.values())[:PLACES_MAX]
+            if all(place.page != passage.page for place in places):
+                places.append(passage)
+        return tuple(places[:PLACES_MAX])
 
     def _rank_passages(self, weights: Weights, answer_text: str) -> list[Passage]:
         """Return the passages that fit, the best first. Those that are like the answer count more."""

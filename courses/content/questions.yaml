@@ -32,6 +32,7 @@ questions:
       - What are EKS, GKE and AKS?
       - What is managed Kubernetes in the cloud, on AWS, Google or Azure?
       - How much does Kubernetes cost, and is it free?
+      - Should I host a cluster myself?
     answer: >-
       Kubernetes itself is free, and you pay for the machines. With a managed service such as EKS, GKE or AKS, a cloud
       provider runs the control plane for you, often for a fee.
@@ -106,6 +107,7 @@ questions:
       - How do I mount a local folder from the host?
       - What replaces a bind mount?
       - What are hostPath and emptyDir?
+      - How do I share a folder of my computer with a pod?
     answer: >-
       A `hostPath` volume mounts a folder of the node, so a pod on another node sees other files. An `emptyDir` is scratch
       space that lasts as long as its pod. For data that must stay, use a PersistentVolumeClaim.
@@ -118,7 +120,9 @@ questions:
       Set `runAsUser` and `runAsNonRoot: true` in the `securityContext` of the pod or the container.
     reading:
       Configure a Security Context: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
-  - ask: What is a canary or blue-green deployment?
+  - ask:
+      - What is a canary or blue-green deployment?
+      - How do I run two versions of my app at the same time?
     answer: >-
       A canary gives a new version a small share of the requests first. Blue-green runs both versions, and switches all
       requests at once. You can build either from two Deployments and one Service.
@@ -141,14 +145,12 @@ questions:
     answer: >-
       A virtual machine has its own kernel. A container is a group of isolated processes that share the kernel of their
       machine. The nodes of a cluster are often virtual machines.
-  - ask: What is the difference between kubectl apply and kubectl create?
-    answer: >-
-      `kubectl create` fails if the object exists. `kubectl apply` creates it or updates it to match your file, so you can run
-      it after every edit.
-    reading:
-      Kubernetes Object Management: https://kubernetes.io/docs/concepts/overview/working-with-objects/object-management/
   - ask:
       - What are annotations?
       - What is the difference between labels and annotations?
     answer: >-
       An annotation is a note on an object, for people or tools. Unlike a label, it cannot be used to select objects.
+  - ask: What is the difference between an image and a container?
+    answer: >-
+      An image is a package of files. A container is a running program that was started from an image. Kubernetes uses the
+      same images as Docker.

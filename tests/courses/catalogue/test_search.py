@@ -95,6 +95,17 @@ def test_only_the_opening_of_an_incident_is_searched():
     assert anchors and all(not anchor or "#start" in anchor for anchor in anchors)
 
 
+def test_a_question_in_an_own_lesson_is_found_after_a_reload(own_content):
+    path = min(own_content.glob("*/*/*.md"))
+    assert find("zebra").match is None
+
+    question = "questions: [{ask: 'Is it a zebra?', answer: A horse.}]"
+    path.write_text(path.read_text().replace("---\n", f"---\n{question}\n", 1))
+    catalogue.reload(own_content)
+
+    assert find("zebras").match.answer.text == "A horse."
+
+
 @pytest.mark.django_db
 def test_the_glossary_lists_the_terms(client):
     assert "<dt>taint</dt>" in client.get("/glossary/").text

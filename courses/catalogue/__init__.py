@@ -265,7 +265,9 @@ def _read(content: Path) -> Catalogue:
     lessons = [lesson for course in courses for lesson in course.lessons]
     by_number = {lesson.number: lesson for lesson in reversed(lessons)}  # the first of duplicates wins
     uncovered = answers.read_uncovered(content / "questions.yaml")
-    return Catalogue(courses, clusters, by_number, read_corrections(content), _read_synonyms(content), uncovered)
+    return Catalogue(
+        courses, clusters, by_number, read_corrections(content), _read_synonyms(content), uncovered
+    )
 
 
 def read_corrections(content: Path) -> dict[str, str]:

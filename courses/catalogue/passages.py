@@ -70,7 +70,12 @@ def list_answers(catalogue: Catalogue) -> Iterator[Answer]:
     for each in catalogue.uncovered:
         yield Answer(each.ask, each.answer, is_covered=False, reading=each.reading)
     for component in catalogue.course.components.values():
-        yield Answer((component.title, component.program), component.summary, _reference_of(component), is_definition=True)
+        yield Answer(
+            (component.title, component.program),
+            component.summary,
+            _reference_of(component),
+            is_definition=True,
+        )
     yield from (Answer((word.term,), word.message, is_definition=True) for word in catalogue.terms)
 
 

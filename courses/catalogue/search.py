@@ -125,13 +125,17 @@ class Search:
             matches.setdefault(match.answer, match)
         return list(matches.values())
 
-    def _choose_places(self, weights: Weights, matches: list[Match], given: Match | None) -> tuple[Passage, ...]:
+    def _choose_places(
+        self, weights: Weights, matches: list[Match], given: Match | None
+    ) -> tuple[Passage, ...]:
         """Return the steps that explain the best answers, and then the best passages of other pages."""
         places = []
         for match in matches[:ANSWERING_PLACES_MAX]:
             if match.answer.page:
                 step = self._find_step(match.answer.page, f"{match.question} {match.answer.text}")
-                places.append(step if match is given else replace(step, heading=match.question, text=match.answer.text))
+                places.append(
+                    step if match is given else replace(step, heading=match.question, text=match.answer.text)
+                )
             elif match is not given:
                 places.append(Passage(link_to_answer(match.question), match.answer.text))
         for passage in self._rank_passages(weights, given.answer.text if given else ""):

@@ -81,7 +81,15 @@ def test_the_page_says_what_the_course_lacks_and_escapes_the_query(client, query
 
 
 def test_any_input_is_safe_from_any_thread():
-    queries = ["", '"', "pod* OR NEAR(a b) NOT -^words:", "\0\ud800", "что такое под", "容器 ½ İ", "pod " * 10_000]
+    queries = [
+        "",
+        '"',
+        "pod* OR NEAR(a b) NOT -^words:",
+        "\0\ud800",
+        "что такое под",
+        "容器 ½ İ",
+        "pod " * 10_000,
+    ]
     expected = [find(query) for query in queries]
 
     with ThreadPoolExecutor(4) as pool:

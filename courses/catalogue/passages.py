@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from html import unescape
 
 from django.urls import reverse
@@ -25,11 +25,12 @@ MARKUP = re.compile(r"\*\*|\[(?=[^]]*\]\()|\]\([^)]*\)")  # bold text and links
 
 @dataclass(frozen=True, slots=True)
 class Page:
-    """`label` is the number of a lesson, or says what other kind of page it is. `weight` scales its scores."""
+    """`label` is the number of a lesson, or the kind of another page. `weight` scales its scores."""
 
-    label: str | Promise
+    label: str | Promise = field(compare=False)
     title: str
     url: str
+    about: str = ""
     weight: float = 1
 
 
@@ -98,11 +99,11 @@ def link_to_answer(question: str) -> Page:
 
 
 def _page_of(lesson: Lesson) -> Page:
-    return Page(lesson.number, lesson.title, lesson.url)
+    return Page(lesson.number, lesson.title, lesson.url, lesson.goal)
 
 
 def _reference_of(component: ComponentPage) -> Page:
-    return Page(_("Reference"), component.title, component.url, weight=0.8)
+    return Page(_("Reference"), component.title, component.url, component.runs, weight=0.8)
 
 
 def _list_lesson(lesson: Lesson) -> Iterator[Passage]:
@@ -158,7 +159,7 @@ def _list_what_next(what_next: WhatNext) -> Iterator[Passage]:
     for exam in what_next.exams:
         anchor = f"#{exam.name.lower()}"
         yield Passage(page, f"Which topics of the {exam.name} exam the course covers.", anchor, exam.title)
-        yield from (Passage(page, f"{each.title}. {each.left}", anchor, exam.name) for each in exam.topics)
+        yield from (Passage(page, each.left, anchor, each.title) for each in exam.topics if each.left)
 
 
 def _list_simplifications() -> Iterator[Passage]:

@@ -19,11 +19,13 @@ WORDS_MAX = 16  # of a query
 PLACES_MAX = 5
 ANSWERING_PLACES_MAX = 4  # those that are listed because one of their questions fits
 ANSWER_COVERAGE_MIN = 0.45
-RELATED_COVERAGE_MIN = 0.3  # of an answer that is only listed as a place
+RELATED_COVERAGE_MIN = 0.25  # of an answer that is only listed as a place
 PASSAGE_COVERAGE_MIN = 0.6
 SCORE_MIN = 0.4  # of an answer or a passage, as a share of the best one's
+SUPPORT_FACTOR = 0.4  # for how well the lesson of an answer fits, and for how like the answer a passage is
 EXACT_FACTOR = 2  # for a question that has just the words of the query
 WEIGHT_MAX = 3.5  # of a word, so that one unusual word does not outweigh the rest of a query
+UNANSWERED_WEIGHT = 2.5  # of a word that no answer has
 IMPLIED_WORD, IMPLIED_WEIGHT = "kubernetes", 0.3  # it says little in a query that has other words
 
 Weights = dict[str, float]  # of the words of a query
@@ -107,11 +109,13 @@ class Search:
     def _weigh(self, word: str) -> float:
         if word == IMPLIED_WORD:
             return IMPLIED_WEIGHT
-        return min(log(1 + len(self._answers) / (1 + len(self._answer_index.score(word)))), WEIGHT_MAX)
+        count = len(self._answer_index.score(word))
+        return min(log(1 + len(self._answers) / count), WEIGHT_MAX) if count else UNANSWERED_WEIGHT
 
     def _rank_answers(self, weights: Weights) -> list[Match]:
-        """Return the answers that fit, the best first, each with its question that is closest to the query."""
+        """Return the answers that fit, the best first, each with its closest question."""
         answer_hits = _find_hits(self._answer_index, weights)
+        page_scores = self._score_pages(weights)
         scores: dict[Match, float] = {}
         for position, hit in sorted(_find_hits(self._question_index, weights).items()):
             index, question = self._questions[position]
@@ -119,11 +123,20 @@ class Search:
             is_exact = set(self._split(question)) ^ weights.keys() <= {IMPLIED_WORD}
             if is_exact or (whole.coverage > RELATED_COVERAGE_MIN and not answer.is_definition):
                 factor = EXACT_FACTOR if is_exact else 1
-                scores[Match(question, answer, whole.coverage)] = factor * hit.score + whole.score
+                support = SUPPORT_FACTOR * page_scores[answer.page]
+                scores[Match(question, answer, whole.coverage)] = factor * hit.score + whole.score + support
         matches: dict[Answer, Match] = {}
         for match in _select_best(scores):
             matches.setdefault(match.answer, match)
         return list(matches.values())
+
+    def _score_pages(self, weights: Weights) -> dict[Page | None, float]:
+        """Give each page the score of its best passage."""
+        scores: dict[Page | None, float] = defaultdict(float)
+        for index, hit in _find_hits(self._passage_index, weights).items():
+            page = self._passages[index].page
+            scores[page] = max(scores[page], hit.score)
+        return scores
 
     def _choose_places(
         self, weights: Weights, matches: list[Match], given: Match | None
@@ -131,13 +144,17 @@ class Search:
         """Return the steps that explain the best answers, and then the best passages of other pages."""
         places = []
         for match in matches[:ANSWERING_PLACES_MAX]:
-            if match.answer.page:
-                step = self._find_step(match.answer.page, f"{match.question} {match.answer.text}")
+            question, answer = match.question, match.answer
+            if match is given and answer.page:
+                places.append(replace(self._find_step(answer.page, match), text=answer.page.about))
+            elif match is given or answer.is_definition:
+                continue
+            elif answer.page:
                 places.append(
-                    step if match is given else replace(step, heading=match.question, text=match.answer.text)
+                    replace(self._find_step(answer.page, match), heading=question, text=answer.text)
                 )
-            elif match is not given:
-                places.append(Passage(link_to_answer(match.question), match.answer.text))
+            else:
+                places.append(Passage(link_to_answer(question), answer.text))
         for passage in self._rank_passages(weights, given.answer.text if given else ""):
             if all(place.page != passage.page for place in places):
                 places.append(passage)
@@ -147,15 +164,15 @@ class Search:
         """Return the passages that fit, the best first. Those that are like the answer count more."""
         likeness = self._measure_likeness(answer_text)
         scores = {
-            index: hit.score * likeness.get(index, 1) * self._passages[index].page.weight
+            index: (hit.score + SUPPORT_FACTOR * likeness.get(index, 0)) * self._passages[index].page.weight
             for index, hit in _find_hits(self._passage_index, weights).items()
             if hit.coverage > PASSAGE_COVERAGE_MIN
         }
         return [self._passages[index] for index in _select_best(scores)]
 
-    def _find_step(self, page: Page, text: str) -> Passage:
-        """Return the passage of a page that is most like the text."""
-        likeness = self._measure_likeness(text)
+    def _find_step(self, page: Page, match: Match) -> Passage:
+        """Return the passage of a page that is most like a question and its answer."""
+        likeness = self._measure_likeness(f"{match.question} {match.answer.text}")
         indexes = (index for index, passage in enumerate(self._passages) if passage.page == page)
         return self._passages[max(indexes, key=lambda index: likeness.get(index, 0))]
 

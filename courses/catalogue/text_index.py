@@ -9,21 +9,23 @@ from collections.abc import Iterable, Mapping
 WORD = re.compile(r"[^\W_]+")
 NEGATION = re.compile(r"\b(?:cannot|unable|never|(?:ca|wo|do|does|did|is|are)n['’]?t)\b")
 STOP_WORDS = {
-    "a", "about", "actually", "also", "am", "an", "and", "any", "anyone", "anything", "are", "as", "at",
-    "be", "been", "being", "best", "between", "but", "by", "can", "correctly", "could", "did", "do", "does",
-    "easiest", "even", "ever", "exactly", "explain", "for", "from", "get", "gets", "getting", "got", "had",
-    "has", "have", "here", "how", "i", "if", "in", "into", "is", "it", "its", "just", "know", "like", "m",
-    "made", "me", "mean", "my", "of", "okay", "on", "or", "our", "please", "point", "possible", "properly",
+    "a", "about", "actually", "already", "also", "always", "am", "an", "and", "any", "anyone", "anything",
+    "are", "as", "at", "be", "been", "being", "best", "between", "but", "by", "can", "care", "correctly",
+    "could", "did", "do", "does", "easiest", "even", "ever", "exactly", "explain", "for", "from", "get",
+    "gets", "getting", "go", "goes", "going", "good", "got", "had", "has", "have", "here", "how", "i", "if",
+    "in", "into", "is", "it", "its", "just", "know", "like", "lot", "lots", "m", "made", "me", "mean", "my",
+    "now", "of", "ok", "okay", "on", "or", "our", "own", "please", "point", "possible", "properly",
     "purpose", "really", "s", "say", "says", "should", "simple", "simply", "so", "some", "someone",
-    "something", "still", "such", "sure", "tell", "than", "that", "the", "their", "them", "then", "there",
-    "these", "they", "thing", "things", "this", "those", "to", "too", "try", "trying", "understand", "us",
-    "use", "used", "using", "very", "want", "was", "way", "we", "went", "were", "what", "whats", "when",
-    "where", "whether", "which", "who", "why", "will", "with", "would", "you", "your",
+    "something", "still", "such", "sure", "take", "takes", "tell", "than", "that", "the", "their", "them",
+    "then", "there", "these", "they", "thing", "things", "this", "those", "though", "to", "too", "try",
+    "trying", "understand", "us", "use", "used", "using", "very", "want", "was", "way", "we", "went", "were",
+    "what", "whats", "when", "where", "whether", "which", "who", "why", "will", "with", "would", "you",
+    "your",
 }  # fmt: skip
 
 
 def split_into_words(text: str, synonyms: Mapping[str, tuple[str, ...]]) -> list[str]:
-    """Return the significant words in lower case, with synonyms replaced. They have only letters and digits."""
+    """Return the significant words in lower case, with synonyms replaced. They are alphanumeric."""
     remaining = WORD.findall(NEGATION.sub("not", text.lower()))[::-1]
     words: list[str] = []
     while remaining:
@@ -48,7 +50,7 @@ class TextIndex:
             self._connection.executemany("INSERT INTO texts (rowid, words) VALUES (?, ?)", rows)
 
     def score(self, *words: str) -> dict[int, float]:
-        """Return the score of each text that has any of these words from `split_into_words`. Higher is better."""
+        """Return the score of each text that has any of these words, which must be alphanumeric."""
         statement = "SELECT rowid, -bm25(texts) FROM texts WHERE texts MATCH ?"
         expression = " OR ".join(f'"{word}"' for word in words) or '""'
         with self._lock:

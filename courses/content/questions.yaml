@@ -59,6 +59,7 @@ questions:
   - ask:
       - How do I collect the logs of all pods in one central place?
       - Where are logs stored?
+      - What happens to the logs when a pod is deleted?
     answer: >-
       Logs are files on each node, and are removed with their pod. To keep them, run a collector on every node that sends them
       to a store such as Loki or Elasticsearch.

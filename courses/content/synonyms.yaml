@@ -8,6 +8,7 @@ application: app
 auto: automatically
 automatic: automatically
 autoscaler: autoscaling
+back end: backend
 back up: backup
 boot: start
 broke: not work
@@ -25,15 +26,23 @@ config map: configmap
 configure: configuration
 container: container pod
 copies: replica
+coworker: colleague
 crash loop: crashloopbackoff
 crashloop: crashloopbackoff
 crd: customresourcedefinition
 credential: password
 cron job: cronjob
 daemon set: daemonset
+datacenter: data center
+datacentre: data center
 db: database
 dead: die
+decide: choose
+decrease: scale
 destroy: delete
+detect: notice
+developer: colleague
+development: dev
 diagnose: debug
 died: die
 dies: die
@@ -42,12 +51,14 @@ different: another
 directory: folder
 disappear: lost
 disappeared: lost
+disk: storage
 display: see
 dying: die
 env: environment
 external: outside
 externally: outside
 failure: fail
+front end: frontend
 get rid: delete
 ha: highly available
 hang: stuck
@@ -55,10 +66,14 @@ hanging: stuck
 healthcheck: health check
 high availability: highly available
 hpa: autoscaling
+increase: scale
 inspect: see
 instance: replica
+interruption: downtime
 k8s: kubernetes
 kubeproxy: kube proxy
+laggy: slow
+latency: slow
 launch: start
 list: see
 loadbalancer: load balancer
@@ -81,16 +96,19 @@ ns: namespace
 online: public
 oom: oomkilled
 other: another
+outage: downtime
 particular: specific
 pc: laptop
 pdb: disruption budget
 persist: keep
 persistentvolume: persistent volume
 persistentvolumeclaim: persistent volume claim
+pick: choose
 poddisruptionbudget: disruption budget
 postgres: database
 postgresql: database
 prevent: restrict
+prod: production
 program: app
 publicly: public
 pv: persistent volume
@@ -113,12 +131,14 @@ show: see
 showing: see
 shutdown: shut down
 site: website
+sluggish: slow
 speak: talk
 ssl: tls
 stateful set: statefulset
 storageclass: storage class
 sts: statefulset
 svc: service
+teammate: colleague
 troubleshoot: debug
 troubleshooting: debug
 two: multiple
@@ -137,4 +157,5 @@ web app: website
 web page: website
 webapp: app
 wiped: lost
+worker: worker node
 yml: yaml

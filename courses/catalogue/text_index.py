@@ -13,7 +13,7 @@ STOP_WORDS = {
     "are", "as", "at", "be", "been", "being", "best", "between", "but", "by", "can", "care", "correctly",
     "could", "did", "do", "does", "easiest", "even", "ever", "exactly", "explain", "for", "from", "get",
     "gets", "getting", "go", "goes", "going", "good", "got", "had", "has", "have", "here", "how", "i", "if",
-    "in", "into", "is", "it", "its", "just", "know", "like", "lot", "lots", "m", "made", "me", "mean", "my",
+    "in", "is", "it", "its", "just", "know", "like", "lot", "lots", "m", "made", "me", "mean", "my",
     "now", "of", "ok", "okay", "on", "or", "our", "own", "please", "point", "possible", "properly",
     "purpose", "really", "s", "say", "says", "should", "simple", "simply", "so", "some", "someone",
     "something", "still", "such", "sure", "take", "takes", "tell", "than", "that", "the", "their", "them",

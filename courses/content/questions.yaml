@@ -25,7 +25,8 @@ questions:
       - Where can I try or practice Kubernetes?
     answer: >-
       kind, minikube and Docker Desktop run a small cluster on your own computer, and k3s is a lightweight distribution for
-      Linux. For this course you need none of them: its clusters are simulated.
+      Linux. kubectl is a separate program, which you may have to install too. For this course you need none of them: its
+      clusters are simulated.
     reading:
       Install Tools: https://kubernetes.io/docs/tasks/tools/
   - ask:

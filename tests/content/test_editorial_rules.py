@@ -106,6 +106,12 @@ def test_no_lesson_has_keys_that_only_older_lessons_need():
         assert not re.search(r"(?m)^(watch|invite):", path.read_text()), path.name
 
 
+def test_a_lesson_lists_three_to_six_questions_for_the_search():
+    for lesson in LESSONS:
+        if lesson.form not in ("incident", "challenge"):
+            assert 3 <= len(lesson.questions) <= 6, lesson.number
+
+
 def test_each_lesson_is_on_one_path():
     on_paths = [lesson.number for path in COURSE.paths for lesson in path.lessons]
 

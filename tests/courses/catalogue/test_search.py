@@ -32,7 +32,8 @@ def real_course(settings):
         ("PVCs", "PersistentVolumeClaim", "4.4"),
         ("403", "no rule allows", "1.2"),
         ("taint", "A mark on a node", "3.3"),
-        ("kublet", "containers of the pods", "Reference"),
+        ("kublet", "runs on every node", "5.1"),
+        ("kube-apiserver", "Serves the Kubernetes API", "Reference"),
     ],
 )
 def test_a_plain_question_gets_an_answer_and_its_lesson(query, answer, number):

@@ -6,6 +6,8 @@ from collections.abc import Iterable, Iterator
 from datetime import timedelta
 
 from django.conf import settings
+from django.core.cache import caches
+from django.core.cache.utils import make_template_fragment_key
 from django.db.models import Max
 from django.db.models.functions import Coalesce
 from django.template.loader import render_to_string
@@ -41,15 +43,16 @@ def warm_up(lessons: Iterable[Lesson]) -> Iterator[None]:
     failover.
     """
     for lesson in lessons:
-        for part in ("opening", "explanation", "lesson_end"):
-            render_part(lesson, part)
+        for part in ("opening", "explanation", "reading"):
+            cache_part(lesson, part)
             yield
         if not settings.IS_SHARDED:
             yield from sandboxes.warm_up(dict(catalogue.current().clusters[lesson.cluster]))
 
 
-def render_part(lesson: Lesson, part: str) -> str:
-    """Render a part of a lesson's text in the site's default language."""
-    context = {"lesson": lesson, "LANGUAGE_CODE": settings.LANGUAGE_CODE}
+def cache_part(lesson: Lesson, part: str) -> None:
+    """Render a part of a lesson's text in the site's default language, for the {% cache %} of that name."""
     with translation.override(settings.LANGUAGE_CODE):
-        return render_to_string(f"courses/lesson/_{part}.html", context)
+        html = render_to_string(f"courses/lesson/_{part}.html", {"lesson": lesson})
+    key = make_template_fragment_key(part, [lesson.number, settings.LANGUAGE_CODE])
+    caches["template_fragments"].set(key, html, timeout=None)

@@ -122,5 +122,5 @@ def test_only_an_existing_step_is_remembered(client):
     codes = [client.post(f"{url}tour/step/", {"step": step}).status_code for step in ("3", "99", "-1", "")]
 
     assert codes == [204, 400, 400, 400]
-    assert 'data-tour-progress="3"' in client.get(url).text
+    assert 'data-saved-step="3"' in client.get(url).text
     assert client.get(f"{catalogue.current().numbered('0.1').url}tour/").status_code == 404

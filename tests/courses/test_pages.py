@@ -84,13 +84,13 @@ def test_continue_leads_to_the_first_lesson_that_is_not_finished(choice_lesson, 
     client = Client()
     client.post("/lessons/first/one-choice/hint/")
     owner = Learner.objects.get().id
-    first = 'class="button primary" href="/lessons/first/one-choice/">'
+    first = 'class="button primary" href="/lessons/first/one-choice/"'
     last = "/lessons/second/a-number/"
 
     finish(owner, number_lesson)
     home, strip = (compact(client.get(page).text) for page in ("/", f"{last}strip/"))
-    assert f"{first}Continue with {choice_lesson.number}" in home
-    assert f"{first}Start lesson {choice_lesson.number}" in strip
+    assert f"{first}>Continue with {choice_lesson.number}" in home
+    assert f"{first} data-main>Start lesson {choice_lesson.number}" in strip
 
     finish(owner, choice_lesson)
     home, strip = (compact(client.get(page).text) for page in ("/", f"{last}strip/"))
@@ -107,7 +107,7 @@ def test_continue_follows_chosen_path(choice_lesson, number_lesson):
     assert f"Start lesson {number_lesson.number}<" in compact(client.get("/").text)
     last = compact(client.get(f"/lessons/{choice_lesson.module_slug}/{choice_lesson.slug}/").text)
     before = f'href="/lessons/{number_lesson.module_slug}/{number_lesson.slug}/"><span>Previous</span>'
-    assert before in last and "<span>Next</span>" in last, "after the path, the course goes on"
+    assert before in last
     client.get("/lessons/?path=")
     assert f"Start lesson {choice_lesson.number}<" in compact(client.get("/").text)
 
@@ -125,6 +125,7 @@ def test_after_a_path_the_course_goes_on(choice_lesson, number_lesson):
     assert f"Continue with {number_lesson.number}" in client.get("/").content.decode()
     ending = client.get("/paths/half/").text
     assert "You have finished this path." in ending and choice_lesson.url in ending
+    assert choice_lesson.goal in ending
     assert "?path=backwards" in ending and "?path=half" not in ending
     assert choice_lesson.url not in Client().get("/paths/half/").text
 
@@ -171,18 +172,6 @@ def test_the_prediction_is_printed_once(choice_lesson):
     assert always_shown.count(choice.removesuffix(".")) == 1
 
 
-def test_the_last_lesson_ends_with_what_was_learned_and_what_to_do_next(choice_lesson, number_lesson):
-    first, last = (
-        Client().get(f"/lessons/{each.module_slug}/{each.slug}/").content.decode()
-        for each in (choice_lesson, number_lesson)
-    )
-
-    assert "What you have learned" not in first
-    end = last[last.index("What you have learned") :]
-    assert choice_lesson.goal in end and number_lesson.goal in end
-    assert "What to do next" in end and 'href="/sandbox/"' in end
-
-
 def test_lesson_is_readable_without_javascript():
     page = Client().get("/lessons/first/one-choice/").content.decode()
 
@@ -215,7 +204,7 @@ def test_the_right_answer_is_shown_only_after_the_last_try(choice_lesson):
         for choice in (wrong, wrong, right)
     )
 
-    assert first.lstrip().startswith("<section")
+    assert first.lstrip().startswith('<div class="strip"')
     assert (
         "Not quite." in first and " checked" not in first.partition('class="quiz"')[2].partition("</form>")[0]
     )
@@ -295,7 +284,7 @@ def test_hints_open_one_at_a_time_by_plain_forms():
 
 
 @pytest.mark.usefixtures("german")
-@pytest.mark.parametrize("part", ["opening", "explanation", "lesson_end"])
+@pytest.mark.parametrize("part", ["opening", "explanation", "reading"])
 def test_lesson_text_is_cached_per_language_and_warmed_up(part, number_lesson):
     fragments = caches["template_fragments"]
     of_english, of_german = (
@@ -322,7 +311,7 @@ def test_empty_strip_is_cached_with_csrf_token_of_each_page(language):
     for _ in range(2):
         client = Client(headers={"accept-language": language})
         page = client.get(url).content.decode()
-        strip = page[page.index('id="strip"') : page.index('<footer class="lesson-end"')]
+        strip = page[page.index('id="strip"') : page.index('<div class="step-role"')]
         sent = set(re.findall(r'name="csrfmiddlewaretoken" value="([^"]+)"', strip))
         fresh = client.get(f"{url}strip/").content.decode()
         its_own = re.findall(r'name="csrfmiddlewaretoken" value="([^"]+)"', fresh)

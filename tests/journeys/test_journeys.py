@@ -61,8 +61,8 @@ async def test_learner_follows_a_lesson_and_earns_its_points(site, instructor):
     await LessonLearner(site.address, 1, seen, hurries=True).attend(code)
 
     assert (seen.lessons, seen.slider_moves) == (1, 3)
-    # Every step is done. Of six weights, the learner loses the one for the first order of the cards.
-    assert await download_points(instructor, number) == {"Learner 1": round(3 + 7 * 5 / 6, 2)}
+    # Every step is done. Of three weights, the learner loses the one for the first order of the cards.
+    assert await download_points(instructor, number) == {"Learner 1": round(3 + 7 * 2 / 3, 2)}
 
 
 async def test_visitor_kills_a_node_sees_the_recovery_and_asks_why(site):
@@ -102,7 +102,7 @@ async def test_instructor_breaks_all_clusters_and_reads_the_grades(site, instruc
     learners = [LessonLearner(site.address, index, Seen(), hurries=True) for index in (1, 2)]
     for learner in learners:
         await learner.join(code)
-    await learners[0].answer_quizzes()
+    await learners[0].predict()
 
     await instructor.class_fault(number, MACHINE)
 

@@ -111,7 +111,7 @@ class Loads:
         ]
 
     async def lesson(self) -> list[Row]:
-        """A class from joining to the last quiz."""
+        """A class from joining to the end of the lesson."""
         async with self.site() as (served, instructor):
             idle = served.cpu()
             await fill_caches(served.address, instructor)

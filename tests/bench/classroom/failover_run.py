@@ -141,6 +141,7 @@ class FailoverRun:
             await learner.connect()
             await learner.predict(is_right=learner.rng.random() < 0.5)
             await learner.act("fault power_off machine=worker-2")
+            await learner.stage.send({"do": "play"})
             self.learners.append(learner)
             self.begin(self.stay_connected(learner))
             self.begin(self.act(learner))

@@ -50,6 +50,8 @@ class FaultRun:
         self.number, self.code = await self.instructor.open_class()
         try:
             await self.measure_joining()
+            for learner in self.people:
+                await learner.stage.send({"do": "play"})
             async with clicking(self.people):
                 await self.measure_clicks()
                 await self.measure_class_fault()

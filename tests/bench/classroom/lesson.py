@@ -1,11 +1,10 @@
-"""A learner who does lesson 6.1 from the prediction to the last quiz, with the requests of the real page."""
+"""A learner who does lesson 6.1 from the prediction to the causal chain, with the requests of the real page."""
 
 import asyncio
 import re
 import time
 from collections.abc import Callable, Mapping
 
-from courses import catalogue
 from courses.rehearsal.person import CARD, QUESTION
 from courses.rehearsal.stage import Content
 from tests.bench.classroom.figures import BenchError
@@ -43,13 +42,12 @@ class LessonLearner(Learner):
 
     async def do_lesson(self) -> None:
         """Do the lesson on the open page. Raises BenchError unless that earns all its marks."""
-        await self.read()
-        await self.submit("predict/", {"number": "355", "choice": "New pods replace them"})
+        await self.think(READING)
+        await self.predict()
         await self.think()
-        await self.stage.send({"do": "pause"})
         await self.switch_power("inject")
         await self.continue_to("shop_complete")
-        await self.refresh_until('data-scored="2"')
+        await self.refresh_until('data-scored="1"')
         await self.think()
         await self.ask_why()  # the click that opens the machine's menu
         await self.switch_power("heal")
@@ -58,7 +56,6 @@ class LessonLearner(Learner):
         await self.refresh_until('name="question"')
         await self.move_sliders()
         await self.order_cards()
-        await self.answer_quizzes()
         if (earned := self.strip.count('class="mark is-earned"')) != MARKS:
             raise BenchError(f"Learner {self.number} has earned {earned} of {MARKS} marks.")
         self.seen.lessons += 1
@@ -67,12 +64,6 @@ class LessonLearner(Learner):
 
     async def think(self, seconds: float = THINKING) -> None:
         await asyncio.sleep(0 if self.hurries else seconds * self.rng.uniform(0.5, 1.5))
-
-    async def read(self) -> None:
-        """Read while the clock runs, so that each learner acts at another instant."""
-        opened_at = self.stage.at
-        await self.think(READING)
-        await self.until(lambda: self.stage.at > opened_at, "the clock to run")
 
     async def until(self, condition: Callable[[], bool], what: str) -> None:
         """Raises BenchError if the server refuses a request, or `condition()` does not become true."""
@@ -148,6 +139,9 @@ class LessonLearner(Learner):
         with timed(self.seen.clicks):
             self.strip = (await self.browser.post(LESSON + path, fields, htmx=True)).text
 
+    async def predict(self) -> None:
+        await self.submit("predict/", {"number": "355"})
+
     async def refresh(self) -> None:
         self.strip = (await self.browser.get(f"{LESSON}strip/", htmx=True)).text
 
@@ -188,14 +182,6 @@ class LessonLearner(Learner):
             cards.sort(key=lambda card: (card[1] not in solution, solution.find(card[1])))
             fields = {"question": QUESTION.findall(self.strip), "card": [index for index, _ in cards]}
             await self.submit("explain/", {**fields, **extra})
-
-    async def answer_quizzes(self) -> None:
-        lesson = catalogue.current().numbered(LESSON_NUMBER)
-        assert lesson is not None, "the course has this lesson"
-        for quiz in lesson.quizzes:
-            await self.think()
-            right = next(index for index, choice in enumerate(quiz.choices) if choice.is_right)
-            await self.submit(f"answer/{quiz.name}/", {"choice": str(right)})
 
 
 async def fill_caches(address: str, instructor: Instructor) -> None:

@@ -38,7 +38,7 @@ async def test_a_locked_class_has_its_instructors_clock(room, join, choice_lesso
     amara = await sync_to_async(join)(room, "Amara")
     socket, projection = await open_lesson(amara, choice_lesson)
     clock = Clock(socket, projection)
-    assert not projection["held"]
+    assert (projection["held"], projection["paused"]) == (False, True)
 
     await socket.send_json_to({"do": "pace", "speed": 10})
     await clock.comes_to(speed=10)
@@ -57,9 +57,9 @@ async def test_a_locked_class_has_its_instructors_clock(room, join, choice_lesso
     await clock.comes_to(held=True, speed=1, paused=True)
     await sync_to_async(pace.set_clock)(classroom=room, is_paused=False)
     await sync_to_async(pace.set_pace)(classroom=room, pace=Pace.FREE)
-    await clock.comes_to(held=False, paused=False)
-    await socket.send_json_to({"do": "pause"})
-    await clock.comes_to(paused=True)
+    await clock.comes_to(held=False, paused=True)  # the lesson has not begun
+    await socket.send_json_to({"do": "play"})
+    await clock.comes_to(paused=False)
     await socket.disconnect()
 
 

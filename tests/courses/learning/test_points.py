@@ -53,7 +53,7 @@ def test_wrong_pick_gets_its_reason_and_the_right_one_finishes_the_lesson(lesson
     assert "It still has power." in page and "You cut it." not in page and "Lesson complete" not in page
     assert '"right"' not in client.get("/me/export/").text
     page = pick(client, lesson, "machines/worker-1")
-    assert "You cut it." in page and "Lesson complete" in page and "Your marks: 2 of 2" in page
+    assert "You cut it." in page and "Lesson complete" in page and page.count('class="mark is-earned"') == 2
     assert "not quite" not in pick(client, lesson, "machines/cp-1")
 
 

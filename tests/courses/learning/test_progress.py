@@ -55,8 +55,8 @@ def test_the_experiment_is_open_until_every_part_of_it_is_done(choice_lesson):
     progress.pass_task(owner=OWNER, lesson=choice_lesson, task="cut-it")
     whole = reports.strip_of(OWNER, choice_lesson)
 
-    assert half.step == Step.WATCH and Step.ACT not in half.done
-    assert {Step.ACT, Step.WATCH} <= whole.done
+    assert (half.step, half.is_passed) == (Step.WATCH, False)
+    assert whole.step > Step.WATCH and whole.is_passed
 
 
 def test_first_prediction_is_scored_and_later_one_is_kept(number_lesson):
@@ -243,7 +243,7 @@ def test_the_solution_is_shown_after_two_tries_and_completes_the_step_but_not_th
     strip = reports.strip_of(OWNER, with_cards)
 
     assert (early, shown) == (False, True)
-    assert Step.EXPLAIN in strip.done and "explained" not in strip.marks
+    assert strip.step > Step.EXPLAIN and "explained" not in strip.marks
     check(with_cards, 1, 2, 3, 4, 0)
     assert "explained" in reports.strip_of(OWNER, with_cards).marks
 

@@ -20,15 +20,17 @@ async def hold(
     is brought back to the end of the branch."""
     for sandbox in await _get_open_sandboxes(host, ids):
         sandbox.playback.hold(sandbox.now, is_halted=paused, speed=speed, is_read_only=read_only)
+        sandbox.wait_for_first_command()
         if is_live and not sandbox.timeline.is_live:
             go_live(host.worker, sandbox)
             sandbox.playback.leave_past()
 
 
 async def release(host: Host, ids: Iterable[UUID]) -> None:
-    """Give the clocks back to the learners. Each continues as it was."""
+    """Give the clocks back to the learners. Each continues as it was, unless its lesson has not begun."""
     for sandbox in await _get_open_sandboxes(host, ids):
         sandbox.playback.release(sandbox.now)
+        sandbox.wait_for_first_command()
 
 
 async def _get_open_sandboxes(host: Host, ids: Iterable[UUID]) -> list[Sandbox]:

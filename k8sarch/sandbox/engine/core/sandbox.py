@@ -151,6 +151,16 @@ class Sandbox:
         """Whether it belongs to a lesson whose clock stands between steps."""
         return self.task is not None and self.task.asked.is_stepped
 
+    def wait_for_first_command(self) -> None:
+        """Pause the clock of a lesson that has not begun. A held clock runs instead: the learner could not
+        start it, and an instructor can only go to events that follow a command."""
+        if not self.is_stepped or self.tape.lines or self.is_past:
+            return
+        if self.playback.is_held:
+            self.playback.play(self.now)
+        else:
+            self.playback.pause(self.now)
+
     @property
     def is_past(self) -> bool:
         return self.timeline.is_past

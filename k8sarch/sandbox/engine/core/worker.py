@@ -304,9 +304,7 @@ class Worker:
         """Judge a task from now on. The whole tape so far is evidence."""
         sandbox.task = OpenTask(asked, Evidence.opening(sandbox.cluster, sandbox.projection))
         sandbox.turning_points = asked.turning_points
-        is_untouched = not sandbox.tape.lines and sandbox.now == sandbox.tape.spec.arrival
-        if asked.is_stepped and is_untouched and not sandbox.playback.is_held:
-            sandbox.playback.pause(sandbox.now)
+        sandbox.wait_for_first_command()
 
     def build_chain_cards(self, sandbox_id: UUID, seed: str) -> list[dict[str, Any]] | None:
         """Return the cards for the question about causes of the open task, or None if there is no chain."""

@@ -139,9 +139,6 @@ lesson names for it. A slider is not set more exactly."""
 LESSON_CHARACTERS_MAX = 200_000
 """Length of the file of a lesson or an exercise."""
 
-CHALLENGE_POINTS_KEPT = 10
-"""Earlier tests of a challenge in the plot of availability against cost."""
-
 SLIDER_POSITIONS_MAX = 25
 """Positions of one slider. Each is a run of the simulation that any visitor can ask for."""
 

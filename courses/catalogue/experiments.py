@@ -8,16 +8,16 @@ from typing import Annotated, Self
 from pydantic import Field, model_validator
 
 from courses.catalogue.document import Mistake, Model, require_known
-from courses.catalogue.fields import NOT_EMPTY, Arguments, Number, OneOf, ScriptLines, Text
+from courses.catalogue.fields import NOT_EMPTY, Arguments, Focus, Number, OneOf, Scene, ScriptLines, Text
 from k8sarch.explain.script import PROMPT
-from k8sarch.sandbox.checks.experiments import STATISTICS, Metric, Series
+from k8sarch.sandbox.checks.experiments import STATISTICS, Experiment, Metric, RunPlan, Series
 from k8sarch.sandbox.checks.gauges import GAUGES
 
 WAIT = re.compile(r"run (\d{1,3}s|\$[a-z]+)")
 
 
 class WrittenSeries(Model):
-    """What a `gauge` measures in each second. With a `label` it gets a chart, whose axis reaches `top`."""
+    """What a `gauge` measures in each second. The first two with a `label` get a chart up to `top`."""
 
     gauge: Annotated[str, OneOf("gauge", GAUGES)]
     arguments: Arguments = {}
@@ -48,8 +48,11 @@ class WrittenMetric(Model):
 
 
 class ExperimentKeys(Model):
-    """`prepare` is played first. The `series` are measured during `run`, and the `figures` sum them up."""
+    """`prepare` is played first. The `series` are measured during `run`, and the `figures` sum them up.
+    `scene` and `focus` show the run, and are those of the lesson by default."""
 
+    scene: Scene = ""
+    focus: Focus = ""
     prepare: ScriptLines = ()
     run: ScriptLines
     written_series: Annotated[dict[str, WrittenSeries], NOT_EMPTY] = Field(alias="series")
@@ -76,3 +79,7 @@ class ExperimentKeys(Model):
     @cached_property
     def metrics(self) -> tuple[Metric, ...]:
         return tuple(Metric(name, **dict(figure)) for name, figure in self.figures.items())
+
+    def plan_run(self, experiment: Experiment, lesson_scene: str, lesson_focus: str) -> RunPlan:
+        focus = self.focus or ("" if self.scene else lesson_focus)
+        return RunPlan(experiment, self.metrics, self.scene or lesson_scene, focus)

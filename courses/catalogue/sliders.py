@@ -117,6 +117,16 @@ class Slider(NamedModel, ExperimentKeys):
     def start(self) -> Position:
         return tuple(setting.start for setting in self.settings)
 
+    @property
+    def solved(self) -> Self:
+        """The slider at its first solution."""
+        return self.moved_to(self.solutions[0])
+
+    @property
+    def query(self) -> str:
+        """The position of its thumbs, as its form sends it."""
+        return "&".join(f"at={setting.index}" for setting in self.settings)
+
     def moved_to(self, position: Position) -> Self:
         """The slider with its thumbs at `position`."""
         pairs = zip(self.settings, position, strict=True)

@@ -3,18 +3,18 @@
 from typing import Any
 
 from asgiref.sync import sync_to_async
-from django.contrib import messages
 from django.http import Http404, HttpResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST
+from django.views.decorators.http import require_http_methods, require_safe
 from django_htmx.http import retarget
 
 from courses import catalogue
 from courses.catalogue.challenges import Challenge
 from courses.catalogue.lesson import Lesson
 from courses.learning import challenges
+from courses.learning.run_charts import frames_response
 from courses.learning.views import strip_response
 from courses.models import LessonProgress
 from k8sarch.sandbox import api as sandboxes
@@ -40,30 +40,42 @@ async def design_test(request: HtmxRequest, module: str, slug: str) -> HttpRespo
     return retarget(await sync_to_async(strip_response)(request, lesson, **errors), "#strip")
 
 
-@require_POST
-def replay(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
-    """Open the learner's last test in a new sandbox."""
-    lesson, challenge, state = _load_challenge(request, module, slug)
+@never_cache
+@require_safe
+async def last_frames(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
+    """The frames of the learner's last test, for the picture."""
+    lesson, challenge, state = await sync_to_async(_load_challenge)(request, module, slug)
     if challenges.result_of(challenge, state, "last") is None:
-        return redirect(lesson.url)
-    return _open_replay(request, lesson, challenge, state["last"], lesson.url)
+        return HttpResponse(status=204)
+    return await _replay(request, lesson, challenge, state["last"])
 
 
 @never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
+@require_safe
 def shared(request: HtmxRequest, token: str) -> HttpResponse:
-    """Show somebody's best result. POST opens its replay in a new sandbox of the visitor."""
+    """Show somebody's best result."""
+    lesson, challenge, state = _load_shared(token)
+    result = challenges.result_of(challenge, state, "best")
+    context = {"lesson": lesson, "challenge": challenge, "result": result, "token": token}
+    return render(request, "courses/lesson/challenge_result.html", context)
+
+
+@never_cache
+@require_safe
+async def shared_frames(request: HtmxRequest, token: str) -> HttpResponse:
+    lesson, challenge, state = await sync_to_async(_load_shared)(token)
+    return await _replay(request, lesson, challenge, state["best"])
+
+
+def _load_shared(token: str) -> tuple[Lesson, Challenge, dict[str, Any]]:
+    """Return the lesson, the challenge and the state that has a shared result. Raises Http404."""
     row = challenges.find_shared_progress(token)
     lesson = catalogue.current().numbered(row.lesson) if row else None
     challenge = challenges.challenge_of(lesson) if lesson else None
     state = row.blocks.get(challenge.key, {}) if row and challenge else {}
-    result = challenges.result_of(challenge, state, "best") if challenge else None
-    if lesson is None or challenge is None or result is None:
+    if lesson is None or challenge is None or challenges.result_of(challenge, state, "best") is None:
         raise Http404(_("This result does not exist. The link may be incomplete, or the result was deleted."))
-    if request.method == "POST":
-        return _open_replay(request, lesson, challenge, state["best"], request.path)
-    context = {"lesson": lesson, "challenge": challenge, "result": result}
-    return render(request, "courses/lesson/challenge_result.html", context)
+    return lesson, challenge, state
 
 
 def _load_challenge(request: HtmxRequest, module: str, slug: str) -> tuple[Lesson, Challenge, dict[str, Any]]:
@@ -76,13 +88,11 @@ def _load_challenge(request: HtmxRequest, module: str, slug: str) -> tuple[Lesso
     return lesson, challenge, row.blocks.get(challenge.key, {}) if row else {}
 
 
-def _open_replay(
-    request: HtmxRequest, lesson: Lesson, challenge: Challenge, test: dict[str, Any], back: str
+async def _replay(
+    request: HtmxRequest, lesson: Lesson, challenge: Challenge, test: dict[str, Any]
 ) -> HttpResponse:
+    owner, network = await sync_to_async(owner_of)(request.session), await network_of_visitor(request)
     try:
-        sandbox = challenges.open_replay(owner_of(request.session), lesson, challenge, test)
+        return frames_response(request, await challenges.poll_replay(owner, network, lesson, challenge, test))
     except RequestError as error:
-        messages.error(request, str(error))
-        return redirect(back)
-    messages.info(request, _("This sandbox stands at the start of the test. Press Play to watch it."))
-    return redirect(f"/sandboxes/{sandbox}/")
+        return HttpResponse(str(error), status=410, content_type="text/plain; charset=utf-8")

@@ -5,12 +5,11 @@ tries      how many tests have ended
 broken     the rules that the last design broke
 last, best a score, its recording, and where the design is in the learner's sandbox
 reference  the recording of the reference design
-points     availability and cost of the latest tests
 records    time and score of each design that met the goals and beat all earlier ones, for the gradebook
 token      of the link to the best result
 """
 
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from functools import partial
 from typing import Any
 from uuid import UUID
@@ -26,29 +25,21 @@ from courses.catalogue.lesson import Lesson
 from courses.catalogue.questions import Choice
 from courses.learning import progress, tries
 from courses.learning.run_charts import RunReport, report_of
-from courses.limits import CHALLENGE_POINTS_KEPT
 from courses.models import LessonProgress
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.experiments import Recording
 from k8sarch.sandbox.protocol.requests import RequestError
 
-PLOT_FULL = 0.88  # the height of 100 % in the plot, so that a goal of 100 % still has an area
 SALT = "courses.challenge"
 
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """A test as a page shows it. The points of its plot are (x, y), such as ("40%", "10%"). `goal` is the
-    corner of the area that meets both goals."""
+    """A test as a page shows it."""
 
     score: int
     report: RunReport
-    own: tuple[str, str]
-    reference: tuple[str, str]
-    earlier: list[tuple[str, str]]
-    goal: tuple[str, str]
-    least_availability: int
 
 
 def challenge_of(lesson: Lesson) -> Challenge | None:
@@ -61,14 +52,16 @@ async def start_test(owner: str, network: str, lesson: Lesson, challenge: Challe
     position = await sync_to_async(sandboxes.load_position)(sandbox_ids[0]) if sandbox_ids else None
     if position is None:
         raise RequestError(_("Your cluster is not ready yet. Try again in a moment."))
-    design = {"sandbox": str(sandbox_ids[0]), "position": asdict(position)}
+    tape = await sync_to_async(sandboxes.load_tape)(sandbox_ids[0], position)
+    design = {"sandbox": str(sandbox_ids[0]), "position": asdict(position), "commands": len(tape.lines)}
     job = await sandboxes.start_design_test(
         sandbox=sandbox_ids[0],
         position=position,
+        tape=tape,
         owner=owner,
         network=network,
         rules=challenge.variant.criteria,
-        experiment=challenge.experiment,
+        plan=challenge.plan_run(challenge.experiment, lesson.scene, lesson.focus),
         reference=challenge.reference,
         save=partial(save_test, owner, lesson, challenge, design),
     )
@@ -102,8 +95,7 @@ def save_test(
             "version": challenge.version,
             "last": last,
             "best": max(last, earlier.get("best", last), key=lambda test: test["score"]),
-            "reference": reference.plain() | {"lines": []},
-            "points": [*earlier.get("points", ()), _point(challenge, own)][-CHALLENGE_POINTS_KEPT:],
+            "reference": reference.plain(),
             "token": token_of(row),
         }
         records, best = state.get("records", []), new["best"]["score"]
@@ -125,16 +117,18 @@ def find_shared_progress(token: str) -> LessonProgress | None:
         return None
 
 
-def open_replay(owner: str, lesson: Lesson, challenge: Challenge, test: dict[str, Any]) -> UUID:
-    """Give `owner` a sandbox with the history of a test, at its start. Raises RequestError."""
-    return sandboxes.open_design_test(
-        sandbox=UUID(test["sandbox"]),
-        position=sandboxes.Position(**test["position"]),
-        owner=owner,
-        name=_("Replay: %(title)s") % {"title": lesson.title},
-        experiment=challenge.experiment,
-        recording=Recording.from_plain(test["recording"]),
-    )
+async def poll_replay(
+    owner: str, network: str, lesson: Lesson, challenge: Challenge, test: dict[str, Any]
+) -> sandboxes.ExperimentState:
+    """Return the run of a stored test, which is played again unless it is cached. Raises RequestError."""
+    position = sandboxes.Position(**test["position"])
+    tape = await sync_to_async(sandboxes.load_tape)(UUID(test["sandbox"]), position)
+    tape = replace(tape, lines=tape.lines[: test.get("commands")])  # more can follow at the same instant
+    plan = challenge.plan_run(challenge.experiment, lesson.scene, lesson.focus)
+    state = await sandboxes.poll_experiment(tape, position.at, plan, owner, network)
+    if state.run and state.run.recording != Recording.from_plain(test["recording"]):
+        raise RequestError(_("The cluster of this test has changed, so the test cannot be played again."))
+    return state
 
 
 def result_of(challenge: Challenge, state: dict[str, Any], which: str) -> Result | None:
@@ -143,29 +137,4 @@ def result_of(challenge: Challenge, state: dict[str, Any], which: str) -> Result
     if not test or state["version"] != challenge.version:
         return None
     own, reference = Recording.from_plain(test["recording"]), Recording.from_plain(state["reference"])
-    goal = (challenge.metrics[0].at_least or 0, challenge.metrics[1].at_most or 0)
-    earlier = state["points"][:-1] if which == "last" else []
-    points = [_point(challenge, own), _point(challenge, reference), goal, *earlier]
-    min_availability = max(0, int(min(point[0] for point in points) - 5) // 10 * 10)
-    max_cost = 1.25 * max(point[1] for point in points)
-    coordinates = [
-        (
-            f"{cost / max_cost:.1%}",
-            f"{1 - PLOT_FULL * (share - min_availability) / (100 - min_availability):.1%}",
-        )
-        for share, cost in points
-    ]
-    report = report_of(challenge.experiment.series, challenge.metrics, own, reference)
-    return Result(
-        test["score"],
-        report,
-        coordinates[0],
-        coordinates[1],
-        coordinates[3:],
-        coordinates[2],
-        min_availability,
-    )
-
-
-def _point(challenge: Challenge, recording: Recording) -> tuple[float, float]:
-    return challenge.metrics[0].value(recording), challenge.metrics[1].value(recording)
+    return Result(test["score"], report_of(challenge.experiment.series, challenge.metrics, own, reference))

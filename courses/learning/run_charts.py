@@ -1,24 +1,27 @@
-"""The charts and figures of an experiment, beside those of another run."""
+"""The charts and figures of an experiment, and the response with its frames."""
 
+import gzip
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 from math import ceil
 
-from k8sarch.sandbox.checks.experiments import Metric, Recording, Series
+from django.http import HttpRequest, HttpResponse
 
-TICKS_MAX = 6
-TICK_STEPS = (5, 10, 20, 30, 60, 120, 300, 600)  # seconds
+from k8sarch.sandbox.api import ExperimentState
+from k8sarch.sandbox.checks.experiments import Failure, Metric, Recording, Series, find_first_failure
+
+CHARTS_MAX = 2
 
 
 @dataclass(frozen=True, slots=True)
 class Chart:
-    """`path` and `other` are SVG paths, in seconds and in units of the series below `top`."""
+    """`path` is an SVG path, in seconds and in units of the series below `top`."""
 
     series: Series
     top: int
     path: str
-    other: str
+    values: Sequence[float]
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,45 +34,43 @@ class Row:
 
 @dataclass(frozen=True, slots=True)
 class RunReport:
-    """`marks` and `ticks` have a position such as "12.5%", and a text."""
+    """Each of the `marks` has its second, its position such as "12.5%", and its text."""
 
     seconds: int
     charts: list[Chart]
     rows: list[Row]
-    marks: list[tuple[str, str]]
-    ticks: list[tuple[str, str]]
-
-    @property
-    def is_met(self) -> bool:
-        return all(row.is_met for row in self.rows)
+    marks: list[tuple[int, str, str]]
+    failure: Failure | None
 
 
 def report_of(
-    series: Iterable[Series], metrics: Iterable[Metric], own: Recording, other: Recording | None
+    series: Iterable[Series], metrics: Sequence[Metric], own: Recording, other: Recording | None = None
 ) -> RunReport:
-    seconds = max(len(values) for run in (own, other) if run for values in run.series.values())
-    step = next((each for each in TICK_STEPS if seconds / each <= TICKS_MAX), TICK_STEPS[-1])
+    """The rows also have the figures of the `other` run."""
+    seconds = max(map(len, own.series.values()))
     return RunReport(
         seconds,
-        [
-            _chart(each, own.series[each.name], other.series[each.name] if other else ())
-            for each in series
-            if each.label
-        ],
+        [_chart(each, own.series[each.name]) for each in series if each.label][:CHARTS_MAX],
         [
             Row(each, each.value(own), each.value(other) if other else None, each.is_met(own))
             for each in metrics
         ],
-        [(f"{at / seconds:.1%}", text) for at, text in own.marks],
-        [(f"{at / seconds:.1%}", f"{at} s") for at in range(0, seconds - step // 4, step)],
+        [(at, f"{at / seconds:.1%}", text) for at, text in own.marks],
+        find_first_failure(metrics, own),
     )
 
 
-def _chart(series: Series, own: Sequence[float], other: Sequence[float]) -> Chart:
-    top = ceil(max(series.top, *own, *other))
-    return Chart(series, top, _steps(own, top), _steps(other, top))
-
-
-def _steps(values: Sequence[float], top: int) -> str:
+def _chart(series: Series, values: Sequence[float]) -> Chart:
+    top = ceil(max(series.top, *values))
     steps = "".join(f"V{top - value:g}h{len(list(same))}" for value, same in groupby(values))
-    return f"M0 {top - values[0]:g}{steps}" if values else ""
+    return Chart(series, top, f"M0 {top - values[0]:g}{steps}", values)
+
+
+def frames_response(request: HttpRequest, state: ExperimentState) -> HttpResponse:
+    """Return the frames of a run. The status 202 asks the page to try again."""
+    if state.run is None:
+        return HttpResponse(state.error, status=503 if state.error else 202, content_type="text/plain")
+    if "gzip" not in request.headers.get("Accept-Encoding", ""):
+        return HttpResponse(gzip.decompress(state.run.frames), content_type="application/json")
+    headers = {"Content-Encoding": "gzip", "Vary": "Accept-Encoding"}
+    return HttpResponse(state.run.frames, content_type="application/json", headers=headers)

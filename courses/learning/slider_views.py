@@ -9,8 +9,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from courses import catalogue
+from courses.catalogue.lesson import Lesson
 from courses.catalogue.sliders import Slider
-from courses.learning.run_charts import report_of
+from courses.learning.run_charts import frames_response, report_of
+from k8sarch.cluster import Tape
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
 from k8sarch.site.htmx import HtmxRequest
@@ -19,29 +21,42 @@ from k8sarch.site.htmx import HtmxRequest
 @never_cache
 @require_safe
 async def slider(request: HtmxRequest, name: str) -> HttpResponse:
-    """`at` has the index of a value for each setting, and `before` those of a run to compare with. The
-    header Refresh says that the run has not ended. Without JavaScript, the result is a page of its own."""
-    lessons = catalogue.current().lessons
-    matches = [(lesson, block) for lesson in lessons for block in lesson.sliders if block.name == name]
-    if not matches:
-        raise Http404(f"There is no slider {name}.")
-    lesson, slider = matches[0]
-    position = _parse_position(slider, request.GET.getlist("at")) or slider.start
-    before = _parse_position(slider, request.GET.getlist("before"))
-    owner, network = await sync_to_async(owner_of)(request.session), await network_of_visitor(request)
-    state = await sandboxes.poll_experiment(*slider.build_run(position, lesson.files), owner, network)
-    context: dict[str, object] = {"lesson": lesson, "slider": slider.moved_to(position), "state": state}
-    if state.recording is not None:
-        other = None
-        if before and before != position:
-            other = sandboxes.get_cached_recording(*slider.build_run(before, lesson.files))
-            context["before"] = other and slider.moved_to(before)
-        context["report"] = report_of(slider.series, slider.metrics, state.recording, other)
+    """`at` has the index of a value for each setting. The header Refresh says that the run has not ended.
+    Without JavaScript, the result is a page of its own."""
+    lesson, slider = _find_slider(request, name)
+    state = await _poll_run(request, lesson, slider)
+    context: dict[str, object] = {"lesson": lesson, "slider": slider, "state": state}
+    if state.run is not None:
+        context["report"] = report_of(slider.series, slider.metrics, state.run.recording)
     template = "courses/lesson/_slider_result.html" if request.htmx else "courses/lesson/slider.html"
     response = await sync_to_async(render)(request, template, context)
-    if state.recording is None and not state.error:
+    if state.run is None and not state.error:
         response["Refresh"] = "2"
     return response
+
+
+@never_cache
+@require_safe
+async def frames(request: HtmxRequest, name: str) -> HttpResponse:
+    """The frames of the same run, for the picture."""
+    return frames_response(request, await _poll_run(request, *_find_slider(request, name)))
+
+
+def _find_slider(request: HtmxRequest, name: str) -> tuple[Lesson, Slider]:
+    """Return a lesson, and its slider at the requested position. Raises Http404."""
+    for lesson in catalogue.current().lessons:
+        for slider in lesson.sliders:
+            if slider.name == name:
+                position = _parse_position(slider, request.GET.getlist("at")) or slider.start
+                return lesson, slider.moved_to(position)
+    raise Http404(f"There is no slider {name}.")
+
+
+async def _poll_run(request: HtmxRequest, lesson: Lesson, slider: Slider) -> sandboxes.ExperimentState:
+    owner, network = await sync_to_async(owner_of)(request.session), await network_of_visitor(request)
+    spec, experiment = slider.build_run(slider.start, lesson.files)
+    plan = slider.plan_run(experiment, lesson.scene, lesson.focus)
+    return await sandboxes.poll_experiment(Tape(spec), 0, plan, owner, network)
 
 
 def _parse_position(slider: Slider, indexes: Sequence[str]) -> tuple[str, ...]:

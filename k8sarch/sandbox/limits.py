@@ -305,6 +305,7 @@ CHECKS_PER_NETWORK = 40  # of visitors; a room of them may share one address
 FINISHED_JOB_TTL = 600.0  # real seconds in which a page may ask for the result of a job
 FINISHED_JOBS_MAX = 1000
 JOB_RESULTS_MAX = 1000  # in the cache, most of some kB; more than the sliders of the course have positions
+RUN_FRAMES_MAX = 30  # of the experiment of a slider or a design test
 SLIDER_TIMEOUT = 0.4  # real seconds that a request waits for an experiment before it shows the progress
 JOB_REQUEST_TIMEOUT = 5.0  # real seconds that a request waits for another job before it shows the progress
 

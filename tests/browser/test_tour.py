@@ -14,7 +14,7 @@ pytestmark = pytest.mark.browser
 def test_first_lesson_grows_a_cluster_that_the_learner_rebuilds(site, page, take_pictures):
     lesson = catalogue.current().numbered("0.0")
     steps = tour_of(lesson).steps
-    picture, title = page.locator(".tour-picture svg"), page.locator(".tour-step.is-current h2")
+    picture, title = page.locator(".player-picture svg"), page.locator(".tour-step.is-current h2")
     page.route("**/tour/", lambda route: route.abort(), times=1)
     page.goto(site.address)
     page.get_by_role("link", name="Start here").click()

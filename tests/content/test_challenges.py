@@ -8,10 +8,11 @@ from courses import catalogue
 from courses.catalogue.proofs import prove
 from courses.learning.challenges import challenge_of
 from courses.models import LessonProgress, Step
-from k8sarch.cluster import RequestFailed, parse_command, seconds
+from k8sarch.cluster import parse_command
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.checks.experiments import Recording
-from k8sarch.sandbox.storage import store
+from k8sarch.sandbox.checks.experiments import Metric, Recording
+from k8sarch.sandbox.engine.jobs.pool import jobs
+from k8sarch.sandbox.models import SandboxRecord
 from tests.support.sandboxes import wait_for_jobs
 
 NUMBERS = [lesson.number for lesson in catalogue.current().lessons if challenge_of(lesson)]
@@ -45,6 +46,24 @@ def test_score_rewards_a_low_cost_only_if_all_goals_are_met(changed, score):
     assert CHALLENGE.score(Recording(series | changed), Recording(series)) == score
 
 
+@pytest.mark.parametrize(
+    ("statistic", "goal", "second"),
+    [
+        ("percent", {"at_least": 99}, 3),
+        ("percent", {"at_least": 99, "during": 1}, 5),
+        ("min", {"at_least": 2}, 2),
+        ("max", {"at_most": 2}, 4),
+        ("total", {"at_most": 2}, 2),
+        ("max", {"at_least": 9}, 6),
+        ("last", {"at_most": 0}, 6),
+    ],
+)
+def test_failure_is_at_the_second_that_shows_it(statistic, goal, second):
+    recording = Recording({"pods": [2, 1, 0, 3, 0, 1]}, [(3, "A worker dies.")])
+
+    assert Metric("name", "Label", "pods", statistic, **goal).find_failure(recording) == second
+
+
 async def result_after(client: AsyncClient, *lines: str) -> tuple[str, LessonProgress]:
     """Give these commands in the learner's cluster and test it. Returns the steps and the progress."""
     await client.get(LESSON.url)
@@ -67,7 +86,7 @@ async def test_good_design_completes_the_lesson_and_a_cheat_scores_nothing():
     assert progress.step == Step.DONE and "The reference design</summary>" in passed
 
     cheated, progress = await result_after(client, *CHALLENGE.cheat)
-    assert "Score 0. These rules are not met" in cheated and "Watch the replay" not in cheated
+    assert "Score 0. These rules are not met" in cheated and "data-run=" not in cheated
     assert progress.blocks[CHALLENGE.key]["best"]["score"] == 100
     assert [score for _at, score in progress.blocks[CHALLENGE.key]["records"]] == [100]
 
@@ -82,14 +101,15 @@ async def test_shared_replay_has_the_outage_of_the_test():
     address = f"/designs/{state['token']}/"
     assert address in page and not state["is_done"] and "create quota" not in page
 
-    sandbox = (await stranger.post(address)).url.split("/")[2]
-    tape = await sync_to_async(store.load_tape)(sandbox, 1, "A")
-    start = (await sync_to_async(sandboxes.load_record)(sandbox)).position
-    changes = tape.play(start + seconds(60)).world.journal.recent()
-    first_error = next(each.at for each in changes if isinstance(each.fact, RequestFailed))
+    tested = (await learner.get(f"{LESSON.url}design/frames/")).json()
+    jobs.cache.clear()
+    while (replayed := await stranger.get(f"{address}frames/")).status_code == 202:
+        await wait_for_jobs()
     works = Recording.from_plain(state["best"]["recording"]).series["works"]
-    assert tape.lines[0][1] == "kubectl create namespace mine"
-    assert (first_error - start) // seconds(1) == works.index(0)
+    assert replayed.json() == tested
+    assert works.index(0) + 1 in [frame["second"] for frame in tested[0]["frames"]]
+    assert f"The first failure, after {works.index(0) + 1} s." in (await stranger.get(address)).text
+    assert await SandboxRecord.objects.acount() == 1
 
     assert (await stranger.get(f"/designs/{progress.pk}.forged/")).status_code == 404
     await progress.adelete()

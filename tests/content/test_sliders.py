@@ -8,6 +8,7 @@ from courses.catalogue.document import LessonError
 from courses.catalogue.lesson_file import read_block
 from k8sarch.cluster import Cluster
 from k8sarch.sandbox.engine.jobs.pool import jobs
+from k8sarch.sandbox.limits import RUN_FRAMES_MAX
 from tests.support.sampling import sampled
 
 SLIDERS = {each.name: (lesson, each) for lesson in catalogue.current().lessons for each in lesson.sliders}
@@ -73,16 +74,19 @@ def test_mistake_in_a_slider_is_refused(old, new, error):
 async def test_position_is_played_once_for_everybody():
     jobs.cache.clear()
     client = AsyncClient()
-    while "Refresh" in (response := await client.get(f"{ADDRESS}?at=1&at=1")):
+    while "Refresh" in (response := await client.get(f"{ADDRESS}?at=3&at=2")):
         assert "Simulating this cluster" in response.text
-    [recording] = jobs.cache.values()
-    of_another = await AsyncClient().get(f"{ADDRESS}?at=1&at=1&before=0&before=0")
+    [run] = jobs.cache.values()
+    of_another = await AsyncClient().get(f"{ADDRESS}?at=3&at=2")
+    [played] = (await AsyncClient().get(f"{ADDRESS}frames/?at=3&at=2")).json()
 
     assert "This meets the goal." in response.text and "This meets the goal." in of_another.text
-    assert [cached is recording for cached in jobs.cache.values()] == [True]
+    assert [cached is run for cached in jobs.cache.values()] == [True]
+    seconds = [frame["second"] for frame in played["frames"]]
+    assert (seconds[0], seconds[-1], len(seconds)) == (0, 90, RUN_FRAMES_MAX)
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize("query", ["at=1", "at=1&at=3", "at=1&at=1Ti", "at=0&at=0&at=0", "before=x"])
+@pytest.mark.parametrize("query", ["at=1", "at=1&at=5", "at=1&at=1Ti", "at=0&at=0&at=0", "at=x"])
 def test_only_the_positions_of_the_lesson_can_be_asked_for(client, query):
     assert client.get(f"{ADDRESS}?{query}").status_code == 404

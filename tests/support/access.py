@@ -40,7 +40,7 @@ from courses.models import (
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.experiments import Recording
 from k8sarch.sandbox.engine.jobs.pool import jobs, make_key
-from k8sarch.sandbox.engine.jobs.replays import record_experiment
+from k8sarch.sandbox.engine.jobs.runs import record_run
 from tests.support.authoring import published
 
 PERSONS = ("anonymous", "learner", "stranger", "account", "instructor", "assistant", "outsider", "staff")
@@ -194,7 +194,8 @@ def played_slider() -> str:
     lesson = next(each for each in catalogue.current().lessons if each.sliders)
     slider = lesson.sliders[0]
     spec, experiment = slider.build_run(slider.start, lesson.files)
-    jobs.cache[make_key(record_experiment, spec, experiment)] = record_experiment(spec, experiment)
+    arguments = Tape(spec), 0, slider.plan_run(experiment, lesson.scene, lesson.focus)
+    jobs.cache[make_key(record_run, *arguments)] = record_run(*arguments)
     return slider.name
 
 
@@ -335,8 +336,10 @@ PAGES: dict[str, Page] = {
     "courses:tour_step": Page(post=EVERYBODY, fills=TOURED, sends={"step": "1"}),
     "courses:hint": Page(post=EVERYBODY),
     "courses:design_test": Page(get=EVERYBODY, post=EVERYBODY, fills=CHALLENGE),
-    "courses:design_replay": Page(post=EVERYBODY, fills=CHALLENGE),
-    "courses:design_result": Page(get=EVERYBODY, post=EVERYBODY, fills={"token": shared_design}),
+    "courses:design_frames": Page(get=EVERYBODY, fills=CHALLENGE),
+    "courses:design_result": Page(get=EVERYBODY, fills={"token": shared_design}),
+    "courses:design_result_frames": Page(get=EVERYBODY, fills={"token": shared_design}),
+    "courses:slider_frames": Page(get=EVERYBODY, fills={"name": lambda world: played_slider()}),
     "courses:slider": Page(get=EVERYBODY, fills={"name": lambda world: played_slider()}),
     "courses:check": Page(post=EVERYBODY),
     "courses:exercise": Page(get=EVERYBODY),

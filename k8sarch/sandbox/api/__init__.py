@@ -24,8 +24,6 @@ from k8sarch.sandbox.api.exercises import (
 from k8sarch.sandbox.api.experiments import (
     ExperimentState,
     find_job,
-    get_cached_recording,
-    open_design_test,
     poll_experiment,
     start_design_test,
 )

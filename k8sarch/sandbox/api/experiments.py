@@ -7,46 +7,39 @@ from uuid import UUID
 
 from asgiref.sync import sync_to_async
 
-from k8sarch.cluster import ClusterSpec, Tape, seconds
+from k8sarch.cluster import Tape
 from k8sarch.sandbox import limits
-from k8sarch.sandbox.api.positions import Position, load_tape
+from k8sarch.sandbox.api.positions import Position
 from k8sarch.sandbox.checks.exercises import Assessment, Criteria
-from k8sarch.sandbox.checks.experiments import Experiment, Recording
+from k8sarch.sandbox.checks.experiments import Experiment, Recording, RunPlan
 from k8sarch.sandbox.engine.actions import copies
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.engine.jobs import replays
+from k8sarch.sandbox.engine.jobs import runs
 from k8sarch.sandbox.engine.jobs.pool import Job, ServerBusy, jobs, make_key
-from k8sarch.sandbox.protocol.requests import RequestError
-from k8sarch.sandbox.storage import store
+from k8sarch.sandbox.engine.jobs.runs import Run
 
 
 @dataclass(frozen=True, slots=True)
 class ExperimentState:
-    """The recording of an experiment, or else how far it is, or why it failed."""
+    """The run of an experiment, or else how far it is, or why it failed."""
 
-    recording: Recording | None = None
+    run: Run | None = None
     percent: int = 0
     error: str = ""
 
 
-def get_cached_recording(spec: ClusterSpec, experiment: Experiment) -> Recording | None:
-    """Return the recording of an experiment in a new cluster, if it was played already."""
-    return jobs.cache.get(make_key(replays.record_experiment, spec, experiment))
-
-
-async def poll_experiment(
-    spec: ClusterSpec, experiment: Experiment, owner: str, network: str
-) -> ExperimentState:
-    """Start an experiment in a new cluster unless somebody has, and wait a moment for its end. While this
-    person has another replay, or the server is busy, nothing starts: ask again."""
-    if recording := get_cached_recording(spec, experiment):
-        return ExperimentState(recording)
+async def poll_experiment(tape: Tape, until: int, plan: RunPlan, owner: str, network: str) -> ExperimentState:
+    """Start an experiment at an instant of a tape unless somebody has, and wait a moment for its end. While
+    this person has another replay, or the server is busy, nothing starts: ask again."""
+    key = make_key(runs.record_run, tape, until, plan)
+    if run := jobs.cache.get(key):
+        return ExperimentState(run)
     try:
-        job: Job[Recording] = jobs.start(
-            lambda job: job.compute(replays.record_experiment, spec, experiment, cached=True),
+        job: Job[Run] = jobs.start(
+            lambda job: job.compute(runs.record_run, tape, until, plan, cached=True),
             owner=owner,
             network=network,
-            job_id=make_key(replays.record_experiment, spec, experiment),
+            job_id=key,
         )
     except ServerBusy:
         return ExperimentState()
@@ -59,33 +52,32 @@ async def start_design_test(
     *,
     sandbox: UUID,
     position: Position,
+    tape: Tape,
     owner: str,
     network: str,
     rules: Criteria,
-    experiment: Experiment,
+    plan: RunPlan,
     reference: Experiment,
     save: Callable[[Assessment, Recording, Recording], None],
 ) -> Job[None]:
-    """Start to test the design in a sandbox as it is at a position. Raises ServerBusy and RequestError.
+    """Start to test the design in a sandbox, whose `tape` leads to `position`. Raises ServerBusy.
 
     `save` runs in a database thread. It gets the result of the `rules`, and the recordings of the design and
-    of the `reference`, which are empty if a rule is broken.
+    of the `reference`, which are empty if a rule is broken. `poll_experiment` then finds the design's run.
     """
-    tape = await sync_to_async(load_tape)(sandbox, position)
     checkpoint = await copies.pack_nearest_snapshot(
         host, sandbox, position.attempt, position.branch, tape, position.at
     )
 
     async def test_design(job: Job[None]) -> None:
-        assessment, recording = await job.compute(
-            replays.assess_design, tape, position.at, checkpoint, rules, experiment
-        )
-        reference_recording = Recording()
-        if assessment.is_passed:
-            reference_recording = await job.compute(
-                replays.record_experiment, tape.spec, reference, cached=True
-            )
-        await sync_to_async(save)(assessment, recording, reference_recording)
+        assessment, run = await job.compute(runs.assess_design, tape, position.at, checkpoint, rules, plan)
+        recordings = Recording(), Recording()
+        if run is not None:
+            jobs.cache[make_key(runs.record_run, tape, position.at, plan)] = run
+            reference_plan = plan._replace(experiment=reference)
+            other = await job.compute(runs.record_run, Tape(tape.spec), 0, reference_plan, cached=True)
+            recordings = run.recording, other.recording
+        await sync_to_async(save)(assessment, *recordings)
 
     return jobs.start(test_design, owner=owner, network=network)
 
@@ -93,17 +85,3 @@ async def start_design_test(
 def find_job(job_id: str | None) -> Job[Any] | None:
     """Return the job with this ID if it runs or has just ended."""
     return jobs.find(UUID(job_id)) if job_id else None
-
-
-def open_design_test(
-    *, sandbox: UUID, position: Position, owner: str, name: str, experiment: Experiment, recording: Recording
-) -> UUID:
-    """Create a sandbox with the history of a test, at the first measured second. Raises RequestError."""
-    design = load_tape(sandbox, position)
-    tape = Tape(design.spec, (*design.lines, *recording.lines), design.release)
-    end = max(position.at, tape.spec.arrival) + experiment.length
-    start = end - seconds(max(map(len, recording.series.values())))
-    try:
-        return store.create_from_tape(owner=owner, name=name, tape=tape, position=start, end=end).id
-    except store.TooMany as error:
-        raise RequestError(str(error)) from error

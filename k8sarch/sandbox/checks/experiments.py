@@ -1,12 +1,12 @@
 """An experiment: commands and faults that are played in a cluster, while gauges measure it every second.
 
-Sliders and design challenges are experiments. `engine/jobs/replays.py` plays them as jobs.
+Sliders and design challenges are experiments. `engine/jobs/runs.py` plays them as jobs.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import groupby
-from typing import Any
+from typing import Any, NamedTuple
 
 from k8sarch.cluster import Change, Cluster, seconds
 from k8sarch.explain import ClusterView
@@ -39,12 +39,10 @@ class Series:
 
 @dataclass(frozen=True, slots=True)
 class Recording:
-    """The values of each series, one for each second; the marks, each with its second; and the commands as
-    a tape has them."""
+    """The values of each series, one for each second, and the marks, each with its second."""
 
     series: dict[str, list[float]] = field(default_factory=dict)
     marks: list[tuple[int, str]] = field(default_factory=list)
-    lines: list[tuple[int, str]] = field(default_factory=list)
 
     def plain(self) -> dict[str, Any]:
         """As plain data, with the series run-length encoded. The inverse is `from_plain`."""
@@ -52,7 +50,7 @@ class Recording:
             name: [[value, len(list(same))] for value, same in groupby(values)]
             for name, values in self.series.items()
         }
-        return {"series": series, "marks": self.marks, "lines": self.lines}
+        return {"series": series, "marks": self.marks}
 
     @classmethod
     def from_plain(cls, data: Mapping[str, Any]) -> "Recording":
@@ -60,7 +58,7 @@ class Recording:
             name: [value for value, count in runs for _ in range(count)]
             for name, runs in data["series"].items()
         }
-        return cls(series, list(map(tuple, data["marks"])), list(map(tuple, data["lines"])))
+        return cls(series, list(map(tuple, data["marks"])))
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,15 +90,51 @@ class Metric:
         return f"{f'{self.at_least} to' if self.at_least else '≤'} {self.at_most} {self.unit}"
 
     def value(self, recording: Recording) -> float:
-        values = [max(0, value - (self.above or 0)) for value in recording.series[self.series]]
-        if self.during is not None:
-            edges = [0, *(at for at, _ in recording.marks), len(values)]
-            values = values[edges[self.during] : edges[self.during + 1]]
+        _start, values = self._select(recording)
         return STATISTICS[self.statistic](values)
 
     def is_met(self, recording: Recording) -> bool:
         value = self.value(recording)
         return (self.at_least or 0) <= value and (self.at_most is None or value <= self.at_most)
+
+    def find_failure(self, recording: Recording) -> int:
+        """Return the second that shows why this goal was missed. If something has failed to happen, that is
+        the last second that counts."""
+        start, values = self._select(recording)
+        for count in range(1, len(values)):
+            so_far = STATISTICS[self.statistic](values[:count])
+            is_too_low = self.statistic in ("min", "first") and so_far < (self.at_least or 0)
+            is_too_high = (
+                self.statistic not in ("min", "last", "percent")
+                and self.at_most is not None
+                and so_far > self.at_most
+            )
+            is_outage = self.statistic == "percent" and values[count - 1] == 0
+            if is_too_low or is_too_high or is_outage:
+                return start + count
+        return start + len(values)
+
+    def _select(self, recording: Recording) -> tuple[int, list[float]]:
+        """Return the second after which the values count, and those values."""
+        values = [max(0, value - (self.above or 0)) for value in recording.series[self.series]]
+        if self.during is None:
+            return 0, values
+        edges = [0, *(at for at, _ in recording.marks), len(values)]
+        return edges[self.during], values[edges[self.during] : edges[self.during + 1]]
+
+
+class Failure(NamedTuple):
+    """A goal that was missed, and the second that shows it."""
+
+    second: int
+    metric: Metric
+
+
+def find_first_failure(metrics: Iterable[Metric], recording: Recording) -> Failure | None:
+    failures = (
+        Failure(metric.find_failure(recording), metric) for metric in metrics if not metric.is_met(recording)
+    )
+    return min(failures, key=lambda failure: failure.second, default=None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,6 +152,11 @@ class Experiment:
 
     def record(self, cluster: Cluster, *observers: Observer) -> Recording:
         """Play it in a cluster, from now or from the learner's arrival. Raises CommandError."""
+        *_, recording = self.play(cluster, *observers)
+        return recording
+
+    def play(self, cluster: Cluster, *observers: Observer) -> Iterator[Recording]:
+        """Like `record`, but yield the growing recording when `run` begins, and after each second."""
         changes: list[Change] = []  # of the current second
         runner = Runner(cluster, changes.append, *observers)
         if cluster.now < cluster.spec.arrival:
@@ -129,6 +168,7 @@ class Experiment:
                 changes.clear()
         recording = Recording({series.name: [] for series in self.series})
         start = cluster.now
+        yield recording
         for step in parse_script(self.run):
             if isinstance(step, Mark):
                 recording.marks.append(((cluster.now - start) // seconds(1), step.label))
@@ -137,10 +177,9 @@ class Experiment:
                     runner.play(Wait(seconds(1)))
                     self._measure(runner, changes, recording)
                     changes.clear()
+                    yield recording
             else:
                 runner.play(step)
-        recording.lines.extend((at, command.line()) for at, command in runner.executed)
-        return recording
 
     def _measure(self, runner: Runner, changes: list[Change], recording: Recording) -> None:
         """Add the values of the second with these changes."""
@@ -148,3 +187,12 @@ class Experiment:
         second = Second(ClusterView(runner.cluster), changes, typed)
         for series in self.series:
             recording.series[series.name].append(GAUGES[series.gauge](second, **series.arguments))
+
+
+class RunPlan(NamedTuple):
+    """An experiment, the figures that sum it up, and the scene and focus that show it."""
+
+    experiment: Experiment
+    metrics: tuple[Metric, ...]
+    scene: str
+    focus: str

@@ -14,6 +14,7 @@ import { Steps } from './steps.js';
 import { Strip } from './strip.js';
 
 /** @import { Action } from './main_button.js' */
+/** @import { RunPicture } from './run.js' */
 /** @import { Step } from './steps.js' */
 
 /**
@@ -38,6 +39,8 @@ export class Lesson {
   strip = new Strip((isAnswer) => this.#onStripChange(isAnswer));
   steps = new Steps(this.strip.element);
   #picture = /** @type {Picture | null} */ (null);
+  /** What takes the place of the picture in the step of a slider or a design test. */
+  #runPicture = /** @type {RunPicture | null} */ (null);
   #text = requireElement('#lesson-text');
   #backButton = requireElement('[data-back]');
   #mainButton = new MainButton((action) => this.#press(action));
@@ -68,6 +71,14 @@ export class Lesson {
     for (const name of /** @type {const} */ (['htmx:responseError', 'htmx:sendError']))
       document.body.addEventListener(name, ({ detail }) => showSendError(detail.requestConfig.elt));
     setUpForms();
+    setUpSliders(() => this.draw());
+    if (document.querySelector('[data-run-stage]')) this.#loadRunPicture();
+  }
+
+  async #loadRunPicture() {
+    const { RunPicture } = await import('./run.js');
+    this.#runPicture = new RunPicture(() => this.draw());
+    this.draw();
   }
 
   /** @param {Picture | null} picture */
@@ -124,12 +135,14 @@ export class Lesson {
 
   /** @param {Step} step */
   #isDone(step) {
+    if (this.strip.isBusy) return false;
     return step.part === undefined ? !('open' in step.element.dataset) : this.#picture?.isDone?.(step);
   }
 
   /** @param {Step} step */
   #drawStep(step) {
     this.#picture?.draw(step);
+    this.#runPicture?.show(step.element.closest('[data-recorded]'));
     this.#backButton.ariaDisabled = this.steps.neighbour(-1) ? null : 'true';
     this.#mainButton.draw(this.#chooseAction(step));
     const status = requireElement('[data-step-status]');
@@ -147,7 +160,7 @@ export class Lesson {
    */
   #chooseAction(step) {
     const text = this.#text;
-    const action = findOwnAction(step.element) ?? this.#picture?.chooseAction(step);
+    const action = this.#runPicture?.chooseAction() ?? findOwnAction(step.element) ?? this.#picture?.chooseAction(step);
     const hasUnread = text.scrollHeight - text.scrollTop - text.clientHeight > UNREAD_MIN;
     const isReading = !action || step.element.matches('.tour-step');
     if (hasUnread && isReading && !step.element.matches('[data-workbench]'))
@@ -195,6 +208,7 @@ export class Lesson {
     // Enter in a field sends the form, as the main button does.
     if (isAnswer && shownId === 'predict') this.#advancingId = shownId;
     setUpForms();
+    setUpSliders(() => this.draw());
     this.#picture?.onStripChange?.();
     this.draw();
     if (!isAnswer) return;
@@ -216,7 +230,6 @@ export class Lesson {
 /** Set up the forms that are new on the page. */
 function setUpForms() {
   restoreCards();
-  setUpSliders();
   for (const scale of document.querySelectorAll('[data-scale] input'))
     paintScale(/** @type {HTMLInputElement} */ (scale));
 }

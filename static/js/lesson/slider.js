@@ -1,4 +1,5 @@
 /** Sliders: shows the result for the chosen values. The server renders it, and computes it if nobody has yet. */
+import { requireElement } from '../sandbox/dom.js';
 import { t } from '../sandbox/i18n.js';
 
 const SETTLE = 150; // milliseconds in which the thumb has to rest, so that passing a value starts no run
@@ -7,34 +8,41 @@ const RETRY_AFTER = 3000;
 
 const known = new WeakSet();
 
-/** Set up the sliders that are new on the page. Each asks for its first result when it is seen. */
-export function setUpSliders() {
+/**
+ * Set up the sliders that are new on the page. Each asks for its first result when it is seen.
+ *
+ * @param {() => void} onChange Called when a result has come or gone.
+ */
+export function setUpSliders(onChange) {
   for (const slider of document.querySelectorAll('[data-slider]')) {
-    if (!known.has(slider)) setUp(slider);
+    if (!known.has(slider)) setUp(slider, onChange);
     known.add(slider);
   }
 }
 
-/** @param {Element} slider */
-function setUp(slider) {
-  const form = /** @type {HTMLFormElement} */ (slider.querySelector('form')),
-    status = /** @type {Element} */ (slider.querySelector('[data-slider-status]')),
-    result = /** @type {Element} */ (slider.querySelector('[data-slider-result]')),
-    inputs = [...form.querySelectorAll('input')];
-  let shown = /** @type {string[]} */ ([]);
+/**
+ * @param {Element} slider
+ * @param {() => void} onChange
+ */
+function setUp(slider, onChange) {
+  const form = /** @type {HTMLFormElement} */ (requireElement('form', slider));
+  const status = requireElement('[data-slider-status]', slider);
+  const result = requireElement('[data-slider-result]', slider);
+  const inputs = [...form.querySelectorAll('input')];
   let timer = 0;
 
   /** @param {number} delay */
   function loadAfter(delay) {
     clearTimeout(timer);
     result.setAttribute('aria-busy', 'true');
+    result.querySelector('[data-run]')?.remove();
+    onChange();
     timer = window.setTimeout(load, delay);
   }
 
   async function load() {
-    const asked = timer,
-      position = inputs.map((each) => each.value),
-      query = [...position.map((each) => `at=${each}`), ...shown.map((each) => `before=${each}`)];
+    const asked = timer;
+    const query = inputs.map((input) => `at=${input.value}`);
     const answer = await fetchResult(`${form.action}?${query.join('&')}`);
     if (asked !== timer) return; // the learner has moved on
     if (!answer) {
@@ -46,11 +54,10 @@ function setUp(slider) {
     if (answer.isRunning) return loadAfter(ASK_AGAIN);
     result.replaceChildren(...rest);
     result.removeAttribute('aria-busy');
-    shown = position;
-    if (line.matches('.is-met')) slider.querySelector('details')?.setAttribute('open', '');
+    onChange();
   }
 
-  for (const input of inputs) {
+  for (const input of inputs.filter(({ type }) => type === 'range')) {
     const labels = [...(input.nextElementSibling?.children ?? [])];
     const paint = () => {
       labels.forEach((each, index) => each.classList.toggle('is-chosen', index === input.valueAsNumber));

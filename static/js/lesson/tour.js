@@ -1,12 +1,15 @@
 /** The picture of a guided tour, and the questions in its steps. */
 import { closestToTarget, requireElement } from '../sandbox/dom.js';
 import { t } from '../sandbox/i18n.js';
+import { prefersReducedMotion } from '../sandbox/stage/motion.js';
 import { render } from '../sandbox/stage/svg.js';
-import { tag } from '../sandbox/stage/tag.js';
-import { TourStage } from './tour_stage.js';
+import { inMinutes, tag } from '../sandbox/stage/tag.js';
+import { Player } from './player.js';
 
 /** @import { Lesson, Picture } from './main.js' */
 /** @import { Step } from './steps.js' */
+
+const FRAME_DURATION = 1100; // milliseconds
 
 /** @type {(selector: string, parent?: ParentNode) => HTMLElement[]} */
 const findAll = (selector, parent = document) =>
@@ -19,7 +22,7 @@ const splitWords = (text = '') => text.split(' ').filter(Boolean);
 export class TourPicture {
   isReady = true;
   #lesson;
-  #stage = new TourStage(requireElement('#stage'));
+  #stage = new Player(requireElement('#stage'));
   #pages = findAll('.tour-step');
   /** The index of the page whose picture is shown. */
   #index = 0;
@@ -29,7 +32,7 @@ export class TourPicture {
   constructor(lesson) {
     const stage = this.#stage;
     this.#lesson = lesson;
-    stage.part('again').addEventListener('click', () => stage.show(this.#index, { plays: true }));
+    stage.part('again').addEventListener('click', () => this.#showRecording({ plays: true }));
     stage.part('retry').addEventListener('click', () => this.#load());
     document.addEventListener('click', (event) => {
       // The name of a component in a step marks it in the picture, and does not lead away.
@@ -51,14 +54,7 @@ export class TourPicture {
   }
 
   async #load() {
-    const { root } = this.#stage;
-    root.dataset.state = 'loading';
-    try {
-      await this.#stage.load();
-      root.dataset.state = 'ready';
-    } catch {
-      root.dataset.state = 'failed';
-    }
+    await this.#stage.load(this.#stage.root.dataset.recording ?? '');
     this.#showRecording({ plays: false });
     this.#lesson.draw();
   }
@@ -103,7 +99,13 @@ export class TourPicture {
       highlighted: null,
       introduced: this.#pages.slice(0, this.#index + 1).flatMap((step) => splitWords(step.dataset.adds)),
     });
-    stage.show(this.#index, { plays });
+    if (!frames.length) return;
+    const previousInstant = stage.steps[this.#index - 1]?.frames.at(-1)?.now ?? Infinity;
+    stage.play(frames.slice(plays && !prefersReducedMotion() ? 0 : -1), ({ now }) => {
+      const isOnlyTyping = terminal.length && now - previousInstant < 1e6;
+      stage.part('time').textContent = isOnlyTyping ? '' : formatElapsed(now - previousInstant);
+      return FRAME_DURATION;
+    });
   }
 
   /**
@@ -168,4 +170,14 @@ function judgeRecall(page, button) {
   else reply.textContent = t('The cluster is complete.');
   reply.scrollIntoView({ block: 'nearest' });
   if (!count) requireElement('[data-main-button]').focus();
+}
+
+/** @param {number} elapsed Microseconds since the step before. */
+function formatElapsed(elapsed) {
+  if (elapsed < 1000) return '';
+  const duration =
+    elapsed < 1e6
+      ? t('{count} ms', { count: Math.round(elapsed / 1000) })
+      : inMinutes(Math.round(elapsed / 1e6));
+  return t('{duration} later', { duration });
 }

@@ -162,11 +162,10 @@ class LessonLearner(Learner):
 
     async def move_sliders(self) -> None:
         """The learner takes the same time in a checkout whose lesson has no slider."""
-        before = ""
         for position in SLIDER_POSITIONS:
             await self.think()
-            for path in SLIDER.findall(self.strip):
-                address = f"{path}?at={position}{before}"
+            for path in set(SLIDER.findall(self.strip)):
+                address = f"{path}?at={position}"
                 with timed(self.seen.clicks):
                     page = await self.browser.get(address, htmx=True)
                 async with asyncio.timeout(STEP_TIMEOUT):
@@ -175,8 +174,8 @@ class LessonLearner(Learner):
                         page = await self.browser.get(address, htmx=True)
                 if position == SLIDER_POSITIONS[-1] and "is-met" not in page.text:
                     raise BenchError(f"The slider of learner {self.number} does not meet its goals.")
+                await self.browser.get(f"{path}frames/?at={position}")
                 self.seen.slider_moves += 1
-            before = f"&before={position}"
 
     async def order_cards(self) -> None:
         """Try twice, look at the answer, and put the cards in that order."""

@@ -1,4 +1,4 @@
-"""Jobs that replay a tape, and then save, check or test the cluster.
+"""Jobs that replay a tape, and then save or check the cluster.
 
 Each takes a packed `checkpoint` that shortens the replay, or b"". All raise CommandError if this release
 refuses a command of the tape.
@@ -6,10 +6,9 @@ refuses a command of the tape.
 
 from typing import NamedTuple
 
-from k8sarch.cluster import Cluster, ClusterSpec, Tape
+from k8sarch.cluster import Cluster, Tape
 from k8sarch.explain.script import Observer, Runner
 from k8sarch.sandbox.checks.exercises import Assessment, Criteria
-from k8sarch.sandbox.checks.experiments import Experiment, Recording
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.engine.jobs.worker_process import track_progress
 from k8sarch.sandbox.projection.known import create_projection
@@ -54,23 +53,3 @@ def assess_tape(tape: Tape, checkpoint: bytes, criteria: Criteria) -> Assessment
     headless.watch(criteria)
     headless.runner.replay(tape, tape.end)
     return headless.assess(criteria)
-
-
-def assess_design(
-    tape: Tape, until: int, checkpoint: bytes, rules: Criteria, experiment: Experiment
-) -> tuple[Assessment, Recording]:
-    """Check the rules in a copy of a learner's cluster. If it meets them, record the experiment in the
-    cluster itself; otherwise the recording is empty."""
-    cluster, projection = replay(tape, until, checkpoint)
-    assessment = HeadlessCluster(cluster, projection).copy().assess(rules)
-    return assessment, _record(cluster, experiment) if assessment.is_passed else Recording()
-
-
-def record_experiment(spec: ClusterSpec, experiment: Experiment) -> Recording:
-    """Record an experiment in a new cluster."""
-    return _record(Cluster(spec), experiment)
-
-
-def _record(cluster: Cluster, experiment: Experiment) -> Recording:
-    end = max(cluster.now, cluster.spec.arrival) + experiment.length
-    return experiment.record(cluster, track_progress(cluster.now, end))

@@ -5,11 +5,13 @@ from typing import Any
 
 import orjson
 
+from k8sarch.cluster import Cluster
 from k8sarch.explain.script import Execute, Wait, WaitUntil, parse_script
-from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.engine.delivery.scene_feed import build_scene_tables
 from k8sarch.sandbox.engine.jobs.trial import Trial
+from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.projection.samples import scene_tables
+from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.protocol.requests import ShowScene
 
@@ -35,24 +37,31 @@ def record_tour(spec: Mapping[str, Any], setup: Sequence[str], shots: Sequence[S
             else:
                 trial.runner.play(step)
             if isinstance(step, Wait | WaitUntil) and number < len(lines):
-                frames.append(make_frame(trial.sandbox, scene, focus))
-        frames.append(make_frame(trial.sandbox, scene, focus))
+                frames.append(_take_frame(trial.sandbox, scene, focus))
+        frames.append(_take_frame(trial.sandbox, scene, focus))
         recorded_shots.append(
             {"frames": frames, "terminal": terminal, "digest": trial.sandbox.cluster.digest}
         )
     return orjson.dumps(recorded_shots)
 
 
-def make_frame(sandbox: Sandbox, scene: str, focus: str) -> dict[str, Any]:
+def _take_frame(sandbox: Sandbox, scene: str, focus: str) -> dict[str, Any]:
+    request = ShowScene(scene, focus)
+    return make_frame(sandbox.cluster, sandbox.projection, sandbox.output.timers, request, hides=sandbox.hides)
+
+
+def make_frame(
+    cluster: Cluster, projection: Projection, timers: Timers, scene: ShowScene, *, hides: bool = False
+) -> dict[str, Any]:
     """Return the input of a scene, without its size. It shares nothing with the running cluster."""
-    sandbox.output.timers.look(sandbox.cluster, sandbox.projection, sandbox.hides)
-    message = build_projection(sandbox)
-    tables = {name: rows for name, rows in message["tables"].items() if name not in UNDRAWN_TABLES}
-    projection = {"tables": tables, "at": message["at"], "number": message["number"]}
+    timers.look(cluster, projection, hides)
+    all_tables = {**projection.get_visible(hides).tables, "timers": timers.rows}
+    tables = {name: rows for name, rows in all_tables.items() if name not in UNDRAWN_TABLES}
+    shown = {"tables": tables, "at": cluster.now, "number": cluster.world.journal.count}
     return {
-        "scene": scene,
-        "focus": focus,
-        "now": message["at"],
-        "projection": orjson.loads(encode(projection)),
-        "tables": build_scene_tables(sandbox, ShowScene(scene, focus)),
+        "scene": scene.name,
+        "focus": scene.focus,
+        "now": cluster.now,
+        "projection": orjson.loads(encode(shown)),
+        "tables": scene_tables(cluster, projection, scene, hides),
     }

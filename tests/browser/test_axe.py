@@ -57,7 +57,7 @@ ELSEWHERE = {
 UNCHECKED = ("password/new/<uidb64>/<token>/", "certificates/<str:token>/")
 # The ends of URLs that are files, parts of a page, or redirects.
 NO_PAGES = (
-    *("tape/", "recording/", "picture/", "graph/", ".csv", ".xlsx"),
+    *("tape/", "recording/", "frames/", "picture/", "graph/", ".csv", ".xlsx"),
     *("strip/", "incident/", "tour/", "design/test/", "<slug:quiz>/", "<uuid:play_id>/"),
     *("delete/", "start-over/", "joining/", "predict/", "explain/", "hint/", "continue/", "play/"),
 )

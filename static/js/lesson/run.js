@@ -1,6 +1,6 @@
 /** Plays the run of a slider or of a design test in the picture, with a cursor in its charts. */
 import { requireElement } from '../sandbox/dom.js';
-import { formatNumber, t } from '../sandbox/i18n.js';
+import { t } from '../sandbox/i18n.js';
 import { prefersReducedMotion } from '../sandbox/stage/motion.js';
 import { Player } from './player.js';
 
@@ -161,10 +161,8 @@ export class RunPicture {
     this.#player.part('time').textContent = time;
     this.#cursor.valueAsNumber = second;
     this.#cursor.ariaValueText = `${time}: ${this.#player.part('caption').textContent}`;
-    for (const output of this.#player.part('charts').querySelectorAll('b')) {
-      const value = JSON.parse(output.dataset.values ?? '[]')[second - 1];
-      output.textContent = value === undefined ? '' : formatNumber(value);
-    }
+    for (const output of this.#player.part('charts').querySelectorAll('b'))
+      output.textContent = JSON.parse(output.dataset.readings ?? '[]')[second - 1] ?? '';
     const phase = second === this.#stop ? 'failure' : 'events';
     this.#run?.setAttribute('data-phase', second === this.#end ? 'score' : phase);
   }

@@ -37,6 +37,7 @@ from courses.models import (
     Submission,
     TaskPass,
 )
+from k8sarch.cluster import Tape
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.experiments import Recording
 from k8sarch.sandbox.engine.jobs.pool import jobs, make_key

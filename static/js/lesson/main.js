@@ -160,7 +160,8 @@ export class Lesson {
    */
   #chooseAction(step) {
     const text = this.#text;
-    const action = this.#runPicture?.chooseAction() ?? findOwnAction(step.element) ?? this.#picture?.chooseAction(step);
+    const action =
+      this.#runPicture?.chooseAction() ?? findOwnAction(step.element) ?? this.#picture?.chooseAction(step);
     const hasUnread = text.scrollHeight - text.scrollTop - text.clientHeight > UNREAD_MIN;
     const isReading = !action || step.element.matches('.tour-step');
     if (hasUnread && isReading && !step.element.matches('[data-workbench]'))

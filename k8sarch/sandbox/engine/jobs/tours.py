@@ -47,7 +47,9 @@ def record_tour(spec: Mapping[str, Any], setup: Sequence[str], shots: Sequence[S
 
 def _take_frame(sandbox: Sandbox, scene: str, focus: str) -> dict[str, Any]:
     request = ShowScene(scene, focus)
-    return make_frame(sandbox.cluster, sandbox.projection, sandbox.output.timers, request, hides=sandbox.hides)
+    return make_frame(
+        sandbox.cluster, sandbox.projection, sandbox.output.timers, request, hides=sandbox.hides
+    )
 
 
 def make_frame(

@@ -107,8 +107,8 @@ async def test_shared_replay_has_the_outage_of_the_test():
         await wait_for_jobs()
     works = Recording.from_plain(state["best"]["recording"]).series["works"]
     assert replayed.json() == tested
-    assert works.index(0) + 1 in [frame["second"] for frame in tested[0]["frames"]]
-    assert f"The first failure, after {works.index(0) + 1} s." in (await stranger.get(address)).text
+    assert {41, works.index(0) + 1} <= {frame["second"] for frame in tested[0]["frames"]}
+    assert "The first failure, after 41 s." in (await stranger.get(address)).text  # the Secret is printed
     assert await SandboxRecord.objects.acount() == 1
 
     assert (await stranger.get(f"/designs/{progress.pk}.forged/")).status_code == 404

@@ -69,6 +69,7 @@ learners = [
     path(f"{LESSON}strip/", learning.strip, name="strip"),
     path(f"{LESSON}tour/", tour_views.recording, name="tour_recording"),
     path(f"{LESSON}tour/step/", tour_views.save_step, name="tour_step"),
+    path(f"{LESSON}tour/explore/", tour_views.explore, name="tour_explore"),
     path(f"{LESSON}predict/", learning.predict, name="predict"),
     path(f"{LESSON}explain/", learning.explain, name="explain"),
     path(f"{LESSON}blocks/<slug:key>/", learning.finish_block, name="block"),

@@ -1,6 +1,9 @@
-"""What the page of a guided tour requests: its recording, and to remember the learner's step."""
+"""What the page of a guided tour requests: its recording, to remember a step, and to explore its cluster."""
 
+from asgiref.sync import sync_to_async
+from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBadRequest
+from django.shortcuts import redirect
 from django.views.decorators.cache import never_cache
 from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_POST, require_safe
@@ -10,7 +13,7 @@ from courses.catalogue.lesson import Lesson
 from courses.catalogue.tour import Tour, tour_of
 from courses.learning import progress
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.web.identity import owner_of
+from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
 
 
 def _tour_or_404(module: str, slug: str) -> tuple[Lesson, Tour]:
@@ -43,3 +46,25 @@ def save_step(request: HttpRequest, module: str, slug: str) -> HttpResponse:
         return HttpResponseBadRequest("The tour has no such step.")
     progress.save_tour_step(owner=owner_of(request.session), lesson=lesson, tour=tour, step=int(step))
     return HttpResponse(status=204)
+
+
+@require_POST
+async def explore(request: HttpRequest, module: str, slug: str) -> HttpResponse:
+    """Open the tour's cluster, as it is after a step, in the learner's sandbox for this lesson."""
+    lesson, tour = _tour_or_404(module, slug)
+    step = request.POST.get("step", "")
+    if step not in map(str, range(len(tour.steps))):
+        return HttpResponseBadRequest("The tour has no such step.")
+    try:
+        sandbox_id = await sandboxes.open_tour_cluster(
+            owner=await sync_to_async(owner_of)(request.session),
+            network=await network_of_visitor(request),
+            lesson=lesson.number,
+            name=lesson.title,
+            spec=catalogue.current().clusters[lesson.cluster],
+            lines=[*tour.setup, *(line for each in tour.steps[: int(step) + 1] for line in each.lines)],
+        )
+    except sandboxes.JobError as error:
+        messages.error(request, str(error))
+        return redirect(lesson.url)
+    return redirect(f"/sandboxes/{sandbox_id}/")

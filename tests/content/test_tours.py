@@ -3,6 +3,7 @@
 import json
 
 import pytest
+from asgiref.sync import sync_to_async
 
 from courses import catalogue
 from courses.catalogue import tour
@@ -12,6 +13,8 @@ from courses.models import LessonProgress, Step
 from k8sarch.cluster import CommandError
 from k8sarch.components import COMPONENTS, NAMES, named_by
 from k8sarch.sandbox.engine.jobs.tours import record_tour
+from k8sarch.sandbox.models import SandboxRecord
+from k8sarch.sandbox.storage import store
 from tests.support.scenes import recorded_steps
 
 SMALL = {"control_planes": 1, "workers": 1, "app": "none"}
@@ -64,6 +67,19 @@ def test_each_request_of_the_api_tour_gets_further():
     ]
 
     assert [request["code"] for request in shown] == [401, 403, 404, 422, 201]
+
+
+@pytest.mark.slow
+@pytest.mark.django_db(transaction=True)
+async def test_exploring_opens_the_cluster_of_the_step_in_the_place_of_the_lesson(async_client):
+    address = f"{catalogue.current().numbered('1.0').url}tour/explore/"
+    await async_client.post(address, {"step": 0})
+    response = await async_client.post(address, {"step": 3})
+
+    record = await SandboxRecord.objects.aget()
+    tape = await sync_to_async(store.load_shown_tape)(record.id)
+    assert (response.url, record.kind) == (f"/sandboxes/{record.id}/", SandboxRecord.LESSON)
+    assert tape.play(record.position).digest == recorded_steps("1.0")[3][1]["digest"]
 
 
 def test_each_wait_ends_in_a_frame_of_its_own_instant():

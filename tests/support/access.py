@@ -334,6 +334,7 @@ PAGES: dict[str, Page] = {
     "courses:exam_grade": Page(post=HERS),
     "courses:block": Page(post=EVERYBODY),
     "courses:tour_recording": Page(get=EVERYBODY, fills=TOURED),
+    "courses:tour_explore": Page(post=EVERYBODY, fills=TOURED),
     "courses:tour_step": Page(post=EVERYBODY, fills=TOURED, sends={"step": "1"}),
     "courses:hint": Page(post=EVERYBODY),
     "courses:design_test": Page(get=EVERYBODY, post=EVERYBODY, fills=CHALLENGE),

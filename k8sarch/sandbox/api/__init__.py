@@ -53,6 +53,7 @@ from k8sarch.sandbox.api.lessons import (
     locate_shape,
     make_chain_cards,
     open_fresh_for_lesson,
+    open_tour_cluster,
     record_tour,
     warm_up,
     watch_task,

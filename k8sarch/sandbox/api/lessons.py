@@ -7,6 +7,7 @@ from typing import Any
 from uuid import UUID, uuid5
 
 from asgiref.sync import sync_to_async
+from django.db import transaction
 
 from k8sarch.cluster import ByInstructor, Tape, parse_spec
 from k8sarch.sandbox.api.positions import Position, load_tape
@@ -172,3 +173,26 @@ async def record_tour(spec: Mapping[str, Any], setup: Sequence[str], shots: Sequ
     shots = [(lines, scene, focus) for lines, scene, focus in shots]  # so that the worker imports no lessons
     owner = make_key(tours.record_tour, spec, setup, shots).hex
     return await jobs.run(tours.record_tour, spec, setup, shots, owner=owner, cached=True)
+
+
+async def open_tour_cluster(
+    *, owner: str, network: str, lesson: str, name: str, spec: Mapping[str, Any], lines: Sequence[str]
+) -> UUID:
+    """Replace this person's sandbox for a lesson by one that stands at the end of a tour's script. Raises
+    JobError."""
+    tape = await jobs.run(tours.build_tape, spec, lines, owner=owner, network=network, cached=True)
+
+    @transaction.atomic
+    def replace_sandbox() -> tuple[list[UUID], UUID]:
+        earlier_ids = list_lesson_sandboxes([owner], lesson)
+        for earlier_id in earlier_ids:
+            store.delete(earlier_id)
+        record = store.create_from_tape(
+            owner=owner, kind=SandboxRecord.LESSON, lesson=lesson, name=name, tape=tape, position=tape.end
+        )
+        return earlier_ids, record.id
+
+    deleted_ids, sandbox_id = await sync_to_async(replace_sandbox)()
+    for deleted_id in deleted_ids:
+        await host.lifecycle.close_deleted(deleted_id)
+    return sandbox_id

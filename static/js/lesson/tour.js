@@ -100,6 +100,9 @@ export class TourPicture {
       introduced: this.#pages.slice(0, this.#index + 1).flatMap((step) => splitWords(step.dataset.adds)),
     });
     if (!frames.length) return;
+    // The overview leaves out what has not been introduced, and the workbench would show it all.
+    stage.part('explore').hidden = frames[0].focus === 'overview';
+    requireElement('button', stage.part('explore')).setAttribute('value', String(this.#index));
     const previousInstant = stage.steps[this.#index - 1]?.frames.at(-1)?.now ?? Infinity;
     stage.play(frames.slice(plays && !prefersReducedMotion() ? 0 : -1), ({ now }) => {
       const isOnlyTyping = terminal.length && now - previousInstant < 1e6;

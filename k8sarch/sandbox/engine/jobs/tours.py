@@ -1,11 +1,12 @@
 """The job that plays a guided tour in a new cluster, and keeps what a scene needs to draw each instant."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 import orjson
 
-from k8sarch.cluster import Cluster
+from k8sarch.cluster import Cluster, Tape
 from k8sarch.explain.script import Execute, Wait, WaitUntil, parse_script
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.jobs.trial import Trial
@@ -43,6 +44,12 @@ def record_tour(spec: Mapping[str, Any], setup: Sequence[str], shots: Sequence[S
             {"frames": frames, "terminal": terminal, "digest": trial.sandbox.cluster.digest}
         )
     return orjson.dumps(recorded_shots)
+
+
+def build_tape(spec: Mapping[str, Any], lines: Sequence[str]) -> Tape:
+    """Return the tape that a script leaves in a new cluster, with its end. Raises CommandError."""
+    sandbox = Trial(spec, None, lines, {}).sandbox
+    return replace(sandbox.tape, end=sandbox.now)
 
 
 def _take_frame(sandbox: Sandbox, scene: str, focus: str) -> dict[str, Any]:

@@ -95,9 +95,9 @@ def outcome(response: Any) -> str:
     led = response.headers.get("Location", "")
     if led.startswith(("/sign-in/", "/admin/login/")):
         return access.SIGN_IN
-    known = {404: access.NONE, 403: access.REFUSED, 405: access.NO_VERB, 400: access.YES, 409: access.YES}
+    known = {404: access.NONE, 403: access.REFUSED, 405: access.NO_VERB}
     status = response.status_code
-    return access.YES if status < 400 else known.get(status, str(status))
+    return access.YES if status <= 400 or status in (409, 410) else known.get(status, str(status))
 
 
 @contextmanager

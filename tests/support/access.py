@@ -15,6 +15,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cache
 from typing import Any
+from uuid import uuid4
 
 from django.contrib.auth.models import User
 from django.utils import timezone
@@ -224,7 +225,8 @@ def shared_design(world: Any) -> str:
     row = progress.open_lesson(owner=world.amara, lesson=lesson)
     if not row.blocks:
         run = Recording({each.name: [1] for each in challenge.experiment.series})
-        design = {"sandbox": str(world.sandbox.id), "position": {"attempt": 1, "branch": "A", "at": 0}}
+        # Its sandbox does not exist, so that a request for the frames leaves no run behind.
+        design = {"sandbox": str(uuid4()), "position": {"attempt": 1, "branch": "A", "at": 0}}
         challenges.save_test(world.amara, lesson, challenge, design, Assessment(True, "", ()), run, run)
         row.refresh_from_db()
     return str(row.blocks[challenge.key]["token"])

@@ -57,6 +57,7 @@ function drawEntry(entry, isShown, mark) {
     },
     drawCommand(`${entry.prompt === PROMPT ? '$' : entry.prompt} ${entry.shown ?? entry.line}`),
     output !== '' && markLines(`\n${output}`, mark),
+    entry.hint ? tag('i', null, `\n${entry.hint}`) : null,
   );
 }
 

@@ -4,5 +4,5 @@ import os
 
 # Real seconds. A machine that runs many tests at once is slow. While you work on a test, a lower value
 # lets it fail sooner.
-TIMEOUT = int(os.environ.get("K8SARCH_TEST_TIMEOUT", "120"))
+TIMEOUT = int(os.environ.get("TEST_TIMEOUT", "120"))
 BACKGROUND_TIMEOUT_MS = 4_000 * TIMEOUT  # for work in the background

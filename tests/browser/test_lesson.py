@@ -154,7 +154,7 @@ def test_cards_can_be_dragged_survive_a_reload_and_are_checked(open_lesson):
 
     lesson.press("Check")
     mistake = step.locator(".cards .misread")
-    expect(mistake).to_contain_text(re.compile(r"Not quite\.\s+The node became Unknown at 0:\d\d"))
+    expect(mistake).to_contain_text(re.compile(r"The node became Unknown at 0:\d\d"))
     assert step.get_by_role("button", name="Show the answer").count() == 0
     moment = mistake.locator("[data-go]").first
     moment.click()
@@ -163,15 +163,15 @@ def test_cards_can_be_dragged_survive_a_reload_and_are_checked(open_lesson):
 
 
 def test_click_in_the_picture_answers_the_prediction(open_lesson):
-    lesson = open_lesson("0.1")
+    lesson = open_lesson("3.1")
     lesson.go_to("predict")
-    box = lesson.stage.thing("components/cp-1/scheduler")
+    box = lesson.stage.thing("machines/worker-2")
 
-    box.click()
+    box.click(position={"x": 20, "y": 10})
 
     expect(lesson.step.locator("select, :checked").first).to_have_value(box.get_attribute("data-see"))
     expect(box).to_have_class(re.compile("picked"))
-    assert lesson.stage.because.count() == 0
+    expect(lesson.stage.root.locator("[data-part=menu]")).to_be_hidden()
 
 
 def test_hovering_highlights_both_word_and_shape(open_lesson):

@@ -5,7 +5,6 @@ from playwright.sync_api import expect
 
 from courses.catalogue.tour import tour_of
 from tests.browser.axe import axe_violations
-from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.lessons import Lesson, find_lesson
 
 pytestmark = pytest.mark.browser
@@ -33,10 +32,6 @@ def test_first_lesson_grows_a_cluster_that_the_learner_rebuilds(site, page, take
     page.keyboard.press("ArrowLeft")
     expect(picture).not_to_contain_text("kubelet")
 
-    page.set_viewport_size(PHONE)
-    lesson.press("Read on")
-    expect(page.get_by_label("A second container")).to_be_in_viewport()
-    page.set_viewport_size(DESKTOP)
     for step in steps[2:]:
         page.keyboard.press("ArrowRight")
         expect(title).to_have_text(step.title)

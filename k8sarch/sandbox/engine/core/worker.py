@@ -291,13 +291,13 @@ class Worker:
     def step_past_output(self, sandbox: Sandbox) -> None:
         """Move a paused clock by a microsecond if something was printed at this instant. Otherwise the next
         command could print at the same instant, and the parts of a task compare instants. In a lesson it
-        always moves after the first command, so that Back can show a step without the next command."""
+        always moves, so that Back and Undo can show a step without its command."""
         cluster, playback = sandbox.cluster, sandbox.playback
         if not playback.is_paused or playback.limit is not None or sandbox.is_past:
             return
         changes = takewhile(lambda change: change.at == cluster.now, cluster.world.journal.backwards())
         has_printed = any(isinstance(change.fact, TerminalPrinted | TerminalWrote) for change in changes)
-        if has_printed or (sandbox.is_stepped and sandbox.tape.lines):
+        if has_printed or sandbox.is_stepped:
             cluster.run(cluster.now + 1, events_max=1)
 
     def watch_task(self, sandbox: Sandbox, asked: TaskSpec) -> None:

@@ -284,7 +284,7 @@ def test_hints_open_one_at_a_time_by_plain_forms():
 
 
 @pytest.mark.usefixtures("german")
-@pytest.mark.parametrize("part", ["opening", "explanation", "reading"])
+@pytest.mark.parametrize("part", ["opening", "explanation", "lesson_end"])
 def test_lesson_text_is_cached_per_language_and_warmed_up(part, number_lesson):
     fragments = caches["template_fragments"]
     of_english, of_german = (

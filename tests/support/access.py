@@ -15,6 +15,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cache
 from typing import Any
+from uuid import uuid4
 
 from django.contrib.auth.models import User
 from django.utils import timezone
@@ -37,10 +38,11 @@ from courses.models import (
     Submission,
     TaskPass,
 )
+from k8sarch.cluster import Tape
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.experiments import Recording
 from k8sarch.sandbox.engine.jobs.pool import jobs, make_key
-from k8sarch.sandbox.engine.jobs.replays import record_experiment
+from k8sarch.sandbox.engine.jobs.runs import record_run
 from tests.support.authoring import published
 
 PERSONS = ("anonymous", "learner", "stranger", "account", "instructor", "assistant", "outsider", "staff")
@@ -194,7 +196,8 @@ def played_slider() -> str:
     lesson = next(each for each in catalogue.current().lessons if each.sliders)
     slider = lesson.sliders[0]
     spec, experiment = slider.build_run(slider.start, lesson.files)
-    jobs.cache[make_key(record_experiment, spec, experiment)] = record_experiment(spec, experiment)
+    arguments = Tape(spec), 0, slider.plan_run(experiment, lesson.scene, lesson.focus)
+    jobs.cache[make_key(record_run, *arguments)] = record_run(*arguments)
     return slider.name
 
 
@@ -222,7 +225,8 @@ def shared_design(world: Any) -> str:
     row = progress.open_lesson(owner=world.amara, lesson=lesson)
     if not row.blocks:
         run = Recording({each.name: [1] for each in challenge.experiment.series})
-        design = {"sandbox": str(world.sandbox.id), "position": {"attempt": 1, "branch": "A", "at": 0}}
+        # Its sandbox does not exist, so that a request for the frames leaves no run behind.
+        design = {"sandbox": str(uuid4()), "position": {"attempt": 1, "branch": "A", "at": 0}}
         challenges.save_test(world.amara, lesson, challenge, design, Assessment(True, "", ()), run, run)
         row.refresh_from_db()
     return str(row.blocks[challenge.key]["token"])
@@ -332,11 +336,14 @@ PAGES: dict[str, Page] = {
     "courses:exam_grade": Page(post=HERS),
     "courses:block": Page(post=EVERYBODY),
     "courses:tour_recording": Page(get=EVERYBODY, fills=TOURED),
+    "courses:tour_explore": Page(post=EVERYBODY, fills=TOURED),
     "courses:tour_step": Page(post=EVERYBODY, fills=TOURED, sends={"step": "1"}),
     "courses:hint": Page(post=EVERYBODY),
     "courses:design_test": Page(get=EVERYBODY, post=EVERYBODY, fills=CHALLENGE),
-    "courses:design_replay": Page(post=EVERYBODY, fills=CHALLENGE),
-    "courses:design_result": Page(get=EVERYBODY, post=EVERYBODY, fills={"token": shared_design}),
+    "courses:design_frames": Page(get=EVERYBODY, fills=CHALLENGE),
+    "courses:design_result": Page(get=EVERYBODY, fills={"token": shared_design}),
+    "courses:design_result_frames": Page(get=EVERYBODY, fills={"token": shared_design}),
+    "courses:slider_frames": Page(get=EVERYBODY, fills={"name": lambda world: played_slider()}),
     "courses:slider": Page(get=EVERYBODY, fills={"name": lambda world: played_slider()}),
     "courses:check": Page(post=EVERYBODY),
     "courses:exercise": Page(get=EVERYBODY),

@@ -24,8 +24,6 @@ from k8sarch.sandbox.api.exercises import (
 from k8sarch.sandbox.api.experiments import (
     ExperimentState,
     find_job,
-    get_cached_recording,
-    open_design_test,
     poll_experiment,
     start_design_test,
 )
@@ -55,6 +53,7 @@ from k8sarch.sandbox.api.lessons import (
     locate_shape,
     make_chain_cards,
     open_fresh_for_lesson,
+    open_tour_cluster,
     record_tour,
     warm_up,
     watch_task,

@@ -250,7 +250,8 @@ def create_from_tape(
     is_revealed: bool = False,
 ) -> SandboxRecord:
     """Create a sandbox from a tape that was already replayed up to `end` (or up to `position`, if that is
-    later). It shows the instant `position`. `kind` is one of MANY. Raises TooMany."""
+    later). It shows the instant `position`. Unless `kind` is one of MANY, the person must have
+    no such sandbox yet. Raises TooMany."""
     with transaction.atomic():
         record = create(owner=owner, kind=kind, lesson=lesson, name=name, spec=tape.spec)
         _save_fields(record, position=position, paused=True, is_revealed=is_revealed)

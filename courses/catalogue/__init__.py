@@ -144,20 +144,6 @@ class Course:
     def module_of(self, lesson: Lesson) -> Module:
         return next(module for module in self.modules if lesson in module.lessons)
 
-    def position_of(self, lesson: Lesson) -> int:
-        """The position of the lesson in the course, counted from 1."""
-        return self.lessons.index(lesson) + 1
-
-    def neighbours(self, lesson: Lesson, path: str = "") -> tuple[Lesson | None, Lesson | None]:
-        """The lessons before and after this one on a path. Where the path has none, those of the course."""
-        before = after = None
-        for lessons in (self.lessons, self.lessons_on(path)):
-            if lesson in lessons:
-                index = lessons.index(lesson)
-                before = lessons[index - 1] if index else before
-                after = lessons[index + 1] if index + 1 < len(lessons) else after
-        return before, after
-
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Catalogue:

@@ -45,7 +45,6 @@ def lesson(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
         **strip_context(request, lesson),
         "course": course,
         "module": course.module_of(lesson),
-        "position": course.position_of(lesson),
         "socket": f"/ws/lessons/{module}/{slug}/",
         "preview": preview,
         "tour": tour_of(lesson),
@@ -143,7 +142,6 @@ def strip_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
     strip = reports.strip_of(owner, lesson)
     course = catalogue.current().course_of(lesson)
     path = course.choose_path(request.session.get("path"))
-    before, after = course.neighbours(lesson, path)
     graded = GRADED_ASSIGNMENTS.rows(owner=owner, lesson=lesson.number)
     following = finished_path = None
     if strip.step == Step.DONE:
@@ -158,8 +156,6 @@ def strip_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
         "is_graded": bool(graded),
         "is_prediction_graded": any(grades_predictions for (grades_predictions,) in graded),
         "hides_cause": lesson.hides_cause(is_passed=strip.knows_cause),
-        "before": before,
-        "after": after,
         "continue_with": following,
         "finished_path": finished_path,
         "spec": catalogue.current().clusters[lesson.cluster],

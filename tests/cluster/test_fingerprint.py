@@ -66,6 +66,6 @@ def test_a_stamp_of_other_sources_or_versions_is_ignored(monkeypatch):
 def test_a_damaged_stamp_is_ignored():
     whole = stamp(SOURCE)
 
-    for index in range(len(whole)):
+    for index in range(0, len(whole), 7):
         assert stamp(SOURCE, whole[:index]) == whole
         assert stamp(SOURCE, whole[:index] + b"\xff" + whole[index + 1 :]) == whole

@@ -6,11 +6,13 @@ from pathlib import Path
 import pytest
 
 from k8sarch.explain.story import format_story, parse_story, play_story
+from tests.support.sampling import sampled
 
 STORIES = sorted((Path(__file__).parents[1] / "stories").rglob("*.story"))
+SAMPLE = [path for path in STORIES if path.stem != "certificate_cleaner"]  # which simulates two hours
 
 
-@pytest.mark.parametrize("path", STORIES, ids=[path.stem for path in STORIES])
+@pytest.mark.parametrize("path", sampled(STORIES, SAMPLE), ids=lambda path: path.stem)
 def test_story_output_matches(path, request):
     text = path.read_text()
     story = parse_story(text)

@@ -105,9 +105,6 @@ def test_continue_follows_chosen_path(choice_lesson, number_lesson):
 
     assert re.findall(r"lesson-number\">([\d.]+)<", page) == [number_lesson.number, choice_lesson.number]
     assert f"Start lesson {number_lesson.number}<" in compact(client.get("/").text)
-    last = compact(client.get(f"/lessons/{choice_lesson.module_slug}/{choice_lesson.slug}/").text)
-    before = f'href="/lessons/{number_lesson.module_slug}/{number_lesson.slug}/"><span>Previous</span>'
-    assert before in last
     client.get("/lessons/?path=")
     assert f"Start lesson {choice_lesson.number}<" in compact(client.get("/").text)
 

@@ -40,34 +40,27 @@ def test_a_long_run_shows_everything_that_happened_in_it():
     assert [sentence.partition(":")[0] for sentence in seen[-1]] == ["worker-1 has been silent for 50 s"]
 
 
-@pytest.mark.parametrize(
-    "must",
-    [
-        "must worker-1 lost its power*",
-        "must 1 times * lost its power*",
-        "must not 2 times * lost its power*",
-        "must not worker-2 lost its power*",
-        "must worker-1 has been silent* within 60s",
-        "must not worker-1 has been silent* within 39s",
-    ],
-)
-def test_a_demand_that_holds(must):
-    assert unmet("run 10s", CUT, "run 70s", must) == []
-
-
-@pytest.mark.parametrize(
-    "must",
-    [
+def test_only_the_demands_that_do_not_hold_are_named_with_their_lines():
+    false = [
         "must worker-2 lost its power*",
         "must 2 times * lost its power*",
         "must not worker-1 lost its power*",
         "must worker-1 has been silent* within 39s",
         "must not worker-1 has been silent* within 60s",
         "must worker-1 lost",
-    ],
-)
-def test_a_demand_that_does_not_hold_is_named_with_its_line(must):
-    assert unmet("run 10s", CUT, "run 70s", must) == [f"line 9: {must}"]
+    ]
+    true = [
+        "must worker-1 lost its power*",
+        "must 1 times * lost its power*",
+        "must not 2 times * lost its power*",
+        "must not worker-2 lost its power*",
+        "must worker-1 has been silent* within 60s",
+        "must not worker-1 has been silent* within 39s",
+    ]
+
+    named = unmet("run 10s", CUT, "run 70s", *false, *true)
+
+    assert named == [f"line {number}: {must}" for number, must in enumerate(false, 9)]
 
 
 def test_a_demand_is_about_what_happened_since_the_last_act():

@@ -140,7 +140,10 @@ def wrong_cells(world: World, is_tried: Callable[[Who | None, str], bool]) -> It
 
 
 def is_further_visitor(row: Who | None, person: str) -> bool:
-    """Whether the page is open to everybody, and the person is not the learner."""
+    """Whether the cell repeats another: the page is open to everybody or refuses the method, and it is tried
+    as other persons."""
+    if row is None:
+        return person not in (*KINDS_OF_PERSON, "staff")
     return row == EVERYBODY and person != "learner"
 
 
@@ -162,7 +165,7 @@ async def test_pages_match_the_matrix(monkeypatch):
 
 @pytest.mark.exhaustive
 @pytest.mark.django_db(transaction=True)
-async def test_public_pages_answer_every_person():
+async def test_remaining_cells_match_the_matrix():
     world = await create_world()
 
     assert await sync_to_async(list)(wrong_cells(world, is_further_visitor)) == []

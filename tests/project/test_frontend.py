@@ -89,7 +89,14 @@ def test_debug_mode_serves_the_build_and_renews_it_when_a_source_changes(setting
     settings.DEBUG, settings.DATA_DIR = True, tmp_path
     monkeypatch.setattr("k8sarch.paths.TEMPLATES", tmp_path / "templates")  # a watched folder of our own
     (tmp_path / "templates").mkdir()
-    finder, name = BuildFinder(), "js/sandbox/main.js"
+    finder, name = BuildFinder(), "main.js"
+    config = tmp_path / "build.cjs"  # writes one file; the tests above cover the real build
+    config.write_text(
+        "const fs = require('node:fs');\n"
+        "fs.mkdirSync(process.argv[2], { recursive: true });\n"
+        f"fs.writeFileSync(process.argv[2] + '/{name}', '');\n"
+    )
+    monkeypatch.setattr(frontend, "CONFIG", config)
 
     built = Path(finder.find(name))
     assert built.is_relative_to(tmp_path)

@@ -1,4 +1,4 @@
-"""A learner who does lesson 6.1 from the prediction to the causal chain, with the requests of the real page."""
+"""A learner who does all of lesson 6.1, with the requests of the real page."""
 
 import asyncio
 import re

@@ -1,5 +1,6 @@
 """Whole small clusters for the node's tests: one control plane, some workers, nothing mocked."""
 
+from functools import cache
 from typing import Any
 
 from k8sarch.cluster.api.document import guard_documents
@@ -30,21 +31,28 @@ class Admin(Component):
         self.replies.append(reply)
 
 
+@cache
+def _start_cluster(spec: ClusterSpec) -> bytes:
+    """Return the checkpoint of a cluster that has run for 5 s with an administrator."""
+    cluster = Cluster(spec)
+    guard_documents(cluster.world)
+    workstation = cluster.world.machine("workstation")
+    workstation.programs["admin"] = (Admin, {})
+    workstation.spawn("admin", {}).start()
+    cluster.world.because = ()
+    cluster.world.run(cluster.world.now + seconds(5))
+    cluster.world.journal.take_fresh()
+    return cluster.checkpoint()
+
+
 class Small:
     """A cluster, its administrator, and short words for what tests do with it."""
 
     def __init__(self, workers: int = 1, app: str = "none", rate: int = 0, seed: int = 1) -> None:
-        self.cluster = Cluster(
-            ClusterSpec(control_planes=1, workers=workers, zones=1, seed=seed, app=app, rate=rate)
-        )
+        spec = ClusterSpec(control_planes=1, workers=workers, zones=1, seed=seed, app=app, rate=rate)
+        self.cluster = Cluster.from_checkpoint(_start_cluster(spec))
         self.world = self.cluster.world
-        guard_documents(self.world)
-        workstation = self.world.machine("workstation")
-        workstation.programs["admin"] = (Admin, {})
-        workstation.spawn("admin", {}).start()
         self.admin: Admin = self.world.process("workstation/admin")
-        self.run(5)
-        self.take()
 
     def run(self, count: float) -> None:
         """Let that many seconds pass."""

@@ -115,7 +115,7 @@ LONG = "x=$(yes a | tr -d '\\n' | head -c 30000); "
     ],
     ids=lambda script: script[:20],
 )
-def test_no_command_multiplies_a_format_storyout_limit(script):
+def test_no_command_multiplies_a_text_without_limit(script):
     """A short line could fill the memory of the server otherwise."""
     run_command("bash", "-c", LONG + script, image="bash:5")
     tracemalloc.start()

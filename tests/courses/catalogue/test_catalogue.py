@@ -21,7 +21,6 @@ def test_a_course_has_the_lessons_that_exist_and_no_others():
     course = catalogue.read(CONTENT).course
 
     assert [[lesson.number for lesson in module.lessons] for module in course.modules] == [["0.1"], ["1.1"]]
-    assert [course.position_of(lesson) for lesson in course.lessons] == [1, 2]
 
 
 def test_a_module_without_lessons_is_an_error(copy):
@@ -31,14 +30,6 @@ def test_a_module_without_lessons_is_an_error(copy):
 
     with pytest.raises(LessonError, match="no lesson in 02-planned"):
         catalogue.read(copy)
-
-
-def test_neighbours_are_the_lessons_before_and_after():
-    course = catalogue.read(CONTENT).course
-    first, second = course.lessons
-
-    assert course.neighbours(first) == (None, second)
-    assert course.neighbours(second) == (first, None)
 
 
 def test_a_lesson_without_its_cluster_is_an_error(copy):

@@ -2,6 +2,7 @@
 
 import pytest
 from django.urls import reverse
+from django.utils.html import escape
 
 from courses import catalogue
 from courses.catalogue import glossary, lesson_file
@@ -65,10 +66,9 @@ def test_lesson_page_explains_terms_without_javascript(client, db, settings):
     settings.LESSON_CONTENT = catalogue.CONTENT
     lesson = catalogue.current().numbered("6.1")
     html = client.get(reverse("courses:lesson", args=[lesson.module_slug, lesson.slug])).content.decode()
-    handout = client.get(reverse("courses:handout", args=[lesson.module_slug, lesson.slug])).text
 
     assert {"Lease", "taint", "ReplicaSet"} <= {word.term for word in lesson.words}
     for word in lesson.words:
         assert html.count(f'popovertarget="{word.element_id}"') == 1
         assert " ".join(html.split()).count(f'id="{word.element_id}" popover') == 1
-        assert f"<dt>{word.term}</dt>" in handout
+        assert escape(word.message) in html

@@ -272,6 +272,12 @@ async def held_in_lesson(room, join, lesson):
     return amara, Clock(socket, projection)
 
 
+async def start_released_clock(clock: Clock) -> None:
+    await clock.comes_to(held=False)
+    await clock.socket.send_json_to({"do": "play"})
+    await clock.comes_to(paused=False)
+
+
 async def test_the_end_of_a_session_gives_learners_their_clocks_back(room, join, choice_lesson, signed_in):
     _amara, clock = await held_in_lesson(room, join, choice_lesson)
     session = await sync_to_async(sessions.begin)(classroom=room)
@@ -279,7 +285,7 @@ async def test_the_end_of_a_session_gives_learners_their_clocks_back(room, join,
 
     await sync_to_async(signed_in.post)(f"/teach/classes/{room.pk}/sessions/{session.pk}/end/")
 
-    await clock.comes_to(held=False, paused=False)
+    await start_released_clock(clock)
     await room.arefresh_from_db()
     assert (room.pace, room.is_paused) == (Pace.FREE, False)
     await clock.socket.disconnect()
@@ -291,7 +297,7 @@ async def test_learners_get_their_clocks_back_when_their_instructor_is_gone(room
 
     class_bar = await open_socket("/ws/class/", amara)
 
-    await clock.comes_to(held=False, paused=False)
+    await start_released_clock(clock)
     await class_bar.disconnect()
     await clock.socket.disconnect()
 
@@ -321,7 +327,7 @@ async def test_a_lock_from_before_a_restart_ends_unless_an_instructor_returns(
     class_bar = await open_socket("/ws/class/", amara)
 
     assert soon
-    await clock.comes_to(held=False, paused=False)
+    await start_released_clock(clock)
     await class_bar.disconnect()
     await clock.socket.disconnect()
 

@@ -5,6 +5,7 @@ import pytest
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.jobs.trial import Trial
+from tests.support.sampling import sampled
 
 FAULTS = [
     "fault kill_process machine=worker-2 process=kubelet",
@@ -37,18 +38,13 @@ def states_after(trial: Trial, *lines: str) -> list[str]:
     return [part["state"] for part in trial.verdict["parts"]]
 
 
-def test_examining_an_accident_needs_two_different_commands():
+def test_only_two_different_commands_the_true_cause_and_its_repair_count():
     trial = trial_after()
 
     assert states_after(trial) == ["todo"]
     assert states_after(trial, *EXAMINE[:2], *EXAMINE[:2]) == ["working"]
     assert states_after(trial, *EXAMINE[2:]) == ["done", "todo"]
-
-
-def test_only_the_true_cause_and_its_repair_count():
-    trial = trial_after()
-
-    assert states_after(trial, *EXAMINE, 'say "It is off"') == ["done", "working"]
+    assert states_after(trial, 'say "It is off"') == ["done", "working"]
     assert states_after(trial, 'say "It is cut off"') == ["done", "done", "todo"]
     assert states_after(trial, "heal power_off machine=worker-2") == ["done", "done", "working"]
     assert states_after(trial, "heal isolate machine=worker-2") == ["done", "done", "done"]
@@ -58,7 +54,7 @@ def test_former_sentence_of_a_cause_still_counts():
     assert states_after(trial_after(), *EXAMINE, 'say "It is unplugged"') == ["done", "done", "todo"]
 
 
-@pytest.mark.parametrize("accident", FAULTS)
+@pytest.mark.parametrize("accident", sampled(FAULTS, FAULTS[:1]))
 def test_repair_part_is_hidden_until_the_cause_is_named(accident):
     trial = trial_after(accident)
 

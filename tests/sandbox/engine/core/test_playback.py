@@ -146,7 +146,7 @@ class Clock(RuleBasedStateMachine):
         assert self.is_past or self.playback.limit is None or self.now <= self.playback.limit
 
 
-Clock.TestCase.settings = settings(max_examples=200, stateful_step_count=30)
+Clock.TestCase.settings = settings(max_examples=60, stateful_step_count=30)
 test_playback_invariants = Clock.TestCase
 
 

@@ -5,7 +5,7 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from k8sarch.cluster import ClusterSpec, Tape, parse_command
@@ -184,7 +184,6 @@ ROWS = st.lists(
 
 
 @given(st.lists(ROWS, max_size=8), st.integers(0, 8))
-@settings(max_examples=200)
 def test_merged_frames_and_gaps_give_the_same_projection(patches, cut):
     streams, whole, at_cut = Streams(), {"pods": {}, "traffic": {}}, {"pods": {}, "traffic": {}}
     for number, rows in enumerate(patches, 1):

@@ -15,6 +15,7 @@ import { parseFault } from './task_steps.js';
 /** @import { Step, Steps } from './steps.js' */
 
 const VERDICT_TIMEOUT = 5000; // milliseconds after which a command that has left no trace is offered again
+const SHORT_WAIT = 5e6; // microseconds before a part's first command that need no press of their own
 
 export class Task {
   verdict = /** @type {Verdict | null} */ (null);
@@ -27,6 +28,7 @@ export class Task {
   #shownTurn = '';
   /** The command that the main button has given, until the verdict knows of it. */
   #givenKey = '';
+  #isCommandDelayed = false;
   /** The parts whose commands the learner has asked for, and those in which the learner has named a cause. */
   #revealedParts = new Set();
   #answeredParts = new Set();
@@ -41,6 +43,7 @@ export class Task {
     this.terminal = new StepTerminal(stage);
     this.#role.append(requireElement('[data-part="role"]', stage.root));
     stage.on('verdict', (verdict) => (this.verdict = verdict));
+    stage.on('drawn', () => this.#giveDelayedCommand());
     stage.on('turningPoints', (points) => (this.points = points));
     document.addEventListener('click', (event) => {
       const { cause, undo } = closestToTarget(event, '[data-cause], [data-undo]')?.dataset ?? {};
@@ -95,7 +98,8 @@ export class Task {
   /** The command that the main button gives now, if there is one. */
   get #dueCommand() {
     const command = this.verdict?.next;
-    return command && command.at <= this.#stage.now ? command : undefined;
+    const wait = command?.position === 0 ? SHORT_WAIT : 0;
+    return command && command.at <= this.#stage.now + wait ? command : undefined;
   }
 
   /** Tells that command from all others. */
@@ -136,7 +140,7 @@ export class Task {
     const command = this.#dueCommand;
     if (command) return this.#chooseCommandAction(command);
     if (stage.isHeld) return { label: t('Your instructor controls the clock') };
-    if (stage.isOver && state.state === 'todo') return { label: t('The cluster waits for you') };
+    if (stage.isOver && state.state === 'todo' && !this.verdict.next) return { label: t('The cluster waits for you') };
     // In a part without buttons, the learner has to act first.
     const { commands, buttons } = this.#steps.openPart?.element.dataset ?? {};
     return { ...letTimePass, isQuiet: state.state === 'todo' && commands !== undefined && buttons === '[]' };
@@ -152,18 +156,35 @@ export class Task {
       return { label: t('Show the command'), isQuiet: true, run: () => this.#revealedParts.add(part) };
     const label = JSON.parse(element.dataset.buttons ?? '[]')[command.position];
     const key = this.#dueKey;
-    if (key === this.#givenKey) return { label };
+    if (key === this.#givenKey || this.#isCommandDelayed) return { label };
     const run = () => {
       this.#givenKey = key;
       setTimeout(() => {
         if (this.#givenKey === key) this.#givenKey = '';
+        if (!this.#stage.isRunningToStop) this.#isCommandDelayed = false;
         this.#stage.redraw();
       }, VERDICT_TIMEOUT);
-      if (command.is_typed) this.terminal.run(command.line);
-      else this.#stage.sendFault(parseFault(command));
+      this.#isCommandDelayed = command.at > this.#stage.now && this.#stage.mayTravel;
+      if (this.#isCommandDelayed) this.#stage.send({ do: 'run_until', what: 'instant', at: command.at });
+      else this.#give(command);
     };
     // A fault has no output to read.
     return { label, run, advances: !command.is_typed };
+  }
+
+  /** @param {NextCommand} command */
+  #give(command) {
+    if (command.is_typed) this.terminal.run(command.line);
+    else this.#stage.sendFault(parseFault(command));
+  }
+
+  /** Give the command for which the clock has run a little further. */
+  #giveDelayedCommand() {
+    const command = this.#dueCommand;
+    if (!this.#isCommandDelayed || this.#stage.isRunningToStop) return;
+    if (command && command.at > this.#stage.now) return;
+    this.#isCommandDelayed = false;
+    if (command?.position === 0) this.#give(command);
   }
 
   #letTimePass() {

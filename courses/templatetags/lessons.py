@@ -261,11 +261,6 @@ def describe_look(target: str) -> str:
 
 
 @register.filter
-def course_lessons(lesson: Lesson) -> tuple[Lesson, ...]:
-    return catalogue.current().course_of(lesson).lessons
-
-
-@register.filter
 def of_lesson(marks: Mapping[str, frozenset[str]], number: str) -> frozenset[str]:
     """The marks of one lesson."""
     return marks.get(number, frozenset())

@@ -50,13 +50,6 @@ export const formatDecimal = (value, digits) =>
  */
 export const formatNumber = new Intl.NumberFormat(language, { useGrouping: false }).format;
 
-/**
- * An integer with grouped digits.
- *
- * @type {(value: number) => string}
- */
-export const formatGroupedNumber = new Intl.NumberFormat(language).format;
-
 /** @type {Record<number, (value: number) => string>} */
 const formatsByDigits = {};
 /** @param {number} digits */

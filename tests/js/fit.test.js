@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { draw as drawCluster } from '../../static/js/sandbox/scenes/cluster/index.js';
 import { draw as drawObjects } from '../../static/js/sandbox/scenes/objects/index.js';
-import { fitScene } from '../../static/js/sandbox/stage/fit.js';
+import { findEdgeBetweenLines, fitScene } from '../../static/js/sandbox/stage/fit.js';
 import { assertFits, HEALTHY, NODE_LOST } from './support.js';
 
 const WORKBENCH = { width: 590, height: 300 };
+const PHONE = { width: 390, height: 369 };
 
 const inputOf = (projection, focus = '', viewer = {}) => ({
   projection,
@@ -24,6 +25,17 @@ test('the shop fits a laptop, also with a lost worker', () => {
 
 test('the whole cluster fits below the task of a workbench', () => {
   for (const projection of [HEALTHY, NODE_LOST]) assertFits(drawCluster, inputOf(projection), [WORKBENCH]);
+});
+
+test('the shop fits a phone, also with a lost worker', () => {
+  for (const projection of [HEALTHY, NODE_LOST]) assertFits(drawCluster, inputOf(projection), [PHONE]);
+});
+
+test('a drawing that has to scroll is cut off between its lines', () => {
+  const texts = [280, 290].map((y) => ({ text: 'web', x: y, y, width: 9, height: 12 }));
+
+  assert.equal(findEdgeBetweenLines({ texts }, 300), 280);
+  assert.equal(findEdgeBetweenLines({ texts }, 310), 310);
 });
 
 test('a scene that has room loses nothing', () => {

@@ -13,8 +13,8 @@ import { tag } from './tag.js';
 /** @import { TurningPoint } from '../state/turning_points.js' */
 /** @import { Size } from './stage.js' */
 
-const WIDTHS = [760, 540, 420, 320, 240]; // the widths to try, in px
-const MARGIN = 6; // px around a caption in its own row
+const WIDTHS = [880, 540, 420, 320, 240]; // the widths to try, in px
+const MARGIN = 4; // px around a caption in its own row
 
 /**
  * The sizes that each caption can have, and the text and room for which they were measured.
@@ -85,7 +85,7 @@ function measureSizes(box, room) {
   const measurement = measurements.get(box);
   if (measurement?.key === key) return measurement.sizes;
   const sizes = WIDTHS.map((width) => {
-    const maxWidth = Math.min(width, room.width - 4 * MARGIN - 1);
+    const maxWidth = Math.min(width, room.width - 2 * MARGIN - 1);
     Object.assign(box.style, { left: '0', width: 'max-content', maxWidth: `${maxWidth}px` });
     return { width: box.offsetWidth + 1, height: box.offsetHeight };
   });

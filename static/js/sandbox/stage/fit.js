@@ -1,5 +1,5 @@
 /** Fits a scene into its space. Pure. */
-import { computeBoundingBox } from '../scenes/kit/boxes.js';
+import { bottomOf, computeBoundingBox } from '../scenes/kit/boxes.js';
 import { matchesReference } from '../scenes/kit/references.js';
 import { tag } from './tag.js';
 
@@ -72,6 +72,18 @@ function scaleDrawing(drawing, scale) {
 /** @type {<T>(record: Record<string, T>, change: (value: T) => T) => Record<string, T>} */
 const mapValues = (record, change) =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
+
+/**
+ * The lowest edge, at most at `y`, at which a drawing can be cut off without cutting a line of text.
+ *
+ * @param {Pick<Drawing, 'texts'>} drawing
+ * @param {number} y
+ * @returns {number}
+ */
+export function findEdgeBetweenLines(drawing, y) {
+  const cutText = drawing.texts.find((text) => text.y < y && y < bottomOf(text));
+  return cutText ? findEdgeBetweenLines(drawing, Math.floor(cutText.y)) : y;
+}
 
 /**
  * The box around the things that match some patterns, or null if none is drawn.

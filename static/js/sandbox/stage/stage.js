@@ -7,7 +7,7 @@ import { findLearnerProgram } from '../scenes/kit/roles.js';
 import { hasNodes, rowOf, withSystemRows } from '../state/projection.js';
 import { findCurrentTurningPoint } from '../state/turning_points.js';
 import { placeCaption, showCaption } from './caption.js';
-import { boxAround, fitScene } from './fit.js';
+import { boxAround, findEdgeBetweenLines, fitScene } from './fit.js';
 import { prefersReducedMotion } from './motion.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
@@ -24,6 +24,8 @@ const STEADY_FOR = 30e6; // microseconds of cluster time
 
 /** How far the last drawing was reduced, and for which period that holds. */
 const steady = { period: '', reduction: 0 };
+/** The row that a caption has needed. It stays free, so that the picture keeps its size from stop to stop. */
+const captionRow = { layout: '', height: 0 };
 
 /** @type {Record<string, Scene | null>} */
 const loadedScenes = {};
@@ -68,13 +70,15 @@ export function drawStage(page, now, { width, height }) {
   const point = page.showsCaptions && !selection.menu ? currentPoint : null;
   const subjects = point ? (point.names ?? [point.of]) : [tables?.role?.now.turn?.subject ?? ''];
   const namedReferences = subjects.filter(Boolean);
+  const layout = `${name} ${width} ${height}`;
+  if (layout !== captionRow.layout) Object.assign(captionRow, { layout, height: 0 });
   const input = {
     projection,
     tables,
     focus,
     now,
     width,
-    height,
+    height: height - captionRow.height,
     viewer: describeViewer(page, namedReferences),
   };
 
@@ -85,15 +89,18 @@ export function drawStage(page, now, { width, height }) {
   let drawing = fitScene(scene.draw, input, period && period === steady.period ? steady.reduction : 0);
   Object.assign(steady, { period, reduction: drawing.reduction });
   const captionHeight = point
-    ? placeCaption(part('turning'), drawing, boxAround(drawing, namedReferences), input)
+    ? placeCaption(part('turning'), drawing, boxAround(drawing, namedReferences), { width, height })
     : 0;
-  if (captionHeight)
+  if (captionHeight > captionRow.height) {
+    captionRow.height = captionHeight;
     drawing = fitScene(scene.draw, { ...input, height: height - captionHeight }, drawing.reduction);
+  }
+  const visibleHeight = findEdgeBetweenLines(drawing, height - captionHeight);
   const scroller = part('scroller');
   const picture = part('picture');
-  scroller.style.bottom = `${captionHeight}px`;
+  scroller.style.bottom = `${height - visibleHeight}px`;
   picture.setAttribute('width', String(width));
-  picture.setAttribute('height', String(Math.max(drawing.height, height - captionHeight)));
+  picture.setAttribute('height', String(Math.max(drawing.height, visibleHeight)));
   picture.setAttribute('viewBox', `0 0 ${width} ${picture.getAttribute('height')}`); // to scale it on paper
   const hasSubjectChanged = picture.dataset.subject !== subject;
   const named = `${namedReferences} ${height}`;
@@ -200,7 +207,7 @@ export function bringIntoView(scroller, box) {
   const { scrollTop, clientHeight } = scroller;
   // Causes are drawn above their effects, so keep as much as possible of what is above.
   if (box.y < scrollTop || box.y + box.height > scrollTop + clientHeight)
-    scroller.scrollTop = Math.min(box.y + box.height + 12 - clientHeight, box.y - 6);
+    scroller.scrollTop = Math.min(box.y + box.height + 6 - clientHeight, box.y - 6);
 }
 
 /**

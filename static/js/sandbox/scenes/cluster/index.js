@@ -88,7 +88,8 @@ function drawPlane(canvas, steps) {
  */
 function computeWorkersArea(canvas, plane, waitingPods) {
   const { area, input, isCompact } = canvas;
-  const usualGap = isCompact ? COMPACT_GAP : clamp(input.height - HEIGHT_WITHOUT_GAP, GAP_MIN, plane.gap);
+  const compactGap = canvas.isPhone && canvas.isBare ? COMPACT_GAP / 2 : COMPACT_GAP;
+  const usualGap = isCompact ? compactGap : clamp(input.height - HEIGHT_WITHOUT_GAP, GAP_MIN, plane.gap);
   const gap = Math.max(usualGap, waitingPods.length ? heightOfWaitingPods(canvas) + 38 : 0);
   const top = plane.bottom + gap;
   return { ...area, y: top, height: bottomOf(area) - top - heightOfVisitors(canvas) };

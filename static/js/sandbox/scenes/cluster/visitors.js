@@ -11,7 +11,7 @@ import { drawArrow, drawChip } from '../kit/shapes.js';
 /** @import { ArrowOptions } from '../kit/shapes.js' */
 /** @import { Workers } from './workers.js' */
 
-const ALWAYS_SHOWN_FROM = 400; // px of height
+const ALWAYS_SHOWN_FROM = 420; // px of height
 
 /**
  * The height of the visitors in px. It is reserved even without responses, so the layout is stable.

@@ -52,7 +52,8 @@ export function layOutRing(area, count, isCompact = false) {
   const width = count === 1 ? area.width : Math.min(size.width, (area.width - 30) / 2);
   const span = Math.min(area.width - width, 2 * width);
   const isNarrow = span * 0.6 < width + 30;
-  const gap = clamp((area.height - rows * size.height) / Math.max(rows - 1, 1), rows > 2 ? 30 : 48, 130);
+  const minGap = rows > 2 || isCompact ? 28 : 48;
+  const gap = clamp((area.height - rows * size.height) / Math.max(rows - 1, 1), minGap, 130);
   return corners.map(([across, row]) => ({
     x: Math.round(
       area.x +

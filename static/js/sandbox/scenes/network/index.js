@@ -35,12 +35,21 @@ import { drawRoutes } from './routes.js';
 /** @typedef {ReturnType<typeof drawSource>} Source */
 /** @typedef {(kind: string) => number} HopNumber The number of a hop, or 0. */
 
-const ONE_COLUMN_BELOW = 680; // px of width
+const ONE_COLUMN_BELOW = 640; // px of width
+const ABRIDGED_BELOW = 420; // px of height
 const POD_WIDTH = 128;
 const TARGET_HEIGHT = MACHINE_HEADER + POD_HEIGHT_WITH_STATE + 10;
 const CAPTION_HEIGHT = 90;
 const SLICE_HEIGHT = 140; // with the buttons below it
 const EGRESS_ARROW_LENGTH = 40; // px
+
+/**
+ * Whether a small drawing of a visitor's request has only the rule and how the request ended.
+ *
+ * @type {(canvas: Canvas, path: PathRow) => boolean}
+ */
+const isAbridged = ({ isBare, input }, { client, service, balancer, is_local, fault }) =>
+  isBare && input.height < ABRIDGED_BELOW && Boolean(service) && !client && typeof balancer !== 'string' && !is_local && fault !== 'no_entry';
 
 /**
  * @param {Input} input
@@ -64,7 +73,8 @@ export function draw(input) {
   const hops = buildHops(path);
   /** @type {HopNumber} */
   const hopNumber = (kind) => hops.findIndex((hop) => hop.kind === kind) + 1;
-  const top = drawHops(canvas, hops, area.y + 28) + (isCompact ? 10 : 16);
+  const firstHop = isAbridged(canvas, path) ? hops.length - 1 : 0;
+  const top = drawHops(canvas, hops, area.y + 28, firstHop) + (isCompact ? 10 : 16);
 
   const isNarrow = input.width < ONE_COLUMN_BELOW;
   const left = { x: area.x, y: top, width: isNarrow ? area.width : clamp(area.width * 0.48, 330, 560) };
@@ -103,8 +113,10 @@ export function draw(input) {
  */
 function drawSource(canvas, path, place, hopNumber) {
   const { node } = path;
-  const isFromOutside = hopNumber('entry') > 0;
-  const localEndpoints = path.rule.filter(([, , host]) => host === node);
+  const isFromOutside = hopNumber('entry') > 0 && !isAbridged(canvas, path);
+  const localEndpoints = path.rule.filter(
+    ([ip, , host]) => host === node && (ip === path.ip || !isAbridged(canvas, path)),
+  );
   const localEndpoint = localEndpoints.find(([ip]) => ip === path.ip) ?? localEndpoints[0];
   const hasRules = Boolean(path.service) && path.fault !== 'no_entry';
   const podsHeight =

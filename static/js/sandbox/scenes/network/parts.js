@@ -25,16 +25,19 @@ const DNS_POD_PREFIX = 'kube-system/coredns-';
  * @param {Canvas} canvas
  * @param {Hop[]} hops
  * @param {number} y
+ * @param {number} first The index of the first hop to draw.
  */
-export function drawHops(canvas, hops, y) {
+export function drawHops(canvas, hops, y, first) {
+  canvas.describe(...hops.map(({ title, detail }, index) => `${index + 1}. ${title}: ${detail[0]}.`));
   const { x, width } = canvas.area;
   const columns = width >= Math.max(hops.length, 3) * 190 ? Math.max(hops.length, 3) : width >= 460 ? 2 : 1;
   const height = columns === 1 || canvas.isCompact ? 38 : 46;
-  const cells = grid({ x: x + 12, y: y + 7, width: width - 24 }, hops.length, { columns, height, gap: 0 });
+  const cells = grid({ x: x + 12, y: y + 7, width: width - 24 }, hops.length - first, { columns, height, gap: 0 });
   const bottom = bottomOf(cells[cells.length - 1]) + 7;
   drawCard(canvas, 'network/hops', { x, y, width, height: bottom - y }, { layer: 'back' });
-  hops.forEach(({ title, detail, tone }, index) => {
-    const cell = cells[index];
+  cells.forEach((cell, position) => {
+    const index = first + position;
+    const { title, detail, tone } = hops[index];
     const room = cell.width - 34;
     drawMarker(canvas, `network/hops/${index}/number`, [cell.x + 11, cell.y + height / 2], index + 1, tone);
     canvas.shape(`network/hops/${index}`, cell, {}, () => [
@@ -46,7 +49,6 @@ export function drawHops(canvas, hops, y) {
       }),
       canvas.text(31, height / 2 + 9, detail, { size: 12, mono: true, color: 'soft', width: room }),
     ]);
-    canvas.describe(`${index + 1}. ${title}: ${detail[0]}.`);
   });
   return bottom;
 }

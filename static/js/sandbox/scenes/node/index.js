@@ -9,7 +9,7 @@ import { podsOn } from '../kit/pods.js';
 import { drawArrow, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
 import { drawMachineMemory, drawOtherPods, drawOtherWorkers } from './neighbours.js';
 import { drawOutside, isLate } from './outside.js';
-import { drawOpenedPod, rowsHeight } from './pod.js';
+import { drawOpenedPod, hasLowPanel, rowsHeight } from './pod.js';
 import { describeActivity } from './programs.js';
 import { buildSubject, hasPod } from './subject.js';
 
@@ -65,29 +65,35 @@ function computeWideLayout({ area, isCompact, isMinimal }, subject) {
 }
 
 /**
- * One column. The Lease or the registry is drawn only when it is relevant.
+ * One column. The Lease or the registry is drawn only when it is relevant. A bare drawing ends with the pod,
+ * unless it is about resources.
  *
  * @param {Canvas} canvas
  * @param {Subject} subject
  */
-function computeNarrowLayout({ area }, subject) {
+function computeNarrowLayout({ area, isBare }, subject) {
   const hasOutside = isLate(subject) || subject.topic === 'pull';
-  const top = area.y + 60 + (hasOutside ? TILE_HEIGHT + 6 : 0);
+  const hasFooter = !isBare || ['memory', 'cpu'].includes(subject.topic);
+  const apiHeight = isBare ? 26 : 36;
+  const top = area.y + apiHeight + 22 + (hasOutside ? TILE_HEIGHT + 6 : 0);
   const column = { x: area.x + 8, width: area.width - 16 };
   const [kubelet, runtime] = grid({ ...column, y: top + 40 }, 2, { height: 46, gap: 18 });
-  const pod = { ...column, y: top + 94, height: 256 + rowsHeight(subject) };
-  const footerY = bottomOf(pod) + 100;
+  const isLow = isBare && hasPod(subject) && hasLowPanel(subject);
+  const pod = { ...column, y: top + 94, height: (isLow ? 206 : 256) + rowsHeight(subject) };
+  /** @type {(offset: number, height: number) => Box} */
+  const belowPod = (offset, height) => ({ ...column, y: bottomOf(pod) + offset, height: hasFooter ? height : 0 });
+  const pods = belowPod(100 + FOOTER_HEIGHT, FOOTER_HEIGHT);
   return {
-    api: { ...area, y: top - 60, height: 36 },
+    api: { ...area, y: top - 22 - apiHeight, height: apiHeight },
     outside: hasOutside ? { ...area, height: TILE_HEIGHT } : null,
-    host: { ...area, y: top, height: footerY + 2 * FOOTER_HEIGHT + 10 - top },
+    host: { ...area, y: top, height: bottomOf(hasFooter ? pods : pod) + 8 - top },
     kubelet,
     runtime,
-    kernel: { ...column, y: bottomOf(pod) + 8, height: 36 },
-    proxy: { ...column, y: bottomOf(pod) + 50, height: 34 },
+    kernel: belowPod(8, 36),
+    proxy: belowPod(50, 34),
     pod,
-    memory: { ...column, y: footerY, height: FOOTER_HEIGHT },
-    pods: { ...column, y: footerY + FOOTER_HEIGHT, height: FOOTER_HEIGHT },
+    memory: belowPod(100, FOOTER_HEIGHT),
+    pods,
   };
 }
 
@@ -146,7 +152,7 @@ function drawPrograms(canvas, layout, subject, activity) {
     detail: activity.runtime,
     active: actor === 'runtime',
   });
-  drawTile(canvas, `kernel/${name}`, layout.kernel, {
+  if (layout.kernel.height) drawTile(canvas, `kernel/${name}`, layout.kernel, {
     icon: Cpu,
     title: t('Linux kernel'),
     detail: host.power ? activity.kernel : t('stopped'),
@@ -154,7 +160,7 @@ function drawPrograms(canvas, layout, subject, activity) {
     className: !host.power ? 'unpowered dashed' : actor === 'kernel' ? 'active' : '',
     aliases: [`components/${name}/kernel`],
   });
-  drawComponent(canvas, `${name}/kube-proxy`, layout.proxy, { dimmed: !shutdown });
+  if (layout.proxy.height) drawComponent(canvas, `${name}/kube-proxy`, layout.proxy, { dimmed: !shutdown });
   canvas.describe(
     `API server: ${activity.api[0]}.`,
     `kubelet: ${hasKubelet ? activity.kubelet[0] : t('does not work')}.`,

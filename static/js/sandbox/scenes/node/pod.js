@@ -59,6 +59,14 @@ function minPanelHeight({ topic, container, settings: rows }) {
 }
 
 /**
+ * Whether the panel fits into a pod that is 50 px lower than usual.
+ *
+ * @param {PodSubject} subject
+ */
+export const hasLowPanel = (subject) =>
+  ['start', 'status'].includes(subject.topic) || minPanelHeight(subject) <= 110;
+
+/**
  * The state of a container in a word, and its tone.
  *
  * @type {(container: Container, hasPower: boolean) => [word: string, tone: string]}

@@ -3,13 +3,16 @@ import { bottomOf, rightOf } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { buildModel } from './model.js';
 import { drawNodes } from './nodes.js';
-import { drawQueue, drawScheduler, drawSubject, QUEUE_HEIGHT, SUBJECT_HEIGHT } from './queue.js';
+import { drawQueue, drawScheduler, drawSubject, findScheduler, QUEUE_HEIGHT, SUBJECT_HEIGHT } from './queue.js';
 
 /** @import { Input } from '../index.js' */
 
 const GAP = 10;
 const SUBJECT_WIDTH = 420; // px, at least
-const CAPTION_WIDTH = 350; // px reserved beside the subject
+
+/** @param {Canvas} canvas */
+const isSchedulerNamed = (canvas) =>
+  canvas.isNamed(`components/${findScheduler(canvas.input.projection).address}`);
 
 /** @param {Input} input */
 export function draw(input) {
@@ -20,16 +23,22 @@ export function draw(input) {
   const schedulerWidth = isPhone || isOneRow ? 176 : 222;
   const subjectWidth = isOneRow ? Math.max(area.width * 0.45, SUBJECT_WIDTH) : 0;
   const top = { ...area, height: QUEUE_HEIGHT };
-  let y = area.y + QUEUE_HEIGHT + GAP;
+  let y = area.y + QUEUE_HEIGHT + (canvas.isBare ? GAP / 2 : GAP);
+  // A bare drawing has the subject in place of an empty queue.
+  if (canvas.isBare && model.subject && !model.waiting.length && !isSchedulerNamed(canvas)) {
+    drawSubject(canvas, model, { ...area, height: SUBJECT_HEIGHT });
+    y = area.y + SUBJECT_HEIGHT + GAP;
+    return canvas.finish(drawNodes(canvas, model, { ...area, y, height: bottomOf(area) - y }));
+  }
   // A learner who does the scheduler's work takes its place.
   const queueOffset = model.isManual ? 0 : schedulerWidth + GAP;
   if (queueOffset) drawScheduler(canvas, model, { ...top, width: schedulerWidth });
   const queueWidth = area.width - queueOffset - (isOneRow ? subjectWidth + GAP : 0);
   drawQueue(canvas, model, { ...top, x: area.x + queueOffset, width: queueWidth });
+  const needsSubject = model.subject && !(canvas.isBare && model.isManual); // the queue has its requests
   if (isOneRow) drawSubject(canvas, model, { ...top, x: rightOf(area) - subjectWidth, width: subjectWidth });
-  else if (model.subject || !(isPhone || canvas.isCompact)) {
-    const width = area.width > 800 ? area.width - CAPTION_WIDTH : area.width;
-    drawSubject(canvas, model, { ...area, y, width, height: SUBJECT_HEIGHT });
+  else if (needsSubject || !(isPhone || canvas.isCompact)) {
+    drawSubject(canvas, model, { ...area, y, height: SUBJECT_HEIGHT });
     y += SUBJECT_HEIGHT + GAP;
   }
   return canvas.finish(drawNodes(canvas, model, { ...area, y, height: bottomOf(area) - y }));

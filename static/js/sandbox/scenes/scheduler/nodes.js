@@ -9,10 +9,10 @@ import { drawPodGrid } from '../kit/pods.js';
 import { CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
 import { drawBin, OVERFLOW } from './bins.js';
 import { formatAmount } from './model.js';
-import { drawVerdict, buildVerdict } from './verdicts.js';
+import { buildVerdict, drawVerdict, summarizeVerdict } from './verdicts.js';
 
 /** @import { Box, OpenBox } from '../kit/boxes.js' */
-/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Canvas, Wordings } from '../kit/canvas.js' */
 /** @import { Model, Node, Resource } from './model.js' */
 
 /** @type {Resource[]} */
@@ -62,7 +62,7 @@ export function drawNodes(canvas, model, area) {
 /**
  * Returns the box for its content.
  *
- * @type {(canvas: Canvas, model: Model, node: Node, box: Box, note?: string) => Box}
+ * @type {(canvas: Canvas, model: Model, node: Node, box: Box, note?: Wordings) => Box}
  */
 function drawFrame(canvas, { subject }, node, box, note) {
   const isChosen = subject?.decision.node === node.name;
@@ -130,41 +130,48 @@ function drawUprightBins(canvas, model, node, room) {
 function drawFlatNodes(canvas, model, area, hasZones) {
   const { nodes } = model;
   const columns = countColumns(area.width, nodes.length, 290);
+  const [binsTop, pitch, gap] = canvas.isBare ? [33, 17, 5] : [40, 24, 10];
   let y = area.y;
   for (let first = 0; first < nodes.length; first += columns) {
     const row = nodes.slice(first, first + columns);
-    const chipsHeight = Math.max(...row.map((node) => listChips(model, node).length)) * CHIP_STEP;
+    const chipCount = Math.max(...row.map((node) => listChips(model, node).length));
+    const chipColumns = columns === 1 && canvas.isBare && chipCount === 2 ? 2 : 1;
     const verdicts = row.map((node) => buildVerdict(model, node));
     const isPodNamed = row.some((node) => node.pods.some(([key]) => canvas.isNamed(`pods/${key}`)));
     let podsHeight = !canvas.isCompact && row.some((node) => node.pods.length > 2) ? 58 : 26;
     if (canvas.isBare && !isPodNamed) podsHeight = 0; // the bins show them
-    const height = 100 + podsHeight + chipsHeight + (verdicts.some(Boolean) ? 52 : 0);
+    const verdictHeight = verdicts.some(Boolean) && !canvas.isBare ? 52 : 0;
+    const podsTop = binsTop + 2 * pitch + (podsHeight ? 4 : 0);
+    const chipsTop = podsTop + (podsHeight && podsHeight + 4);
+    const height = chipsTop + (chipCount / chipColumns) * CHIP_STEP + verdictHeight + gap - 2;
     grid({ ...area, y }, row.length, { columns, height }).forEach((box, index) => {
       const [node, verdict] = [row[index], verdicts[index]];
-      const room = drawFrame(canvas, model, node, box, hasZones ? formatZone(node.zone) : undefined);
+      const zone = hasZones ? formatZone(node.zone) : undefined;
+      const note = verdict && !verdictHeight ? summarizeVerdict(verdict, zone) : zone;
+      const room = drawFrame(canvas, model, node, box, note);
       if (node.row)
         RESOURCES.forEach((resource, line) =>
-          drawFlatBin(canvas, model, node, resource, { ...room, y: room.y + line * 24 }),
+          drawFlatBin(canvas, model, node, resource, { ...room, y: y + binsTop + line * pitch, height: pitch * 0.8 }),
         );
-      const list = { ...room, y: room.y + 50, height: podsHeight };
+      const list = { ...room, y: y + podsTop, height: podsHeight };
       if (podsHeight) drawPodGrid(canvas, node.name, node.pods, list, { isDimmed: model.isDimmed });
-      drawChips(canvas, model, node, { ...room, y: room.y + 54 + podsHeight });
-      if (verdict) drawVerdict(canvas, node, verdict, { ...room, y: bottomOf(room) - 46, height: 46 });
+      drawChips(canvas, model, node, { ...room, y: y + chipsTop }, chipColumns);
+      if (verdict && verdictHeight) drawVerdict(canvas, node, verdict, { ...room, y: bottomOf(room) - 46, height: 46 });
     });
-    y += height + 10;
+    y += height + gap;
   }
-  return y - 10;
+  return y - gap;
 }
 
-/** @type {(canvas: Canvas, model: Model, node: Node, resource: Resource, place: OpenBox) => void} */
-function drawFlatBin(canvas, model, node, resource, { x, y, width }) {
+/** @type {(canvas: Canvas, model: Model, node: Node, resource: Resource, box: Box) => void} */
+function drawFlatBin(canvas, model, node, resource, { x, y, width, height }) {
   const free = t('{free} free', { free: formatAmount(resource, Math.max(node.free[resource], 0)) });
-  const place = { x, y: y + 10, width: 0, height: 0 };
+  const place = { x, y: y + height / 2, width: 0, height: 0 };
   canvas.shape(`scheduler/${resource}/${node.name}`, place, { className: node.theme }, () => [
     canvas.text(0, 0, NAMES[resource], { size: 12, bold: true }),
     canvas.text(120, 0, free, { ...SOFT, anchor: 'end' }),
   ]);
-  drawBin(canvas, model, node, resource, { x: x + 126, y, width: width - 126 - OVERFLOW + 6, height: 19 });
+  drawBin(canvas, model, node, resource, { x: x + 126, y, width: width - 126 - OVERFLOW + 6, height });
 }
 
 /**
@@ -192,15 +199,14 @@ function listChips({ subject }, { row }) {
   return [...taints, ...labels].slice(0, 3);
 }
 
-/** @type {(canvas: Canvas, model: Model, node: Node, place: OpenBox) => void} */
-function drawChips(canvas, model, node, { x, y, width }) {
-  listChips(model, node).forEach(({ wordings, ...options }, index) =>
-    drawChip(canvas, `scheduler/chip/${node.name}/${index}`, [x, y + index * CHIP_STEP], wordings, {
-      ...options,
-      width,
-      className: node.theme,
-    }),
-  );
+/** @type {(canvas: Canvas, model: Model, node: Node, place: OpenBox, columns?: number) => void} */
+function drawChips(canvas, model, node, place, columns = 1) {
+  const chips = listChips(model, node);
+  grid(place, chips.length, { columns, height: CHIP_HEIGHT, gap: 4 }).forEach(({ x, y, width }, index) => {
+    const { wordings, ...options } = chips[index];
+    const style = { ...options, width, className: node.theme };
+    drawChip(canvas, `scheduler/chip/${node.name}/${index}`, [x, y], wordings, style);
+  });
 }
 
 /** @type {(canvas: Canvas, model: Model, node: Node) => void} */
@@ -212,4 +218,6 @@ function describeNode(canvas, model, node) {
   canvas.describe(
     `${node.name}: ${joinLabel(t('pods: {count}', { count: node.pods.length }), room, ...marks)}.`,
   );
+  const verdict = buildVerdict(model, node);
+  if (verdict) canvas.describe(`${node.name}: ${joinLabel(verdict.title[0], ...verdict.lines.map((line) => line[0]))}.`);
 }

@@ -1,7 +1,6 @@
 /** The scheduler's result for one node: the filter that rejects it, or its score. */
 import { Ban, Check, Trophy } from 'lucide';
 import { t } from '../../i18n.js';
-import { joinLabel } from '../../stage/tag.js';
 import { icon } from '../kit/icons.js';
 import { drawCard } from '../kit/shapes.js';
 import { formatAmount, formatCpus } from './model.js';
@@ -92,6 +91,17 @@ export function buildVerdict({ subject }, { name, free }) {
 }
 
 /**
+ * The alternative texts for a verdict in one line, after the zone of the node.
+ *
+ * @param {NonNullable<ReturnType<typeof buildVerdict>>} verdict
+ * @param {string} [zone]
+ */
+export function summarizeVerdict({ tone, title, lines: [[reason]] }, zone) {
+  const wordings = [`${title[0]}: ${reason}`, ...(tone === 'fail' ? [reason] : []), ...title];
+  return zone ? wordings.map((wording) => `${zone} · ${wording}`) : wordings;
+}
+
+/**
  * @param {Canvas} canvas
  * @param {Node} node
  * @param {NonNullable<ReturnType<typeof buildVerdict>>} verdict
@@ -117,5 +127,4 @@ export function drawVerdict(canvas, node, verdict, box) {
       ),
     ],
   );
-  canvas.describe(`${node.name}: ${joinLabel(verdict.title[0], ...lines.map((line) => line[0]))}.`);
 }

@@ -30,7 +30,7 @@ ONE_FOR_EACH_SCENE = {
     "network": "5.9",
 }
 # The picture of a lesson on a phone, at 1366x650 and at 1920x1080.
-SIZES = [(390, 290), (896, 490), (1320, 920)]
+SIZES = [(390, 320), (896, 490), (1320, 920)]
 BUNDLE = """
 const { outputFiles } = require('esbuild').buildSync({
   entryPoints: [process.argv[1]], bundle: true, write: false, loader: { '.woff2': 'dataurl' },

@@ -67,15 +67,19 @@ export function findTip(caption, subject) {
 }
 
 /**
- * The line from the centre of a caption to the nearest point of its subject: px and radians.
+ * The line from the centre of a caption to the nearest point of its subject: px and radians. It has no length
+ * if it could cross one of the `texts`.
  *
  * @param {Box} caption
  * @param {Box} subject
+ * @param {Box[]} texts
  */
-export function measureLeader(caption, subject) {
+export function measureLeader(caption, subject, texts) {
   const centreX = caption.x + caption.width / 2;
   const centreY = caption.y + caption.height / 2;
   const x = Math.min(Math.max(centreX, subject.x), rightOf(subject)) - centreX;
   const y = Math.min(Math.max(centreY, subject.y), bottomOf(subject)) - centreY;
-  return { length: Math.hypot(x, y), angle: Math.atan2(y, x) };
+  const span = { x: centreX + Math.min(x, 0), y: centreY + Math.min(y, 0), width: Math.abs(x), height: Math.abs(y) };
+  const crossesText = texts.some((text) => overlaps(text, inset(span, -1)));
+  return { length: crossesText ? 0 : Math.hypot(x, y), angle: Math.atan2(y, x) };
 }

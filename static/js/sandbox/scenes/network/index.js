@@ -49,7 +49,13 @@ const EGRESS_ARROW_LENGTH = 40; // px
  * @type {(canvas: Canvas, path: PathRow) => boolean}
  */
 const isAbridged = ({ isBare, input }, { client, service, balancer, is_local, fault }) =>
-  isBare && input.height < ABRIDGED_BELOW && Boolean(service) && !client && typeof balancer !== 'string' && !is_local && fault !== 'no_entry';
+  isBare &&
+  input.height < ABRIDGED_BELOW &&
+  Boolean(service) &&
+  !client &&
+  typeof balancer !== 'string' &&
+  !is_local &&
+  fault !== 'no_entry';
 
 /**
  * @param {Input} input

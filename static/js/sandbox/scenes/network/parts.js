@@ -32,7 +32,11 @@ export function drawHops(canvas, hops, y, first) {
   const { x, width } = canvas.area;
   const columns = width >= Math.max(hops.length, 3) * 190 ? Math.max(hops.length, 3) : width >= 460 ? 2 : 1;
   const height = columns === 1 || canvas.isCompact ? 38 : 46;
-  const cells = grid({ x: x + 12, y: y + 7, width: width - 24 }, hops.length - first, { columns, height, gap: 0 });
+  const cells = grid({ x: x + 12, y: y + 7, width: width - 24 }, hops.length - first, {
+    columns,
+    height,
+    gap: 0,
+  });
   const bottom = bottomOf(cells[cells.length - 1]) + 7;
   drawCard(canvas, 'network/hops', { x, y, width, height: bottom - y }, { layer: 'back' });
   cells.forEach((cell, position) => {

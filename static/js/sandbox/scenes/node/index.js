@@ -81,7 +81,11 @@ function computeNarrowLayout({ area, isBare }, subject) {
   const isLow = isBare && hasPod(subject) && hasLowPanel(subject);
   const pod = { ...column, y: top + 94, height: (isLow ? 206 : 256) + rowsHeight(subject) };
   /** @type {(offset: number, height: number) => Box} */
-  const belowPod = (offset, height) => ({ ...column, y: bottomOf(pod) + offset, height: hasFooter ? height : 0 });
+  const belowPod = (offset, height) => ({
+    ...column,
+    y: bottomOf(pod) + offset,
+    height: hasFooter ? height : 0,
+  });
   const pods = belowPod(100 + FOOTER_HEIGHT, FOOTER_HEIGHT);
   return {
     api: { ...area, y: top - 22 - apiHeight, height: apiHeight },
@@ -152,14 +156,15 @@ function drawPrograms(canvas, layout, subject, activity) {
     detail: activity.runtime,
     active: actor === 'runtime',
   });
-  if (layout.kernel.height) drawTile(canvas, `kernel/${name}`, layout.kernel, {
-    icon: Cpu,
-    title: t('Linux kernel'),
-    detail: host.power ? activity.kernel : t('stopped'),
-    tone: actor === 'kernel' ? activity.actor?.tone : 'plain',
-    className: !host.power ? 'unpowered dashed' : actor === 'kernel' ? 'active' : '',
-    aliases: [`components/${name}/kernel`],
-  });
+  if (layout.kernel.height)
+    drawTile(canvas, `kernel/${name}`, layout.kernel, {
+      icon: Cpu,
+      title: t('Linux kernel'),
+      detail: host.power ? activity.kernel : t('stopped'),
+      tone: actor === 'kernel' ? activity.actor?.tone : 'plain',
+      className: !host.power ? 'unpowered dashed' : actor === 'kernel' ? 'active' : '',
+      aliases: [`components/${name}/kernel`],
+    });
   if (layout.proxy.height) drawComponent(canvas, `${name}/kube-proxy`, layout.proxy, { dimmed: !shutdown });
   canvas.describe(
     `API server: ${activity.api[0]}.`,

@@ -3,7 +3,14 @@ import { bottomOf, rightOf } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { buildModel } from './model.js';
 import { drawNodes } from './nodes.js';
-import { drawQueue, drawScheduler, drawSubject, findScheduler, QUEUE_HEIGHT, SUBJECT_HEIGHT } from './queue.js';
+import {
+  drawQueue,
+  drawScheduler,
+  drawSubject,
+  findScheduler,
+  QUEUE_HEIGHT,
+  SUBJECT_HEIGHT,
+} from './queue.js';
 
 /** @import { Input } from '../index.js' */
 

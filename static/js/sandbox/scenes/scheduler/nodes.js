@@ -151,12 +151,17 @@ function drawFlatNodes(canvas, model, area, hasZones) {
       const room = drawFrame(canvas, model, node, box, note);
       if (node.row)
         RESOURCES.forEach((resource, line) =>
-          drawFlatBin(canvas, model, node, resource, { ...room, y: y + binsTop + line * pitch, height: pitch * 0.8 }),
+          drawFlatBin(canvas, model, node, resource, {
+            ...room,
+            y: y + binsTop + line * pitch,
+            height: pitch * 0.8,
+          }),
         );
       const list = { ...room, y: y + podsTop, height: podsHeight };
       if (podsHeight) drawPodGrid(canvas, node.name, node.pods, list, { isDimmed: model.isDimmed });
       drawChips(canvas, model, node, { ...room, y: y + chipsTop }, chipColumns);
-      if (verdict && verdictHeight) drawVerdict(canvas, node, verdict, { ...room, y: bottomOf(room) - 46, height: 46 });
+      if (verdict && verdictHeight)
+        drawVerdict(canvas, node, verdict, { ...room, y: bottomOf(room) - 46, height: 46 });
     });
     y += height + gap;
   }
@@ -219,5 +224,6 @@ function describeNode(canvas, model, node) {
     `${node.name}: ${joinLabel(t('pods: {count}', { count: node.pods.length }), room, ...marks)}.`,
   );
   const verdict = buildVerdict(model, node);
-  if (verdict) canvas.describe(`${node.name}: ${joinLabel(verdict.title[0], ...verdict.lines.map((line) => line[0]))}.`);
+  if (verdict)
+    canvas.describe(`${node.name}: ${joinLabel(verdict.title[0], ...verdict.lines.map((line) => line[0]))}.`);
 }

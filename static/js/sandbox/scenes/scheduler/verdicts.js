@@ -97,7 +97,7 @@ export function buildVerdict({ subject }, { name, free }) {
  * @param {string} [zone]
  */
 export function summarizeVerdict({ tone, title, lines: [[reason]] }, zone) {
-  const wordings = [`${title[0]}: ${reason}`, ...(tone === 'fail' ? [reason] : []), ...title];
+  const wordings = [`${title[0]} · ${reason}`, ...(tone === 'fail' ? [reason] : []), ...title];
   return zone ? wordings.map((wording) => `${zone} · ${wording}`) : wordings;
 }
 

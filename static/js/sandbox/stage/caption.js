@@ -66,7 +66,8 @@ export function placeCaption(box, drawing, subject, room) {
   box.classList.toggle('has-tip', Boolean(tip));
   box.style.setProperty('--tip-x', `${tip?.x ?? 0}px`);
   box.style.setProperty('--tip-y', `${tip?.y ?? 0}px`);
-  const leader = freeRoom && subject && !tip ? measureLeader(place, subject, drawing.texts) : { length: 0, angle: 0 };
+  const leader =
+    freeRoom && subject && !tip ? measureLeader(place, subject, drawing.texts) : { length: 0, angle: 0 };
   box.style.setProperty('--leader-length', `${leader.length}px`);
   box.style.setProperty('--leader-angle', `${leader.angle}rad`);
   return freeRoom ? 0 : place.height + 2 * MARGIN;

@@ -79,7 +79,12 @@ export function measureLeader(caption, subject, texts) {
   const centreY = caption.y + caption.height / 2;
   const x = Math.min(Math.max(centreX, subject.x), rightOf(subject)) - centreX;
   const y = Math.min(Math.max(centreY, subject.y), bottomOf(subject)) - centreY;
-  const span = { x: centreX + Math.min(x, 0), y: centreY + Math.min(y, 0), width: Math.abs(x), height: Math.abs(y) };
+  const span = {
+    x: centreX + Math.min(x, 0),
+    y: centreY + Math.min(y, 0),
+    width: Math.abs(x),
+    height: Math.abs(y),
+  };
   const crossesText = texts.some((text) => overlaps(text, inset(span, -1)));
   return { length: crossesText ? 0 : Math.hypot(x, y), angle: Math.atan2(y, x) };
 }

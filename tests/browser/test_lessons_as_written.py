@@ -85,7 +85,8 @@ def test_lesson_can_be_completed_as_written(page: Page, site: Server, number: st
     else:
         lesson.go_to("result")
         titles = {re.sub(r"[`*]", "", stop.title) for stop in written.task.told_stops}
-        assert titles - set(lesson.headings) == set(), "the main button passes every turning point"
+        if not written.task.parts[-1].judged.is_round:  # in rounds, only a detour leads to one
+            assert titles - set(lesson.headings) == set(), "the main button passes every turning point"
     lesson.finish()
 
     assert lesson.marks() == {str(MarkKind(kind).label) for kind in written.marks}

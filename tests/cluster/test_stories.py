@@ -6,13 +6,16 @@ from pathlib import Path
 import pytest
 
 from k8sarch.explain.story import format_story, parse_story, play_story
-from tests.support.sampling import sampled
 
 STORIES = sorted((Path(__file__).parents[1] / "stories").rglob("*.story"))
-SAMPLE = [path for path in STORIES if path.stem != "certificate_cleaner"]  # which simulates two hours
+LONG = {"certificate_cleaner"}  # it simulates two hours
+CASES = [
+    pytest.param(path, id=path.stem, marks=[pytest.mark.slow] if path.stem in LONG else [])
+    for path in STORIES
+]
 
 
-@pytest.mark.parametrize("path", sampled(STORIES, SAMPLE), ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", CASES)
 def test_story_output_matches(path, request):
     text = path.read_text()
     story = parse_story(text)

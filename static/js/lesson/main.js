@@ -32,7 +32,8 @@ import { Strip } from './strip.js';
  * @property {() => void} [onStripChange]
  */
 
-const UNREAD_MIN = 60; // px
+const UNREAD_MIN = 16; // px
+const READ_AGAIN = 60; // px that stay in view when the text scrolls
 const FEEDBACK = '.holds, .misread, .error, [data-answer]';
 
 export class Lesson {
@@ -165,7 +166,7 @@ export class Lesson {
     const hasUnread = text.scrollHeight - text.scrollTop - text.clientHeight > UNREAD_MIN;
     const isReading = !action || step.element.matches('.tour-step');
     if (hasUnread && isReading && !step.element.matches('[data-workbench]'))
-      return { label: t('Read on'), run: () => text.scrollBy(0, text.clientHeight - UNREAD_MIN) };
+      return { label: t('Read on'), run: () => text.scrollBy(0, text.clientHeight - READ_AGAIN) };
     if (action) return action;
     if (!this.steps.neighbour(1)) return { label: t('Please wait …') };
     return { label: step.element.dataset.next || t('Next'), run: () => this.#move(1) };

@@ -140,7 +140,8 @@ export class Task {
     const command = this.#dueCommand;
     if (command) return this.#chooseCommandAction(command);
     if (stage.isHeld) return { label: t('Your instructor controls the clock') };
-    if (stage.isOver && state.state === 'todo' && !this.verdict.next) return { label: t('The cluster waits for you') };
+    if (stage.isOver && state.state === 'todo' && !this.verdict.next)
+      return { label: t('The cluster waits for you') };
     // In a part without buttons, the learner has to act first.
     const { commands, buttons } = this.#steps.openPart?.element.dataset ?? {};
     return { ...letTimePass, isQuiet: state.state === 'todo' && commands !== undefined && buttons === '[]' };

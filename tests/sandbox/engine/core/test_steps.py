@@ -1,0 +1,69 @@
+"""A lesson's clock stands between its steps, and its verdict tells the page which command is due."""
+
+from math import inf
+
+from k8sarch.cluster import seconds
+from k8sarch.sandbox.checks import Part
+from k8sarch.sandbox.engine.core.frames import judge_task
+from k8sarch.sandbox.engine.core.tasks import TaskSpec
+from k8sarch.sandbox.engine.host import travel_requests
+from k8sarch.sandbox.projection.turning_points import TIME, Named
+from k8sarch.sandbox.protocol.requests import Approach
+from tests.support.workers import SMALL, act, opened
+
+CUT = "fault power_off machine=worker-2"
+REPAIR = "heal power_off machine=worker-2"
+
+
+def open_task(*parts: Part, stops: tuple[Named, ...] = ()):
+    worker, sandbox = opened(SMALL)
+    worker.watch_task(sandbox, TaskSpec(parts, turning_points=stops, is_stepped=True))
+    return worker, sandbox
+
+
+def verdict_of(sandbox):
+    return judge_task(sandbox, always=True)
+
+
+def test_clock_stands_when_the_learner_arrives():
+    _worker, sandbox = open_task(Part("power_cut", {"machine": "worker-2"}))
+
+    assert sandbox.playback.is_paused
+
+
+def test_only_a_guided_part_tells_its_command_and_fills_in_its_names():
+    answer = ("kubectl delete pod {pod:web} -n shop", "run 30s")
+    guided, unguided = (
+        open_task(Part("pod_replaced", {"workload": "shop/web"}, answer=answer, is_guided=is_guided))[1]
+        for is_guided in (True, False)
+    )
+
+    command = verdict_of(guided)["next"]
+    assert command["is_typed"]
+    assert f"shop/{command['line'].split()[3]}" in guided.projection.tables["pods"]
+    assert "next" not in verdict_of(unguided)
+
+
+def test_time_passes_only_until_the_next_command_is_due():
+    part = Part("node_ready", {"machine": "worker-2"}, answer=(CUT, "run 8s", REPAIR), is_guided=True)
+    worker, sandbox = open_task(part, stops=(Named(TIME, seconds=12, command="fault"),))
+    act(worker, sandbox, CUT)
+    due = sandbox.now + seconds(8)
+
+    travel_requests.carry_out(worker, sandbox, Approach(0))
+    while sandbox.playback.approach and sandbox.playback.approach.to is None:
+        worker.look_ahead(sandbox, inf)
+
+    assert verdict_of(sandbox)["next"] == {"position": 1, "line": REPAIR, "is_typed": False, "at": due}
+    assert (sandbox.playback.search.last, sandbox.playback.search.pauses) == (due, True)
+
+
+def test_turning_point_after_the_end_of_its_part_is_expected_until_it_has_come():
+    part = Part("power_cut", {"machine": "worker-2"}, answer=(CUT, "run 5s"))
+    worker, sandbox = open_task(part, stops=(Named(TIME, seconds=2, command="fault"),))
+
+    act(worker, sandbox, CUT)
+    assert verdict_of(sandbox)["passed"] and verdict_of(sandbox)["expects_stop"]
+
+    worker.run_until(sandbox, sandbox.now + seconds(2))
+    assert "expects_stop" not in verdict_of(sandbox)

@@ -512,7 +512,7 @@ def test_refused_delete_counts_for_neither_task_nor_prediction():
 
     verdict = played(lesson, refused)
 
-    assert verdict["parts"][-1]["message"] == "You have deleted no pod of web in this step."
+    assert verdict["parts"][-1]["message"] == "You still have to delete one of the web pods."
     assert verdict["measured"] == {}
 
 

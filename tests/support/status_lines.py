@@ -164,9 +164,9 @@ def is_leader(process) -> bool:
 PROGRAM = r"(The API server|The [a-z-]+|kube-proxy)"
 
 # What to do
-claim(r"Continue until \d+ s have passed\.|Start it again\.|This has to last for \d+ s\.", lambda t: True)
-claim(r"Follow it once more, or go back to its start\.|Read the evidence again\.", lambda t: True)
-claim(r"Only one of its programs was to stop\.", lambda t: t.part.check == "process_down")
+claim(r"Wait until \d+ s have passed\.|Start it again\.|This has to last for \d+ s\.", lambda t: True)
+claim(r"Try it again, or go back to its start\.|Read the evidence again\.", lambda t: True)
+claim(r"Stop only one of its programs\.", lambda t: t.part.check == "process_down")
 claim(
     r"A crash is followed by a restart\.|The program has to stay down\.",
     lambda t: t.part.check == "process_down",
@@ -178,7 +178,7 @@ claim(
     r"(?:It is reached, but you|You) removed (?:a security rule|the [a-z ]+|a node with [a-z ]+)\.",
     lambda t: not all(t.named(key.split("/")[0], key.split("/")[-1]) for key, _ in t.part.keep),
 )
-claim(r"You have deleted no pod of (\S+) in this step\.", lambda t, app: not has_deleted(t, app))
+claim(r"You still have to delete one of the (\S+) pods\.", lambda t, app: not has_deleted(t, app))
 claim(
     r"(You typed `[^`]+`|You [^`.]+?)(?: before its step began|, which differs from the instructions)?\.",
     was_given,
@@ -194,16 +194,16 @@ claim(
 
 # The terminal
 claim(r"Your command has not ended yet\.", is_running)
-claim(r"The terminal has not shown what this step looks for\.", lambda t: not t.answers())
+claim(r"The output that you need has not appeared yet\.", lambda t: not t.answers())
 claim(
-    r"The answer to `([^`]+?)(?: …)?` is not what this step looks for\.",
+    r"`([^`]+?)(?: …)?` does not show what you need\.",
     lambda t, line: (
         not t.answers() and any(each.line.startswith(line) for each in t.facts("TerminalPrinted"))
     ),
 )
 claim(r"Answers so far: (\d) of \d\.", lambda t, found: len(t.answers()) == int(found))
 claim(
-    r"No kubectl command has (failed|succeeded) in this step\.",
+    r"kubectl has not (failed|succeeded) yet\.",
     lambda t, how: (
         not t.facts("TerminalPrinted", t.since, line="*kubectl*", exit_code="1" if how == "failed" else "0")
     ),
@@ -224,19 +224,20 @@ claim(
 # Machines and their programs
 claim(r"((?:(?:cp|worker)-\d(?:, | and )?)+) ha(?:s|ve) (no )?power\.", have_power)
 claim(r"etcd on (\S+) leads\.", lambda t, machine: t.etcd_leader() == machine)
-claim(r"No running (?:member of )?(\S+) leads\.", lambda t, program: not leads(t, program))
+claim(r"etcd has no working leader\.", lambda t: not leads(t, "etcd"))
+claim(r"No running (\S+) leads\.", lambda t, program: not leads(t, program))
 claim(r"The (\S+) on (\S+) leads\.", lambda t, program, machine: machine in leads(t, program))
 claim(r"The (\S+) on (\S+) is frozen\.", lambda t, program, machine: t.states(program, machine) == [FROZEN])
 claim(r"No member of etcd runs\.", lambda t: not t.etcd_members())
-claim(rf"{PROGRAM}(?: of (\S+))? runs\.", lambda t, *place: set(t.states(*place)) == {RUNNING})
-claim(rf"{PROGRAM} of (\S+) does not run\.", lambda t, *place: RUNNING not in t.states(*place))
+claim(rf"{PROGRAM}(?: on (\S+))? is (?:still )?running\.", lambda t, *place: set(t.states(*place)) == {RUNNING})
+claim(rf"{PROGRAM} on (\S+) is not running\.", lambda t, *place: RUNNING not in t.states(*place))
 claim(
     rf"{PROGRAM} (?:is down|has been down for more than \d+ s)\.",
     lambda t, name: RUNNING not in t.states(name),
 )
-claim(rf"{PROGRAM}(?: of \S+)? (?:ran again before|was down for only) .+?\.(?!\d)", ran_again)
+claim(rf"{PROGRAM}(?: on \S+)? (?:ran again before|was down for only) .+?\.(?!\d)", ran_again)
 claim(
-    r"No etcd led on (\S+) when it lost its power\.|When (\S+) lost its power, no pod was left there\.",
+    r"(\S+) was not the leader of etcd\.|When (\S+) lost its power, no pod was left there\.",
     lambda t, *names: t.facts("MachineWentDown", t.since, machine=next(filter(None, names))),
 )
 claim(
@@ -244,7 +245,7 @@ claim(
     lambda t, machine: t.facts("MachineCameUp", t.cluster.spec.arrival, machine=machine),
 )
 claim(
-    r"The load balancer leaves (?:nobody out|out (.+?))\.",
+    r"The load balancer (?:uses every API server|leaves out (.+?))\.",
     lambda t, out: all(
         (len(t.facts("BackendDown", backend=f"{name}/*")) > 0) for name in re.findall(r"cp-\d", out or "")
     ),

@@ -13,6 +13,6 @@ from .scheduler import SchedulerRole
 ROLES: dict[str, type[Role]] = {
     role.name: role for role in (SchedulerRole, ReplicaSetRole, KubeletRole, EtcdRole)
 }
-SENTENCES = {"start": "You started round {}", "wait": "You did nothing"} | {
+SENTENCES = {"start": "You started round {}", "wait": "You chose to do nothing"} | {
     verb: sentence for role in ROLES.values() for verb, sentence in role.sentences.items()
 }

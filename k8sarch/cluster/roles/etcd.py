@@ -26,24 +26,24 @@ OWN_MOVES = (
 )
 SITUATIONS: dict[type, tuple[str, str, str]] = {  # what has arrived → how it is told, the move, and why
     type(None): (
-        "The heartbeats of {leader} arrive.",
+        "Heartbeats from {leader} keep arriving.",
         "wait",
-        "Each heartbeat restarts the election timer. While etcd hears a leader, it only follows.",
+        "While you hear the leader, you only follow.",
     ),
     raft.ElectionDue: (
         "Your election timer has run out.",
         "prevote",
-        "etcd first asks who would vote for it. So a member that cannot win never raises the term.",
+        "By asking first, you raise the term only if you can win.",
     ),
     PreVoteReply: (
         "{sender} would vote for you.",
         "campaign",
-        "That is not a vote yet. etcd raises the term, votes for itself, and asks for the other votes.",
+        "That was only a promise, and real votes need a new term.",
     ),
     VoteReply: (
         "{sender} has voted for you. One member is silent.",
         "lead",
-        "With its own vote, etcd has two of three. That is a majority, so it leads without the third.",
+        "With your own vote you have two of three, which is a majority.",
     ),
 }
 
@@ -163,24 +163,19 @@ class EtcdRole(Role):
         state, is_vote = self.member.state, isinstance(request, VoteRequest)
         is_behind = not state.log.is_up_to_date(request.last_log_index, request.last_log_term)
         if is_behind:
-            reason = "etcd says no: the candidate's log is behind its own, so it may lack confirmed writes."
-            if request.term == state.term and state.vote:
-                reason += f" And it has already given its one vote in term {state.term}."
+            reason = "Its log is older than yours, so it could lose a write."
         elif is_yes == is_same:
-            reason = (
-                f"etcd says yes: it hears no leader, it has not voted in term {request.term}, "
-                "and the candidate's log is as up to date as its own."
-            )
+            reason = "You hear no leader, your vote is free, and its log is as new as yours."
         else:
-            reason = "etcd gives no vote while it hears a leader, and only one vote in each term."
+            reason = "You have one vote in each term, and give none while you hear a leader."
         self.may_stand = is_same and not is_yes
         text = f"{'Vote' if is_vote else 'PreVote'}Reply to {machine_of(self.sender)}\n"
         text += f"granted: {str(is_yes).lower()}"
         if is_same:
             return raft.step(state, request, self.sender, self.world.now), Judgement(SAME, text, reason)
+        reason += " Say no." if is_yes else " Say yes."
         if not is_vote:
             reply = Send(self.sender, PreVoteReply(request.term if is_yes else state.term, is_yes))
-            reason += " Your yes was not a vote yet." if is_yes else ""
             return [reply], Judgement(ALLOWED if is_yes else WRONG, text, reason)
         plan = raft.enter_term(state, request.term) if request.term > state.term else []
         if is_yes:
@@ -188,7 +183,7 @@ class EtcdRole(Role):
             plan += [Record(VoteGranted(state.me, self.sender, state.term)), LISTEN]
             lost = state.log.commit - request.last_log_index
             what = f"lacks {lost} of the committed entries" if lost > 0 else "must not lead"
-            self.broken_rule = f"You voted for a member that {what}."
+            self.broken_rule = f"The member that you voted for {what}."
         plan += [Save(state.term, state.vote), Send(self.sender, VoteReply(state.term, is_yes))]
         return plan, Judgement(WRONG, text, reason)
 
@@ -208,7 +203,10 @@ class EtcdRole(Role):
             )
         grade = SAME if is_same else WRONG
         if verb == "campaign" and isinstance(message, raft.ElectionDue):
-            grade, reason = ALLOWED, f"Basic Raft does that. {reason}"
+            grade, reason = ALLOWED, f"Basic Raft does that, too. {reason}"
+        elif not is_same:
+            expected = SITUATIONS[type(message)][1]
+            reason += next(f" {option.label}." for option in OWN_MOVES if option.move == expected)
         kind = {"prevote": "PreVoteRequest", "campaign": "VoteRequest", "lead": "AppendEntries"}.get(verb, "")
         text = kind and f"{kind} to the others\nterm: {state.term + (verb == 'prevote')}"
         return plan, Judgement(grade, text, reason)

@@ -22,16 +22,13 @@ CALLS = {  # move → its label, and its calls in the Container Runtime Interfac
     "wait": ("Wait", ""),
 }
 STEPS: dict[type, tuple[str, str]] = {  # step of the kubelet → the move, and why
-    actions.RunSandbox: ("sandbox", "The kubelet begins with the sandbox: a container needs its network."),
-    actions.Pull: ("pull", "The kubelet pulls the image: the runtime starts only what is on the node."),
-    actions.Start: ("run", "Sandbox and image are there, so the kubelet starts the container."),
-    actions.Restart: (
-        "run",
-        "The kubelet starts a new container in the same sandbox, with the same address.",
-    ),
-    actions.Wait: ("wait", "After repeated exits the kubelet backs off: 10 s, then twice as long each time."),
-    actions.Stop: ("stop", "The kubelet stops the container first, with SIGTERM, so that it can finish."),
-    actions.RemoveSandbox: ("remove", "Nothing runs in the sandbox any more, so the kubelet removes it."),
+    actions.RunSandbox: ("sandbox", "The sandbox comes first, because a container needs its network."),
+    actions.Pull: ("pull", "The runtime can start only an image that is on the node."),
+    actions.Start: ("run", "The container needs nothing but its sandbox and its image."),
+    actions.Restart: ("run", "A new container in the old sandbox keeps the pod's address."),
+    actions.Wait: ("wait", "After repeated exits you back off: 10 s, then twice as long each time."),
+    actions.Stop: ("stop", "SIGTERM gives the program time to finish its work."),
+    actions.RemoveSandbox: ("remove", "Nothing needs the sandbox once its container has stopped."),
 }
 
 
@@ -49,7 +46,6 @@ class KubeletRole(Role):
 
     kubelet: Kubelet
     moved: tuple[PodWorker, ContainerWorker]  # by the last move
-    was_backing_off = False
 
     def process(self) -> Kubelet | None:
         kubelet = self.world.process_as(f"{self.of}/kubelet", Kubelet)
@@ -102,7 +98,7 @@ class KubeletRole(Role):
             Item("The runtime has", (f"{sandbox}, {image}", process), f"components/{self.kubelet.runtime}"),
         )
         options = tuple(Option(move, label) for move, (label, _) in CALLS.items())
-        return Turn(f"What do you ask of the runtime for `{name}`?", options, items)
+        return Turn(f"What should the runtime do for `{name}`?", options, items)
 
     def found(self, worker: PodWorker, container: ContainerWorker) -> tuple[str, str, str]:
         process = "a running container" if container.has_process else "no container"
@@ -120,7 +116,11 @@ class KubeletRole(Role):
     def make(self, verb: str, name: str) -> Judgement:
         worker, container, step = self.due()[0]
         expected_verb, reason = STEPS[type(step)]
-        self.moved, self.was_backing_off = (worker, container), expected_verb == "wait"
+        if verb != expected_verb:
+            reason += f" {CALLS[expected_verb][0]}."
+        elif verb == "wait":
+            reason += " This pause is now over."
+        self.moved = worker, container
         worker.because = merge(self.world.because, worker.because)
         container.because = merge(self.world.because, container.because)
         self.call(verb, worker, container)
@@ -168,8 +168,6 @@ class KubeletRole(Role):
         if worker.uid not in self.kubelet.pods.workers:
             how = "was killed" if container.exit_code == SIGKILL_CODE else "ended"
             return f"The container {how} with code {container.exit_code}, and the Pod object is gone."
-        if self.last_verb == "wait" and self.was_backing_off:
-            return "The back-off is over now."
         return "The runtime has {}, {} and {}.".format(*self.found(worker, container))
 
     def is_done(self) -> bool:

@@ -74,9 +74,7 @@ class ReplicaSetRole(Role):
     def turn(self) -> Turn:
         view = view_of(self.replica_set)
         selector = labels_text(get(view.document, "spec.selector.matchLabels"))
-        question = (
-            f"ReplicaSet {view.name} has `replicas: {view.replicas}` and selects {selector}. What do you do?"
-        )
+        question = f"ReplicaSet {view.name} has `replicas: {view.replicas}` and selects {selector}."
         options = Option("create", "Create a pod"), Option("wait", "Nothing to do")
         return Turn(question, options, tuple(self.item(name, pod) for name, pod in self.pods().items()))
 
@@ -115,19 +113,20 @@ class ReplicaSetRole(Role):
         planned, counted = self.planned(), active_pods(self.replica_set, self.runner.cache)
         expected_verb, _, target = planned[0].partition(" ")
         wanted = view_of(self.replica_set).replicas
-        count = f"The controller counts {len(counted)} of {wanted}"
-        reason = {
-            "create": f"{count} and creates what is missing. A pod counts until it is marked for deletion.",
-            "wait": f"{count} and does nothing. A pod counts whether it is ready or not.",
-            "delete": f"{count} and deletes {target}. Pods without a node go first, and ready pods last.",
-            "adopt": f"{target} matches the selector and has no owner, so the controller adopts it.",
-            "release": f"{target} no longer matches the selector. The controller releases it, then counts.",
+        is_one_leaving = not all(map(is_active, self.pods().values()))
+        remark = ", because a terminating pod does not count" if is_one_leaving else ""
+        reason, advice = {
+            "create": (f"You had {len(counted)} of {counted_in_words(wanted, 'pod')}{remark}.", "Create one."),
+            "wait": ("You had enough pods: each one counts, ready or not.", "Do nothing."),
+            "delete": ("Surplus pods go in order: first those without a node, last the ready ones.", f"Delete {target}."),
+            "adopt": (f"{target} matched the selector, and had no owner.", "Adopt it."),
+            "release": (f"{target} no longer matches the selector.", "Release it first."),
         }[expected_verb]
         is_surplus = verb == expected_verb == "delete" and self.pods()[name] in counted
         is_early = (verb, expected_verb) == ("create", "release") and len(counted) < wanted
         grade = SAME if f"{verb} {name}".strip() in planned else ALLOWED if is_surplus or is_early else WRONG
         with self.runner.client.acting_for(self.name):
-            return Judgement(grade, self.send(verb, name), reason)
+            return Judgement(grade, self.send(verb, name), reason if grade == SAME else f"{reason} {advice}")
 
     def send(self, verb: str, name: str) -> str:
         """Send the request of a move, and return it as text."""

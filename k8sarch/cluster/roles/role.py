@@ -41,7 +41,8 @@ class Turn(NamedTuple):
 
 
 class Judgement(NamedTuple):
-    """`request`: what the move sent, if anything. `reason`: what the component does, and why."""
+    """`request`: what the move sent, if anything. `reason`: one sentence for the learner, and the better move
+    if there is one."""
 
     grade: str
     request: str
@@ -93,7 +94,7 @@ class Role:
         raise NotImplementedError
 
     def effect(self) -> str:
-        """Return what has become of the last move, as sentences."""
+        """Return what has become of the last move. The learner reads it after a wrong one."""
         raise NotImplementedError
 
     def is_done(self) -> bool:

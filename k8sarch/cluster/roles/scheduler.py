@@ -97,9 +97,9 @@ class SchedulerRole(Role):
             request = f"PATCH {path}/status\nPodScheduled: False, Unschedulable"
             if isinstance(outcome, NoFit):
                 scheduler.mark_unschedulable(pod, queued, outcome, "")
-                return Judgement(SAME, request, f"The scheduler reports the same: {outcome.message}")
+                return Judgement(SAME, request, "No node passes every filter, so the pod has to wait.")
             scheduler.mark_unschedulable(pod, queued, NoFit("No node is available.", ()), "")
-            return Judgement(WRONG, request, f"{outcome.node} passes every filter.")
+            return Judgement(WRONG, request, f"{outcome.node} passes every filter. Bind the pod there.")
         scheduler.snapshot.place(pod, name, is_assumed=True)
         scheduler.bind(AssumedPod(pod, queued, name, queued.because))
         table = outcome.table if isinstance(outcome, Choice) else ()
@@ -140,12 +140,12 @@ def grade_binding(node: str, outcome: Choice | NoFit) -> tuple[str, str]:
     best, highest, best_parts = outcome.table[0]
     total, parts = next(((total, parts) for name, total, parts in outcome.table if name == node), (0, ()))
     if len(outcome.table) == 1:
-        return SAME, "The scheduler does the same: no other node passes its filters."
+        return SAME, f"Only {node} passes every filter."
     if total == highest:
-        return SAME, f"The scheduler agrees: no node scores more than its {total} points."
+        return SAME, f"No node scores higher than {node}."
     if not parts:
-        return ALLOWED, f"It fits, but the scheduler prefers {best}."
+        return ALLOWED, f"It fits, but {best} scores higher."
     pairs = zip(best_parts, parts, strict=True)
     plugin = max(pairs, key=lambda pair: (pair[0][1] - pair[1][1]) * pair[0][2])[0][0]
     why = SCORERS.get(plugin, "it suits the pod better")
-    return ALLOWED, f"It fits, but {best} scores {highest} against {total}: {why} (`{plugin}`)."
+    return ALLOWED, f"It fits, but {best} scores higher: {why}."

@@ -50,7 +50,6 @@ class MoveRow(TypedDict):
 
     round: int
     moved_at: int
-    did: str
     expected: str
     grade: str
     request: str
@@ -108,7 +107,6 @@ def _describe_move(move: MoveJudged) -> MoveRow:
     return {
         "round": move.round,
         "moved_at": move.moved_at,
-        "did": move.did,
         "expected": move.expected,
         "grade": move.grade,
         "request": move.request,

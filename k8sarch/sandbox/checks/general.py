@@ -12,7 +12,7 @@ from k8sarch.cluster import Change, CommandGiven, Document, RequestFailed, Solve
 from k8sarch.explain.events import COMMAND_ENDED, Patterns, find_event, read_field
 from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, Write, done, todo, working
-from k8sarch.sandbox.checks.history import first_instant, hold_duration, learners_commands, plural, stored
+from k8sarch.sandbox.checks.history import first_instant, hold_duration, learners_commands, stored
 from k8sarch.sandbox.projection.commands import is_read_only
 
 
@@ -72,7 +72,7 @@ def object_has(
     span = hold_duration(seconds) if seconds != "0" else 0
     at = first_instant(_require_duration(history, span, evidence.at), since)
     if at is not None:
-        return done(at, f"{plural(int(count), resource.removesuffix('s'))} as asked.")
+        return done(at, "That has worked.")
     documents = evidence.objects(resource, name)
     present = sum(map(has_values, documents or ()))
     if counted and documents is not None:
@@ -105,17 +105,15 @@ def printed(
         if text in answer.fact.text
     ]
     if len(hits) >= int(count):
-        return done(hits[int(count) - 1].at, "You have read it.")
+        return done(hits[int(count) - 1].at, "That is the output that you need.")
     if status.is_running(evidence, since, line):
         return working("Your command has not ended yet.")
     if hits:
         return todo(f"Answers so far: {len(hits)} of {count}.")
     # A command that changes something was not an attempt to read it.
     if reads := [answer for answer in answers if is_read_only(answer.fact.line)]:
-        return todo(
-            f"The answer to {status.quote_as_code(reads[-1].fact.line)} is not what this step looks for."
-        )
-    return todo("The terminal has not shown what this step looks for.")
+        return todo(f"{status.quote_as_code(reads[-1].fact.line)} does not show what you need.")
+    return todo("The output that you need has not appeared yet.")
 
 
 def requests_answered(evidence: Evidence, since: int, seconds: str, within: str = "") -> PartState:

@@ -26,7 +26,7 @@ def etcd_leader_replaced(evidence: Evidence, since: int) -> PartState:
         return working(status.etcd(evidence))
     for other in evidence.of(MachineWentDown):
         if other.at >= since and not evidence.now["machines"].get(other.fact.machine, {}).get("power"):
-            return missed(other.at, f"No etcd led on {other.fact.machine} when it lost its power.")
+            return missed(other.at, f"{other.fact.machine} was not the leader of etcd.")
     return todo(status.etcd(evidence))
 
 

@@ -44,19 +44,19 @@ def process_down(evidence: Evidence, since: int, process: str, machine: str = ""
         for change in evidence.of(ProcessStopped)
         if change.fact.process == process and change.fact.exit_code and not change.fact.is_held
     }
-    name = f"{program(process)} of {machine}" if machine else program(process)
+    name = f"{program(process)} on {machine}" if machine else program(process)
     problem = None
     for host, begun, ended in outages(evidence, process):
         if machine not in ("", host) or (ended is not None and ended < since):
             continue
         if (host, begun) in cuts:
             if ended is None and (machine or f"{host}/{process}" in evidence.now["components"]):
-                problem = missed(begun, f"{host} has no power. Only one of its programs was to stop.")
+                problem = missed(begun, f"{host} has no power. Stop only one of its programs.")
         elif (host, begun) in crashes:
             problem = missed(begun, "A crash is followed by a restart. The program has to stay down.")
         elif is_learners(evidence, begun):
-            return done(max(begun, since), f"{program(process)} of {host} does not run.")
-    return problem or todo(f"{name} runs.")
+            return done(max(begun, since), f"{program(process)} on {host} is out of action.")
+    return problem or todo(f"{name} is still running.")
 
 
 def outage_lasted(evidence: Evidence, since: int, process: str, seconds: str) -> PartState:
@@ -69,14 +69,14 @@ def outage_lasted(evidence: Evidence, since: int, process: str, seconds: str) ->
     ]
     for begun, ended in spans:
         if ended is not None and ended - begun >= span:
-            return done(ended, f"{name} ran again after {seconds_text(ended - begun)}.")
+            return done(ended, f"{name} is back after {seconds_text(ended - begun)}.")
     for begun, ended in spans:
         if ended is None and evidence.at - begun >= span:
             return todo(f"{name} has been down for more than {seconds} s. Start it again.")
         if ended is None:
-            return working(f"{name} is down. Continue until {seconds} s have passed.")
+            return working(f"{name} is down. Wait until {seconds} s have passed.")
     if not spans:
-        return todo(f"{name} runs.")
+        return todo(f"{name} is still running.")
     begun, ended = spans[-1]
     return missed(ended or 0, f"{name} was down for only {seconds_text((ended or 0) - begun)}.")
 
@@ -99,7 +99,7 @@ def _check_kubectl_outcome(evidence: Evidence, since: int, is_refused: bool) -> 
             return done(change.at, "kubectl was refused." if is_refused else "kubectl got its answer.")
     if status.is_running(evidence, since, "*kubectl*"):
         return working("Your command has not ended yet.")
-    return todo(f"No kubectl command has {'failed' if is_refused else 'succeeded'} in this step.")
+    return todo(f"kubectl has not {'failed' if is_refused else 'succeeded'} yet.")
 
 
 # Machines
@@ -177,8 +177,8 @@ def node_ready(evidence: Evidence, since: int, machine: str) -> PartState:
         return todo(status.machines(evidence, machine))
     is_down = any(host == machine and end is None for host, _, end in outages(evidence, "kubelet"))
     if is_down:
-        return todo(f"The kubelet of {machine} does not run.")
-    return working(f"The kubelet of {machine} runs. {status.objects(evidence, 'nodes', machine)}")
+        return todo(f"The kubelet on {machine} is not running.")
+    return working(f"The kubelet on {machine} is running. {status.objects(evidence, 'nodes', machine)}")
 
 
 def _find_ready_status_time(evidence: Evidence, machine: str, ready: str, since: int) -> int | None:
@@ -292,18 +292,18 @@ def request_misled(evidence: Evidence, since: int, machine: str, seconds: str) -
     ]
     restarted_at = find_restart(evidence, "kube-proxy", since, machine)
     if failed and max(failed[0].at, wait_ends_at) <= (restarted_at or evidence.at):
-        message = f"{plural(len(failed), 'request')} failed by way of {machine}."
+        message = f"{plural(len(failed), 'request')} through {machine} failed."
         return done(max(failed[0].at, wait_ends_at), message)
     if restarted_at is not None:
-        return missed(restarted_at, f"kube-proxy of {machine} ran again before {seconds} s had passed.")
-    return working(f"Continue until {seconds} s have passed. {status.visitors(evidence)}")
+        return missed(restarted_at, f"kube-proxy on {machine} ran again before {seconds} s had passed.")
+    return working(f"Wait until {seconds} s have passed. {status.visitors(evidence)}")
 
 
 def rules_current(evidence: Evidence, since: int, machine: str, service: str) -> PartState:
     """kube-proxy of the machine runs, and its rules lead to the pods of the Service that are ready."""
     restarted_at = find_restart(evidence, "kube-proxy", evidence.arrival, machine)
     if restarted_at is None:
-        return todo(f"kube-proxy of {machine} does not run.")
+        return todo(f"kube-proxy on {machine} is not running.")
     pods = evidence.now["pods"]
     ready = evidence.now["services"].get(service, {}).get("ready", [])
     rules = evidence.now["proxies"].get(machine, {}).get("rules", {}).get(service, [])

@@ -56,7 +56,7 @@ def seconds_from_power_cut_to_etcd_leader(evidence: Evidence) -> Measured | Begu
         return Begun(cut.at) if cut else None
     member = election.fact.member.partition("/")[0]
     return _measure_seconds(
-        cut.at, election, f"etcd on {member} led {seconds_text(election.at - cut.at)} after the cut"
+        cut.at, election, f"{member} was elected {seconds_text(election.at - cut.at)} after the power cut"
     )
 
 
@@ -71,7 +71,7 @@ def seconds_from_kubelet_crash_to_unknown(evidence: Evidence, machine: str) -> M
         unknown = next((change for change in unknowns if change.at > begun), None)
         if unknown is not None and (ended is None or unknown.at <= ended):
             silence = seconds_text(unknown.at - begun)
-            message = f"node {machine} was Ready=Unknown after {silence} without its kubelet"
+            message = f"{machine} became Unknown {silence} after its kubelet stopped"
             return _measure_seconds(begun, unknown, message)
         if ended is None:
             return Begun(begun)
@@ -87,9 +87,8 @@ def seconds_from_power_cut_to_replacements_ready(evidence: Evidence, machine: st
     if not ready:
         return Begun(cut.at) if pods else None
     last = ready[-1]
-    count = plural(len(pods), "replacement")
     return _measure_seconds(
-        cut.at, last, f"the last of {count} was ready {seconds_text(last.at - cut.at)} after the cut"
+        cut.at, last, f"the last replacement was ready {seconds_text(last.at - cut.at)} after the power cut"
     )
 
 
@@ -98,11 +97,9 @@ def seconds_from_crash_to_next_leader(evidence: Evidence, program: str) -> Measu
     crashed, taken = takeover(evidence, program)
     if crashed is None or taken is None:
         return Begun(crashed[1]) if crashed else None
-    return _measure_seconds(
-        crashed[1],
-        taken,
-        f"{taken.fact.leader} took the Lease {seconds_text(taken.at - crashed[1])} after the failure",
-    )
+    machine, delay = taken.fact.leader.partition("/")[0], seconds_text(taken.at - crashed[1])
+    message = f"the {program} on {machine} took the Lease {delay} after the failure"
+    return _measure_seconds(crashed[1], taken, message)
 
 
 # Shapes
@@ -130,7 +127,7 @@ def machine_of_next_leader(evidence: Evidence, program: str) -> Measured | None:
         return None
     machine = taken.fact.leader.partition("/")[0]
     return Measured(
-        f"machines/{machine}", crashed[1], taken.at, taken.number, f"{taken.fact.leader} took the Lease"
+        f"machines/{machine}", crashed[1], taken.at, taken.number, f"the {program} on {machine} took the Lease"
     )
 
 
@@ -154,7 +151,7 @@ def writer_of_replacement(evidence: Evidence, workload: str) -> Measured | None:
         deleted.at,
         created.at,
         created.number,
-        f"the controller-manager of {leader} wrote the new pod",
+        f"the controller manager on {leader} created the new pod",
     )
 
 
@@ -183,7 +180,7 @@ def replaced_by_a_new_name(evidence: Evidence, workload: str) -> Measured | None
         deleted.at,
         evidence.at,
         created.number,
-        f"{plural(len(ready), 'pod')} are ready, and {created.fact.key} is one that was not there before",
+        f"{plural(len(ready), 'pod')} are ready, and {created.fact.key} is new",
     )
 
 
@@ -269,7 +266,7 @@ def nobody_followed_up(evidence: Evidence, workload: str) -> Measured | None:
             deleted[0].at,
             end,
             (failed or created or deleted)[0].number,
-            f"{plural(len(created), 'pod') if created else 'no pod'} took its place for "
+            f"{plural(len(created), 'pod') if created else 'no pod'} replaced the deleted one in "
             f"{seconds_text(end - deleted[0].at)}, and {plural(len(failed), 'request')} failed",
         )
     return None
@@ -294,8 +291,8 @@ def only_requests_by_way_of(evidence: Evidence, machine: str) -> Measured | None
                 deleted[0].at,
                 failed[-1].at,
                 failed[0].number,
-                f"{plural(len(failed), 'request')} failed, {len(failed) - len(others)} of them through "
-                f"{machine}",
+                f"{plural(len(failed), 'request')} failed, "
+                f"{len(failed) - len(others) if others else 'all'} of them through {machine}",
             )
     return None
 

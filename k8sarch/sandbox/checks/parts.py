@@ -265,7 +265,7 @@ class Judge:
                 if followed_at is None:
                     return self._blame_detour(strays, PartState(TO_DO, _join_sentences(state.message)))
                 return self._blame_detour(strays, PartState(MISSED, _join_sentences(state.message, OVERDUE)))
-            retry_hint = f"{OVERDUE} Follow it once more, or go back to its start."
+            retry_hint = f"{OVERDUE} Try it again, or go back to its start."
             start = min([since + 1, *(command.change.at for command in part_commands if command.changes)])
             return PartState(TO_DO, _join_sentences(state.message, retry_hint), start, is_restart=True)
         if state.name == WORKING or (

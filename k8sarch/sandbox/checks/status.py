@@ -100,7 +100,7 @@ def etcd(evidence: Evidence) -> str:
     rows = [row for row in evidence.now["components"].values() if row["program"] == "etcd" and row["leads"]]
     leader = max(rows, key=lambda row: row["term"] or 0, default=None)
     if leader is None or leader["frozen"]:
-        return "No running member of etcd leads."
+        return "etcd has no working leader."
     return f"etcd on {leader['machine']} leads."
 
 
@@ -119,7 +119,7 @@ def load_balancer(evidence: Evidence) -> str:
     return (
         f"The load balancer leaves out {join_names(excluded)}."
         if excluded
-        else "The load balancer leaves nobody out."
+        else "The load balancer uses every API server."
     )
 
 

@@ -33,7 +33,7 @@ def pods_ready(evidence: Evidence, since: int, workload: str, count: str = "1") 
     if at is None and ready >= desired >= wanted:  # the record of an old cluster is not complete
         at = evidence.at
     if at is not None:
-        return done(at, f"All pods of {app} are ready.")
+        return done(at, f"All {app} pods are ready.")
     if desired < wanted:
         return todo(status.objects(evidence, "deployments", workload))
     return working(status.objects(evidence, "pods", f"{workload}-*"))
@@ -49,7 +49,7 @@ def pod_replaced(evidence: Evidence, since: int, workload: str) -> PartState:
     )
     at = first_instant(history, deleted.at)
     if at is not None:
-        return done(at, f"All pods of {app_of(workload)} are ready again, and one of them is new.")
+        return done(at, f"All {app_of(workload)} pods are ready again, and one of them is new.")
     return working(status.objects(evidence, "pods", f"{workload}-*"))
 
 
@@ -61,10 +61,10 @@ def pod_deleted(
     deleted = _find_deletion_times(evidence, since, workload)
     restarted_at = find_restart(evidence, without, since, machine) if without else None
     if deleted and (restarted_at is None or deleted[0] < restarted_at):
-        return done(deleted[0], f"You deleted a pod of {app}.")
+        return done(deleted[0], f"You deleted one of the {app} pods.")
     if restarted_at is not None:
         return missed(restarted_at, f"{program(without)} ran again before you deleted a pod in this step.")
-    return todo(f"You have deleted no pod of {app} in this step.")
+    return todo(f"You still have to delete one of the {app} pods.")
 
 
 def _find_deletion_times(evidence: Evidence, since: int, workload: str) -> list[int]:
@@ -83,14 +83,14 @@ def pod_missing(evidence: Evidence, since: int, workload: str, seconds: str) -> 
         if (replaced_at or evidence.at) - at >= span:
             return done(at + span, f"For {seconds} s, nothing replaced the pod.")
         if replaced_at is None:
-            return working(f"Nothing has replaced the pod. Continue until {seconds} s have passed.")
+            return working(f"Nothing has replaced the pod. Wait until {seconds} s have passed.")
     restarted_at = find_restart(evidence, "controller-manager", since)
     if restarted_at is not None:
         message = f"The controller-manager ran again before a pod had been missing for {seconds} s."
         return missed(restarted_at, message)
     if deleted:
         return todo(status.objects(evidence, "pods", f"{workload}-*"))
-    return todo(f"You have deleted no pod of {app_of(workload)} in this step.")
+    return todo(f"You still have to delete one of the {app_of(workload)} pods.")
 
 
 def pods_unscheduled(evidence: Evidence, since: int, workload: str, count: str, seconds: str) -> PartState:
@@ -132,10 +132,10 @@ def _check_pods_waited(
     span, pods = hold_duration(seconds), plural(count, "new pod")
     waited = sorted(at + span for key, at in begun.items() if ended.get(key, evidence.at) - at >= span)
     if len(waited) >= count:
-        return done(waited[count - 1], f"{pods} had to wait for {what}.")
+        return done(waited[count - 1], f"{plural(len(waited), 'new pod')} waited {seconds} s for {what}.")
     waiting = [key for key in begun if key not in ended and key in evidence.now["pods"]]
     if len(waiting) >= count:
-        message = f"Continue until {seconds} s have passed."
+        message = f"Wait until {seconds} s have passed."
         return working(f"New pods that wait for {what}: {count} of {count}. {message}")
     restarted_at = find_restart(evidence, process, since)
     if restarted_at is not None:

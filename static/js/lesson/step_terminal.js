@@ -7,7 +7,7 @@ import { t } from '../sandbox/i18n.js';
 /** @import { InlineTerminal } from '../sandbox/terminal/inline.js' */
 /** @import { Step } from './steps.js' */
 
-const COMMAND = /^(kubectl|etcdctl|etcdutl|ipmitool|ssh|scp|mkdir|openssl|echo|for) \S+ ?/;
+const COMMAND = /^(kubectl|etcdctl|etcdutl|ipmitool|ssh|scp|mkdir|openssl|echo|for) \S+ \S/; // not `kubectl apply`
 
 export class StepTerminal {
   #stage;

@@ -53,7 +53,7 @@ class LessonLearner(Learner):
         await self.think()
         await self.ask_why()  # the click that opens the machine's menu
         await self.switch_power("heal")
-        await self.continue_to("pod_removed")
+        await self.stage.send({"do": "play"})
         await self.until(lambda: self.stage.verdict["passed"], "the task to be passed")
         await self.refresh_until('name="question"')
         await self.move_sliders()

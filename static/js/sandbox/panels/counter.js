@@ -37,10 +37,12 @@ export function draw(projection, now) {
 }
 
 /** @param {number} elapsed In microseconds. The first steps after a command are milliseconds apart. */
-const formatDuration = (elapsed) =>
-  elapsed > 0 && elapsed < EXACT_BELOW
-    ? t('{seconds} s', { seconds: (elapsed / 1e6).toFixed(3) })
-    : inMinutes(elapsed / 1e6);
+function formatDuration(elapsed) {
+  const milliseconds = Math.round(elapsed / 1e3);
+  if (milliseconds === 0 || elapsed >= EXACT_BELOW) return inMinutes(elapsed / 1e6);
+  if (milliseconds < 1000) return t('{milliseconds} ms', { milliseconds });
+  return t('{seconds} s', { seconds: (elapsed / 1e6).toFixed(1) });
+}
 
 /**
  * "You cut the power of worker-2" as "after you cut the power of worker-2".

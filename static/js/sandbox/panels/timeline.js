@@ -64,7 +64,7 @@ export function draw(projection, now, width, height, options = {}) {
     ...points
       .filter(({ event }) => event in EVENTS)
       .toReversed()
-      .map(({ at, event }) => ({ text: `${EVENTS[event].name}, ${formatSinceStart(at)}`, x: x(at) })),
+      .map(({ at, event }) => ({ text: `${EVENTS[event].name} at ${formatSinceStart(at)}`, x: x(at) })),
     ...acts.toReversed().map(({ at, message }) => ({ text: message, x: x(at), side: -1, isCut: true })),
   ];
   return [

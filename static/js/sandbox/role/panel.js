@@ -79,7 +79,7 @@ export function drawPanel(role, moves, { mayChange, mayTravel }) {
       'div',
       { key: 'news', role: 'status' },
       lastMove && drawJudgement(lastMove),
-      tag('p', { class: 'role-ask' }, turn ? withCode(turn.ask) : describeState(role)),
+      tag('p', { class: 'role-ask' }, withCode(turn?.ask ?? describeState(role, lastMove))),
     ),
     turn &&
       turn.items.length > 0 &&
@@ -98,25 +98,28 @@ export function drawPanel(role, moves, { mayChange, mayTravel }) {
   ];
 }
 
-/** @param {RoleRow} role */
-function describeState({ state, round, can_start: canStart }) {
-  if (state === 'failed') return t('Look at what your move did, then try another.');
+/**
+ * @param {RoleRow} role
+ * @param {MoveRow | null} [lastMove]
+ */
+function describeState({ state, round, can_start: canStart }, lastMove) {
+  if (state === 'failed') return lastMove?.effect ?? '';
   if (state === 'over') return t('That was the last round. The component works by itself again.');
-  if (state !== 'between') return t('Nothing to decide yet. Let the clock run.');
-  if (!canStart) return t('The component does not run. Repair it, or go back.');
+  if (state !== 'between') return t('Nothing to decide yet. Let time pass.');
+  if (!canStart) return t('The component is not running. Repair it, or go back.');
   return round
     ? t('The round is over.')
     : t('Each move is a real request. The cluster carries it out, even a bad one.');
 }
 
 /** @param {MoveRow} move */
-function drawJudgement({ grade, did, reason, effect, request, moved_at: key }) {
+function drawJudgement({ grade, reason, request, moved_at: key }) {
   const { icon, tone, word } = GRADES[grade];
   return tag(
     'div',
     { key, class: `judged tone-${tone}` },
     inlineIcon(icon),
-    tag('p', { lang: 'en' }, tag('b', null, `${word} `), `${did}. `, withCode(`${reason} ${effect}`)),
+    tag('p', { lang: 'en' }, tag('b', null, `${word} `), withCode(reason)),
     request !== '' &&
       tag('details', null, tag('summary', null, t('Your request')), tag('pre', null, request)),
   );

@@ -20,7 +20,7 @@ EVERY = 23  # the sample has one deviation in so many
 LESSONS = [
     each for each in catalogue.current().lessons if each.task and each.task.answer and not each.variant
 ]
-SAMPLE_NUMBERS = "0.1 1.1 1.2 1.5 2.1 3.4 4.1 5.1 5.2 5.7 6.1 6.2 7.1 9.3"
+SAMPLE_NUMBERS = "0.1 1.1 1.2 2.1 2.2 3.4 4.1 5.1 5.2 5.7 6.1 6.2 7.1 9.3"
 SAMPLE = [lesson for lesson in LESSONS if lesson.number in SAMPLE_NUMBERS.split()]
 
 

@@ -229,7 +229,9 @@ claim(r"No running (\S+) leads\.", lambda t, program: not leads(t, program))
 claim(r"The (\S+) on (\S+) leads\.", lambda t, program, machine: machine in leads(t, program))
 claim(r"The (\S+) on (\S+) is frozen\.", lambda t, program, machine: t.states(program, machine) == [FROZEN])
 claim(r"No member of etcd runs\.", lambda t: not t.etcd_members())
-claim(rf"{PROGRAM}(?: on (\S+))? is (?:still )?running\.", lambda t, *place: set(t.states(*place)) == {RUNNING})
+claim(
+    rf"{PROGRAM}(?: on (\S+))? is (?:still )?running\.", lambda t, *place: set(t.states(*place)) == {RUNNING}
+)
 claim(rf"{PROGRAM} on (\S+) is not running\.", lambda t, *place: RUNNING not in t.states(*place))
 claim(
     rf"{PROGRAM} (?:is down|has been down for more than \d+ s)\.",

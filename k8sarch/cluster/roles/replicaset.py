@@ -116,9 +116,15 @@ class ReplicaSetRole(Role):
         is_one_leaving = not all(map(is_active, self.pods().values()))
         remark = ", because a terminating pod does not count" if is_one_leaving else ""
         reason, advice = {
-            "create": (f"You had {len(counted)} of {counted_in_words(wanted, 'pod')}{remark}.", "Create one."),
+            "create": (
+                f"You had {len(counted)} of {counted_in_words(wanted, 'pod')}{remark}.",
+                "Create one.",
+            ),
             "wait": ("You had enough pods: each one counts, ready or not.", "Do nothing."),
-            "delete": ("Surplus pods go in order: first those without a node, last the ready ones.", f"Delete {target}."),
+            "delete": (
+                "Surplus pods go in order: first those without a node, last the ready ones.",
+                f"Delete {target}.",
+            ),
             "adopt": (f"{target} matched the selector, and had no owner.", "Adopt it."),
             "release": (f"{target} no longer matches the selector.", "Release it first."),
         }[expected_verb]

@@ -127,7 +127,11 @@ def machine_of_next_leader(evidence: Evidence, program: str) -> Measured | None:
         return None
     machine = taken.fact.leader.partition("/")[0]
     return Measured(
-        f"machines/{machine}", crashed[1], taken.at, taken.number, f"the {program} on {machine} took the Lease"
+        f"machines/{machine}",
+        crashed[1],
+        taken.at,
+        taken.number,
+        f"the {program} on {machine} took the Lease",
     )
 
 

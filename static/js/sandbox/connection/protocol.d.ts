@@ -1312,7 +1312,6 @@ export interface RoleRow {
 export interface MoveRow {
   round: number;
   moved_at: number;
-  did: string;
   expected: string;
   grade: string;
   request: string;

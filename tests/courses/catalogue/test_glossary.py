@@ -2,6 +2,7 @@
 
 import pytest
 from django.urls import reverse
+from django.utils.html import escape
 
 from courses import catalogue
 from courses.catalogue import glossary, lesson_file
@@ -70,4 +71,4 @@ def test_lesson_page_explains_terms_without_javascript(client, db, settings):
     for word in lesson.words:
         assert html.count(f'popovertarget="{word.element_id}"') == 1
         assert " ".join(html.split()).count(f'id="{word.element_id}" popover') == 1
-        assert f"<dt>{word.term}</dt>" in html
+        assert escape(word.message) in html

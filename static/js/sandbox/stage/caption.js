@@ -13,8 +13,8 @@ import { tag } from './tag.js';
 /** @import { TurningPoint } from '../state/turning_points.js' */
 /** @import { Size } from './stage.js' */
 
-const WIDTHS = [760, 540, 420, 320, 240]; // the widths to try, in px
-const MARGIN = 6; // px around a caption in its own row
+const WIDTHS = [880, 540, 420, 320, 240]; // the widths to try, in px
+const MARGIN = 4; // px around a caption in its own row
 
 /**
  * The sizes that each caption can have, and the text and room for which they were measured.
@@ -66,7 +66,8 @@ export function placeCaption(box, drawing, subject, room) {
   box.classList.toggle('has-tip', Boolean(tip));
   box.style.setProperty('--tip-x', `${tip?.x ?? 0}px`);
   box.style.setProperty('--tip-y', `${tip?.y ?? 0}px`);
-  const leader = freeRoom && subject && !tip ? measureLeader(place, subject) : { length: 0, angle: 0 };
+  const leader =
+    freeRoom && subject && !tip ? measureLeader(place, subject, drawing.texts) : { length: 0, angle: 0 };
   box.style.setProperty('--leader-length', `${leader.length}px`);
   box.style.setProperty('--leader-angle', `${leader.angle}rad`);
   return freeRoom ? 0 : place.height + 2 * MARGIN;
@@ -85,7 +86,7 @@ function measureSizes(box, room) {
   const measurement = measurements.get(box);
   if (measurement?.key === key) return measurement.sizes;
   const sizes = WIDTHS.map((width) => {
-    const maxWidth = Math.min(width, room.width - 4 * MARGIN - 1);
+    const maxWidth = Math.min(width, room.width - 2 * MARGIN - 1);
     Object.assign(box.style, { left: '0', width: 'max-content', maxWidth: `${maxWidth}px` });
     return { width: box.offsetWidth + 1, height: box.offsetHeight };
   });

@@ -4,10 +4,10 @@ import { t } from '../i18n.js';
 import { SCENES } from '../scenes/index.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
 import { findLearnerProgram } from '../scenes/kit/roles.js';
-import { hasNodes, rowOf, withSystemRows } from '../state/projection.js';
+import { rowOf, withSystemRows } from '../state/projection.js';
 import { findCurrentTurningPoint } from '../state/turning_points.js';
 import { placeCaption, showCaption } from './caption.js';
-import { boxAround, fitScene } from './fit.js';
+import { boxAround, findEdgeBetweenLines, fitScene } from './fit.js';
 import { prefersReducedMotion } from './motion.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
@@ -24,6 +24,8 @@ const STEADY_FOR = 30e6; // microseconds of cluster time
 
 /** How far the last drawing was reduced, and for which period that holds. */
 const steady = { period: '', reduction: 0 };
+/** The row that a caption has needed. It stays free, so that the picture keeps its size from stop to stop. */
+const captionRow = { layout: '', height: 0 };
 
 /** @type {Record<string, Scene | null>} */
 const loadedScenes = {};
@@ -63,18 +65,21 @@ export function drawStage(page, now, { width, height }) {
   const scene = getOrLoadScene(page, name);
   part('picture').ariaBusy = scene ? null : 'true';
   if (!width || !height || !scene) return; // hidden, or not loaded yet
+  page.root.classList.toggle('acted', isChangedByUser(page));
   const currentPoint = page.hasProjection ? findCurrentTurningPoint(page) : null;
   playback.currentPoint = currentPoint?.number ?? '';
   const point = page.showsCaptions && !selection.menu ? currentPoint : null;
   const subjects = point ? (point.names ?? [point.of]) : [tables?.role?.now.turn?.subject ?? ''];
   const namedReferences = subjects.filter(Boolean);
+  const layout = `${name} ${width} ${height}`;
+  if (layout !== captionRow.layout) Object.assign(captionRow, { layout, height: 0 });
   const input = {
     projection,
     tables,
     focus,
     now,
     width,
-    height,
+    height: height - captionRow.height,
     viewer: describeViewer(page, namedReferences),
   };
 
@@ -85,15 +90,18 @@ export function drawStage(page, now, { width, height }) {
   let drawing = fitScene(scene.draw, input, period && period === steady.period ? steady.reduction : 0);
   Object.assign(steady, { period, reduction: drawing.reduction });
   const captionHeight = point
-    ? placeCaption(part('turning'), drawing, boxAround(drawing, namedReferences), input)
+    ? placeCaption(part('turning'), drawing, boxAround(drawing, namedReferences), { width, height })
     : 0;
-  if (captionHeight)
+  if (captionHeight > captionRow.height) {
+    captionRow.height = captionHeight;
     drawing = fitScene(scene.draw, { ...input, height: height - captionHeight }, drawing.reduction);
+  }
+  const visibleHeight = findEdgeBetweenLines(drawing, height - captionHeight);
   const scroller = part('scroller');
   const picture = part('picture');
-  scroller.style.bottom = `${captionHeight}px`;
+  scroller.style.bottom = `${height - visibleHeight}px`;
   picture.setAttribute('width', String(width));
-  picture.setAttribute('height', String(Math.max(drawing.height, height - captionHeight)));
+  picture.setAttribute('height', String(Math.max(drawing.height, visibleHeight)));
   picture.setAttribute('viewBox', `0 0 ${width} ${picture.getAttribute('height')}`); // to scale it on paper
   const hasSubjectChanged = picture.dataset.subject !== subject;
   const named = `${namedReferences} ${height}`;
@@ -185,7 +193,6 @@ const describeViewer = (page, namedReferences) => ({
   named: namedReferences,
   picks: findLearnerProgram(page.scene) ? null : page.selection.picks, // they would look like hints
   isAsked: Boolean(page.selection.picks?.scene && page.selection.picks.among.length),
-  invitation: chooseInvitation(page),
   mayAct: page.mayChange && page.hasProjection,
   showsSystem: page.scene.system || page.scene.isSystemFixed,
   isMoving: !page.playback.playhead.paused && !prefersReducedMotion(),
@@ -200,37 +207,20 @@ export function bringIntoView(scroller, box) {
   const { scrollTop, clientHeight } = scroller;
   // Causes are drawn above their effects, so keep as much as possible of what is above.
   if (box.y < scrollTop || box.y + box.height > scrollTop + clientHeight)
-    scroller.scrollTop = Math.min(box.y + box.height + 12 - clientHeight, box.y - 6);
+    scroller.scrollTop = Math.min(box.y + box.height + 6 - clientHeight, box.y - 6);
 }
 
 /**
- * The suggested first action, until the user has done something.
+ * Whether the user has changed the cluster, now or at an earlier visit.
  *
  * @param {Page} page
  */
-function chooseInvitation(page) {
-  const { projection, root, variant } = page;
+function isChangedByUser({ hasActed, projection }) {
   /** @param {MachineRow} machine */
   const isDown = (machine) => !machine.power && machine.role !== 'outside' && machine.since > 0;
-  const hasActed =
-    page.hasActed ||
+  return (
+    hasActed ||
     rowOf(projection, 'metrics', 'shop')?.act !== undefined ||
-    Object.values(projection.tables.machines ?? {}).some(isDown);
-  root.classList.toggle('acted', hasActed);
-  const isLesson = variant === 'lesson';
-  const [fault, name, process] = (root.dataset.invitation ?? (isLesson ? '' : 'power_off:worker-2')).split(
-    ':',
+    Object.values(projection.tables.machines ?? {}).some(isDown)
   );
-  // The home page has a button of its own, and in a lesson the prediction comes first.
-  const mustWait = !hasNodes(projection) || variant === 'home' || (isLesson && root.dataset.step === '1');
-  if (hasActed || mustWait || !fault || !page.hasProjection || !page.mayChange) return null;
-  const machine = rowOf(projection, 'machines', name) ? name : 'worker-1';
-  const message = root.dataset.invitationMessage || t('Cut the power');
-  return {
-    machine,
-    act: ['inject', fault, machine, process].filter(Boolean).join(':'),
-    words: isLesson ? message : t('Cut the power of {machine}', { machine }),
-    short: message,
-    lang: root.dataset.invitationMessage ? 'en' : null, // text of the lesson
-  };
 }

@@ -18,6 +18,7 @@ pytestmark = pytest.mark.browser
 
 WITH_TASK = [lesson.number for lesson in catalogue.current().lessons if lesson.task and lesson.task.answer]
 SAMPLE = ("1.1", "8.1")  # a question in the picture, and an incident; other files play the other forms
+WITH_STOP_FOR_DETOUR = ("0.4", "0.5", "3.1")
 RECORD_OUTPUTS = """() => {
   window.outputs = [];
   document.querySelector('[data-stage]').stage.on('printed', ({ text }) => outputs.push(text));
@@ -85,8 +86,8 @@ def test_lesson_can_be_completed_as_written(page: Page, site: Server, number: st
     else:
         lesson.go_to("result")
         titles = {re.sub(r"[`*]", "", stop.title) for stop in written.task.told_stops}
-        if not written.task.parts[-1].judged.is_round:  # in rounds, only a detour leads to one
-            assert titles - set(lesson.headings) == set(), "the main button passes every turning point"
+        unseen = titles - set(lesson.headings)
+        assert len(unseen) == (number in WITH_STOP_FOR_DETOUR), "the main button passes every turning point"
     lesson.finish()
 
     assert lesson.marks() == {str(MarkKind(kind).label) for kind in written.marks}

@@ -89,6 +89,8 @@ class LookAheads:
         due = task.due(sandbox.cluster, sandbox.projection) if task is not None else None
         if due is None:
             playback.give_up(sandbox.now)
+            if sandbox.is_stepped and sandbox.output.kubectl:  # a command has yet to print its output
+                playback.let_answer(sandbox.now)
         else:
             playback.run_until(due, pauses=True)
 

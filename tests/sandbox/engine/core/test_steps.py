@@ -45,7 +45,7 @@ def test_only_a_guided_part_tells_its_command_and_fills_in_its_names():
 
 
 def test_time_passes_only_until_the_next_command_is_due():
-    part = Part("node_ready", {"machine": "worker-2"}, answer=(CUT, "run 8s", REPAIR), is_guided=True)
+    part = Part("node_unknown", {"machine": "worker-2"}, answer=(CUT, "run 8s", REPAIR), is_guided=True)
     worker, sandbox = open_task(part, stops=(Named(TIME, seconds=12, command="fault"),))
     act(worker, sandbox, CUT)
     due = sandbox.now + seconds(8)

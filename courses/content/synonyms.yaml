@@ -48,6 +48,7 @@ died: die
 dies: die
 differ: difference
 different: another
+different from: difference
 directory: folder
 disappear: lost
 disappeared: lost

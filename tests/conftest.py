@@ -15,6 +15,7 @@ from k8sarch.cli.test import SLOW_FOLDERS
 from k8sarch.sandbox.engine.host.host import Host, host
 from k8sarch.sandbox.engine.jobs.pool import jobs
 from k8sarch.sandbox.limits import GC_THRESHOLDS
+from tests.support import sampling
 from tests.support.lms import Lms
 from tests.support.servers import Server
 from tests.support.teardown import database_teardown
@@ -46,9 +47,10 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     """Hypothesis tries new examples only with --exhaustive, and never fails because the machine is busy."""
+    sampling.is_exhaustive = config.getoption("--exhaustive")
     hypothesis.settings.register_profile(
         "k8sarch",
-        derandomize=not config.getoption("--exhaustive"),
+        derandomize=not sampling.is_exhaustive,
         deadline=None,
         suppress_health_check=[hypothesis.HealthCheck.too_slow],
     )

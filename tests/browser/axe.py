@@ -5,6 +5,8 @@ from typing import Any
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page
 
+from tests.support import sampling
+
 # Without these, axe also describes the thousands of elements that pass, and computes a selector for each.
 ONLY_VIOLATIONS = {"resultTypes": ["violations"], "selectors": False}
 # WCAG 2.5.3 is an experimental rule, which axe leaves out by default.
@@ -30,10 +32,13 @@ def run_axe(page: Page, rules: dict[str, Any], within: str = "html") -> list[str
     return descriptions
 
 
-def axe_violations(page: Page, within: str = "html") -> list[str]:
-    """Return the violations of any impact, in both themes."""
+def axe_violations(page: Page, within: str = "html", *, also_dark: bool = False) -> list[str]:
+    """Return the violations of any impact. With `--exhaustive`, the dark theme is always checked too."""
+    themes = {"light": ALL_RULES}
+    if also_dark or sampling.is_exhaustive:
+        themes["dark"] = COLOUR_RULES
     violations = []
-    for scheme, rules in (("light", ALL_RULES), ("dark", COLOUR_RULES)):
+    for scheme, rules in themes.items():
         page.emulate_media(color_scheme=scheme)
         violations += [f"{scheme}: {violation}" for violation in run_axe(page, rules, within)]
     return violations

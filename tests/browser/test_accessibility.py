@@ -56,7 +56,7 @@ def test_sandbox_and_its_tabs_have_no_axe_violations(lost: Stage):
     lost.open_tab("because")
     lost.because.first.wait_for()
     lost.menu("worker-1")
-    violations = axe_violations(page)
+    violations = axe_violations(page, also_dark=True)
     page.keyboard.press("Escape")
     tabs = page.locator("[data-part='tabs'] [data-tab]").evaluate_all(
         "all => all.map(one => one.dataset.tab)"
@@ -78,7 +78,7 @@ def test_every_scene_opens_by_keyboard_and_has_no_axe_violations(lost: Stage):
         lost.wait_for_scene(name)
 
         expect(lost.root.locator("[data-part='description'] li").first).to_be_attached()
-        assert axe_violations(lost.page, "[data-part='viewport']") == [], name
+        assert axe_violations(lost.page, "[data-part='viewport']", also_dark=True) == [], name
 
 
 def test_sandbox_is_usable_at_200_and_400_per_cent_zoom(site: Server, new_page):

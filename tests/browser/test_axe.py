@@ -75,8 +75,9 @@ def test_pages_of_a_visitor_are_accessible(site: Server, page: Page):
     problems = []
     for path in (*paths, LESSON[1:], "no-such-page/"):
         visit(page, f"{site.address}/{path}")
-        problems += axe_violations(page) + find_narrow_problems(page, NARROWEST)
-        if path in ("", "lessons/", LESSON[1:]):
+        is_main_page = path in ("", "lessons/", LESSON[1:])
+        problems += axe_violations(page, also_dark=is_main_page) + find_narrow_problems(page, NARROWEST)
+        if is_main_page:
             problems += find_rtl_problems(page)
 
     assert {"", "lessons/", "join/"} <= set(paths)

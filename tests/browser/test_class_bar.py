@@ -52,18 +52,16 @@ def test_locked_class_disables_the_learners_playback_controls(classroom):
     live = amara.locator("[data-live]")
     expect(live).to_have_text(HELD)
     expect(amara.locator("[data-act='pause']")).to_be_disabled()
-    expect(amara.locator("[data-act='speed:10']")).to_be_disabled()
+    expect(amara.get_by_role("slider", name="Timeline")).to_be_disabled()
     console.get_by_role("button", name="Pause all").click()
     expect(amara.locator("[data-act='play']")).to_be_disabled()
-    live.click()
-    amara.keyboard.press("Space")
+    stage.thing("machines/worker-1").press("Space")
     stood = stage.now
     console.get_by_role("button", name="Resume").click()
     stage.wait_for_time(stood + 2)
 
     pace(console, "Work freely")
-    expect(amara.locator("[data-act='pause']")).to_be_enabled()
-    stage.pause()
+    stage.play()  # the clock of a lesson stands until its first command
 
 
 def test_late_response_does_not_overwrite_a_newer_socket_update(classroom, site):

@@ -1,4 +1,7 @@
-"""One of two servers is killed while pages are open: of a live class, an exam, and an embed."""
+"""One of two servers is killed while pages are open: of a live class, an exam, and an embed.
+
+In CI, tests/system/test_failover.py tests the takeover, and test_connection.py that pages reconnect.
+"""
 
 from collections.abc import Callable, Iterator
 from types import SimpleNamespace
@@ -15,7 +18,7 @@ from tests.support.servers import fill
 from tests.support.shared_site import SharedSite, SiteServer
 from tests.support.timeouts import BACKGROUND_TIMEOUT_MS
 
-pytestmark = pytest.mark.needs("PostgreSQL", "Redis")
+pytestmark = [pytest.mark.needs("PostgreSQL", "Redis"), pytest.mark.exhaustive]
 SETS_EXAM = """
 import django; django.setup()
 from courses.models import AuthoredExercise, ClassExam, Classroom
@@ -95,7 +98,6 @@ def test_pages_continue_without_a_reload_after_failover(
         take_pictures(page, f"served-by-{name}", phone_at=".served-by")
 
 
-@pytest.mark.exhaustive
 def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, take_pictures):
     (owner, router), rows = two_servers.servers, two_servers.postgresql.rows
     site, learner, instructor = through(router, two_servers.demo), new_page(), new_page()
@@ -137,7 +139,6 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
     take_pictures(instructor, "class-exam-reopened")
 
 
-@pytest.mark.exhaustive
 def test_live_embed_is_passed_to_its_server_and_survives_it(two_servers: SharedSite, new_page):
     (owner, router), author, visitor = two_servers.servers, new_page(), new_page()
     open_after_power_cut(author, router)

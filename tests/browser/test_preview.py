@@ -1,4 +1,7 @@
-"""`manage.py lesson preview`: an author sees each saved version of a lesson, and what is wrong with its file."""
+"""`manage.py lesson preview`: an author sees each saved version of a lesson, and what is wrong with its file.
+
+In CI, tests/courses/test_preview.py tests this without a server and a browser.
+"""
 
 import os
 import shutil
@@ -14,7 +17,7 @@ from courses.catalogue import CONTENT
 from tests.support.servers import ROOT
 from tests.support.timeouts import TIMEOUT
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.exhaustive]
 
 
 def test_preview_reloads_and_keeps_the_last_valid_version(tmp_path, new_page):

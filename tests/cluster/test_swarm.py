@@ -10,6 +10,7 @@ from collections import Counter
 import pytest
 
 from k8sarch.cluster.kernel.clock import minutes
+from tests.support import sampling
 from tests.support.sampling import sampled
 from tests.support.swarm import RECOVERY, STORM, run, start_pool
 from tests.support.workloads import KINDS
@@ -17,7 +18,7 @@ from tests.support.workloads import KINDS
 pytestmark = pytest.mark.slow
 
 # A minute of computing. With the two kinds of storms below, these are enough for everything rare to happen,
-# most of it more than once.
+# most of it more than once. CI plays the first two.
 DEFAULT_SEEDS = (8, 10, 15, 19, 21, 40)
 # Seeds of shorter storms with workloads of all kinds. Together every controller has something to do.
 WORKLOAD_SEEDS, WORKLOAD_STORM = (2, 29), minutes(8)
@@ -92,7 +93,8 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
             for seed in range(first, first + requested)
         ]
     else:
-        runs = [(seed, storm, RECOVERY, (), 1, False, True) for seed in DEFAULT_SEEDS]
+        seeds = DEFAULT_SEEDS if sampling.is_exhaustive else DEFAULT_SEEDS[:2]
+        runs = [(seed, storm, RECOVERY, (), 1, False, True) for seed in seeds]
         runs += [
             (seed, min(storm, WORKLOAD_STORM), RECOVERY, tuple(KINDS), 1, False, False)
             for seed in WORKLOAD_SEEDS
@@ -113,13 +115,14 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
     assert not failures, f"{len(failures)} of {len(runs)} seeds break:\n" + "\n".join(
         each.report() for each in failures[:REPORTED_MAX]
     )
-    if storm >= STORM and (not requested or requested >= max(DEFAULT_SEEDS)):
+    has_all_seeds = requested >= max(DEFAULT_SEEDS) if requested else sampling.is_exhaustive
+    if storm >= STORM and has_all_seeds:
         assert not [name for name in RARE + RARE_WITH_WORKLOADS if not ledger[name]], (
             "these never happened: draw storms in which they do"
         )
 
 
-@pytest.mark.parametrize("seed", sampled(FOUND, (1370, 1412, 1424)))
+@pytest.mark.parametrize("seed", sampled(FOUND, (1370, 1424)))
 def test_seed_that_once_failed_passes(seed):
     assert run(seed, minutes(FOUND[seed]), RECOVERY, tuple(KINDS), STRIDE).violations == []
 

@@ -4,6 +4,8 @@ from collections.abc import Container, Iterable
 
 import pytest
 
+is_exhaustive = False  # for a test that loops over its cases; tests/conftest.py sets it
+
 
 def sampled(cases: Iterable[object], sample: Container[object]) -> list[object]:
     """Return `cases` for `pytest.mark.parametrize`. Those outside `sample` are marked `exhaustive`."""

@@ -1,4 +1,7 @@
-"""An instructor follows the plan "A two-hour class" on a real server, with simulated learners."""
+"""An instructor follows the plan "A two-hour class" on a real server, with simulated learners.
+
+Of its lessons, CI plays the one that the instructor leads.
+"""
 
 import asyncio
 import csv
@@ -15,18 +18,17 @@ from courses.catalogue.plans import PlanStep
 from courses.rehearsal.browser import Browser
 from courses.rehearsal.htmx_sockets import open_htmx_sockets
 from tests.courses.rehearsal.browsers import sign_in
-from tests.support.sampling import sampled
+from tests.support import sampling
 from tests.support.servers import ROOT, Server
 from tests.support.timeouts import TIMEOUT
 
 CLASS = "/teach/classes/1/"
-CLASSES = {"one": ["stuck"], "three": ["careful", "hasty", "stuck"]}
 LAST_EVENT = "All replacements are ready."
 
 
-@pytest.fixture(params=sampled(CLASSES, ["one"]))
-def temperaments(request) -> list[str]:
-    return CLASSES[request.param]
+@pytest.fixture
+def temperaments() -> list[str]:
+    return ["careful", "hasty", "stuck"] if sampling.is_exhaustive else ["stuck"]
 
 
 @pytest.fixture
@@ -118,12 +120,14 @@ class Instructor:
 async def test_two_hour_plan_gives_everybody_all_marks(server, temperaments):
     learners = len(temperaments)
     plan = catalogue.read(catalogue.CONTENT).course.plan("two-hours")
+    steps = [step for step in plan.steps if sampling.is_exhaustive or step.locked or not step.lesson]
+    lessons = sum(1 for step in steps if step.lesson)
     instructor = Instructor(await sign_in(server), learners)
     (console,) = await open_htmx_sockets(instructor.browser, await instructor.browser.get(CLASS))
     await instructor.read(f"{learners} learner")
 
     await instructor.click(plan.title)
-    for step in plan.steps:
+    for step in steps:
         await instructor.follow(step)
 
     book = await instructor.browser.get(f"{CLASS}gradebook-details.csv")
@@ -132,5 +136,5 @@ async def test_two_hour_plan_gives_everybody_all_marks(server, temperaments):
     rows = list(csv.DictReader(book.text.splitlines()))
     assert [[row["predicted"], row["experiment checked"], row["explained"]] for row in rows] == [
         ["yes"] * 3
-    ] * learners * 4
+    ] * learners * lessons
     assert [row["Assignment"][:3] for row in rows if "done with the class" in str(row)] == ["6.1"] * learners

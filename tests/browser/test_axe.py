@@ -58,7 +58,7 @@ UNCHECKED = ("password/new/<uidb64>/<token>/", "certificates/<str:token>/")
 # The ends of URLs that are files, parts of a page, or redirects.
 NO_PAGES = (
     *("tape/", "recording/", "frames/", "picture/", "graph/", ".csv", ".xlsx"),
-    *("strip/", "incident/", "tour/", "design/test/", "<slug:quiz>/", "<uuid:play_id>/"),
+    *("strip/", "incident/", "tour/", "design/test/", "<slug:quiz>/", "<uuid:play_id>/", "<moved:address>"),
     *("delete/", "start-over/", "joining/", "predict/", "explain/", "hint/", "continue/", "play/"),
 )
 
@@ -109,6 +109,7 @@ def find_names(classroom: Classroom, learner: Stage) -> dict[str, str]:
         "<slug:key>": "tour",
         "<slug:kind>": "hint",
         "<slug:plan>": "two-hours",
+        "<slug:path_slug>": "architecture",
         "<str:subject>": "6.1",
     }
 

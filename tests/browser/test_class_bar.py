@@ -5,8 +5,6 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import PHONE, DelayedResponses
 from tests.browser.stage import LESSON, box_of
 
-HELD = "Your instructor controls the clock."
-
 
 def pace(console: Page, words: str) -> None:
     button = console.locator("#head-pace").get_by_role("button", name=words)
@@ -49,13 +47,13 @@ def test_locked_class_disables_the_learners_playback_controls(classroom):
     amara = stage.page
 
     pace(console, "Locked to me")
-    live = amara.locator("[data-live]")
-    expect(live).to_have_text(HELD)
+    expect(amara.locator("[data-live]")).to_have_text("Your instructor has the clock")
     expect(amara.locator("[data-act='pause']")).to_be_disabled()
     expect(amara.get_by_role("slider", name="Timeline")).to_be_disabled()
     console.get_by_role("button", name="Pause all").click()
     expect(amara.locator("[data-act='play']")).to_be_disabled()
     stage.thing("machines/worker-1").press("Space")
+    expect(amara.locator("[data-part='toast']")).to_contain_text("Your instructor controls the clock.")
     stood = stage.now
     console.get_by_role("button", name="Resume").click()
     stage.wait_for_time(stood + 2)

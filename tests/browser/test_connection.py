@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.browser.layout import NEXT_FRAME
 from tests.browser.people import Classroom
 from tests.browser.sandboxes import open_new
 from tests.browser.stage import LESSON, Stage
@@ -78,6 +79,8 @@ def test_page_reconnects_after_its_server_is_killed(small_site: Server, page: Pa
     fresh.goto(page.url)
     other = Stage(fresh).wait_until_live()
     other.root.locator("[data-act='play']").wait_for()
+    other.open_tab("events")  # a narrower picture has shorter labels
+    fresh.evaluate(NEXT_FRAME)
     labels = "all => all.map(one => one.getAttribute('aria-label')).sort()"
     shown_labels = [each.root.locator("[data-see]").evaluate_all(labels) for each in (stage, other)]
     assert shown_labels[0] == shown_labels[1], "a page that went on sees what a new page sees"
@@ -109,8 +112,7 @@ def test_pages_detect_an_unresponsive_server_and_reconnect(
     states = [page.locator("[data-connection-state]") for page in (instructor, projector)]
     banner, bar = stage.root.locator("[data-part=connection]"), learner.locator("#class-bar-lost")
 
-    stage.pause()
-    for _ in range(4):  # a paused cluster is quiet for longer than a page waits for a silent server
+    for _ in range(4):  # a new lesson is quiet for longer than a page waits for a silent server
         with opened.value.expect_event("framereceived", lambda text: '"beat"' in str(text)):
             pass
     expect(stage.root.locator("[data-live]")).to_have_text("Paused")

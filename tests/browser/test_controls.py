@@ -3,8 +3,7 @@
 controls.py finds the controls, and the pages come from the URL configuration, so new ones are covered without a
 change here. Add a `View` for a state that no press leads to while the cluster stands still.
 
-CI presses the controls of a plain page and of the console, on a desktop. `--exhaustive` adds all others, and
-the phone.
+CI presses the controls of a part of the console, on a desktop. `--exhaustive` adds all others, and the phone.
 """
 
 import re
@@ -140,6 +139,7 @@ def test_crawler_finds_a_dead_control_and_a_menu_outside_the_window(page: Page, 
     ]
 
 
+@pytest.mark.exhaustive
 def test_page_without_a_cluster(page: Page, site: Server):
     crawler = Crawler(page)
     explore_pages(crawler, site, ["join/"])

@@ -37,15 +37,15 @@ def test_preview_reloads_and_keeps_the_last_valid_version(tmp_path, new_page):
         ready = next(line for line in preview.stdout if line.startswith("Ready."))
         page = new_page()
         page.goto(ready.split()[2])
-        article, error = page.locator("#article"), page.locator("[data-preview]")
+        article, error = page.locator("#lesson-text"), page.locator("[data-preview]")
         expect(page.locator("#stage svg").first).to_be_visible()
 
         file.write_text(text.replace("check: printed", "check: printd"), encoding="utf-8")
         expect(error).to_contain_text("unknown check 'printd'; did you mean 'printed'?")
-        expect(article).to_contain_text("What does that mean?")
+        expect(article).to_contain_text("A colleague gives you")
 
-        file.write_text(text.replace("What does that mean?", "Why does it wait?"), encoding="utf-8")
-        expect(article).to_contain_text("Why does it wait?")
+        file.write_text(text.replace("A colleague gives you", "A friend gives you"), encoding="utf-8")
+        expect(article).to_contain_text("A friend gives you")
         expect(error).to_be_hidden()
     finally:
         os.killpg(preview.pid, signal.SIGINT)

@@ -30,6 +30,7 @@ from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 from tests.courses.sockets import open_socket
+from tests.support import sampling
 from tests.support.access import MESSAGES, PAGES, SOCKETS, Page
 from tests.support.access_world import World, copy_client, create_world, fill_route, url_patterns
 from tests.support.communicators import WebsocketCommunicator
@@ -142,7 +143,8 @@ def page_leaks(world: World, records: dict[Lesson, SandboxRecord]) -> Iterator[s
             for lesson in hidden if is_of_text else records if is_of_lesson else [world.lesson]:
                 of_lesson = replace(world, lesson=lesson, module=lesson.module_slug)
                 of_lesson.sandbox = records.get(lesson, world.sandbox)
-                for person in ("learner", "account") if is_of_text else ("learner",):
+                with_account = is_of_text and (lesson in records or sampling.is_exhaustive)
+                for person in ("learner", "account") if with_account else ("learner",):
                     with transaction.atomic():
                         # Without its own `fills`, which would solve the incident.
                         address = fill_route(route, Page() if is_of_lesson else page, of_lesson)

@@ -117,7 +117,7 @@ FILLINGS: dict[str, Callable[[Any], Any]] = {
     "slug": lambda world: world.lesson.slug,
     "subject": lambda world: world.lesson.number,
     "key": lambda world: "tour",
-    "quiz": lambda world: world.lesson.quizzes[0].name,
+    "quiz": lambda world: next((quiz.name for quiz in world.lesson.quizzes), "none"),
     "sandbox_id": lambda world: world.sandbox.id,
     "visit": lambda world: world.moment.id,
     "moment_id": lambda world: world.moment.id,

@@ -32,12 +32,11 @@ def test_status_of_a_part_can_contain_code(page: Page, static_address: str) -> N
     page.goto(f"{static_address}/static/js/")
     html = page.evaluate(
         """async () => {
-        const { paintParts } = await import('/static/js/lesson/parts.js');
-        const list = document.createElement('ol');
-        list.innerHTML = '<li><p data-stands></p></li>';
-        const parts = [{ state: 'working', message: 'Use `kubectl <x>`.', at: null }];
-        paintParts(list, { parts }, { isPassed: false, hasActed: true });
-        return list.querySelector('p').innerHTML;
+        const { render } = await import('/static/js/sandbox/stage/svg.js');
+        const { tag, withCode } = await import('/static/js/sandbox/stage/tag.js');
+        const status = document.createElement('div');
+        render(status, [tag('p', null, withCode('Use `kubectl <x>`.'))]);
+        return status.querySelector('p').innerHTML;
     }"""
     )
 

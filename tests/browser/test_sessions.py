@@ -26,7 +26,7 @@ def test_session_replay_leads_to_a_learners_cluster(classroom):
     page.get_by_label("Description of this moment").fill("Amara has begun")
     classroom.press("Bookmark")
     expect(page.locator("#session-state")).to_contain_text("Amara has begun")
-    at = f"at {stage.pause():.1f} s"
+    at = f"at {stage.now:.1f} s"
     page.get_by_role("link", name="Sessions", exact=True).click()
     expect(page.locator(".session-rows")).to_contain_text("in progress")
     page.get_by_role("link", name="Replay").first.click()

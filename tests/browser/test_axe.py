@@ -58,7 +58,7 @@ UNCHECKED = ("password/new/<uidb64>/<token>/", "certificates/<str:token>/")
 # The ends of URLs that are files, parts of a page, or redirects.
 NO_PAGES = (
     *("tape/", "recording/", "frames/", "picture/", "graph/", ".csv", ".xlsx"),
-    *("strip/", "incident/", "tour/", "design/test/", "<slug:quiz>/", "<uuid:play_id>/"),
+    *("strip/", "incident/", "tour/", "design/test/", "<slug:quiz>/", "<uuid:play_id>/", "<moved:address>"),
     *("delete/", "start-over/", "joining/", "predict/", "explain/", "hint/", "continue/", "play/"),
 )
 
@@ -75,8 +75,9 @@ def test_pages_of_a_visitor_are_accessible(site: Server, page: Page):
     problems = []
     for path in (*paths, LESSON[1:], "no-such-page/"):
         visit(page, f"{site.address}/{path}")
-        problems += axe_violations(page) + find_narrow_problems(page, NARROWEST)
-        if path in ("", "lessons/", LESSON[1:]):
+        is_main_page = path in ("", "lessons/", LESSON[1:])
+        problems += axe_violations(page, also_dark=is_main_page) + find_narrow_problems(page, NARROWEST)
+        if is_main_page:
             problems += find_rtl_problems(page)
 
     assert {"", "lessons/", "join/"} <= set(paths)
@@ -108,6 +109,7 @@ def find_names(classroom: Classroom, learner: Stage) -> dict[str, str]:
         "<slug:key>": "tour",
         "<slug:kind>": "hint",
         "<slug:plan>": "two-hours",
+        "<slug:path_slug>": "architecture",
         "<str:subject>": "6.1",
     }
 

@@ -137,7 +137,10 @@ export class LivePicture {
    */
   show(step, { isChosen }) {
     const stage = this.#stage;
-    const { element, point, at } = step;
+    const { steps } = this.#lesson;
+    const { element, at } = step;
+    // The result looks back at the moment that decided it.
+    const point = step.id === 'result' ? this.#findPointAt(at) : step.point;
     stage.setFrame('workbench' in element.dataset ? 'workbench' : 'lesson');
     const { lessonScene = 'cluster', lessonFocus = '' } = stage.root.dataset;
     const { scene = point?.scene, focus = point?.focus ?? '' } = element.dataset;
@@ -149,9 +152,13 @@ export class LivePicture {
     if (!isChosen) return;
     this.#task.terminal.leaveOutputBehind();
     // The learner goes on with the open part where they left it.
-    const { steps } = this.#lesson;
     const isResumed = step === steps.openPart && !this.#task.isDone(step) && !steps.neighbour(1)?.point;
     if (at !== null && at !== -Infinity) this.#visit(isResumed ? Infinity : at);
+  }
+
+  /** @param {number | null} at */
+  #findPointAt(at) {
+    return this.#task.points.find((point) => at !== null && Math.abs(point.at - at) <= SAME_MOMENT);
   }
 
   /** @param {number} at */
@@ -201,8 +208,9 @@ export class LivePicture {
     stage.showCaptions(Boolean(step.point) || (stage.isPast && stage.now !== step.at));
 
     const resultLine = step.element.querySelector('[data-result]');
-    if (resultLine instanceof HTMLElement && !stage.isPast) {
+    if (resultLine instanceof HTMLElement) {
       const result = JSON.parse(resultLine.dataset.result ?? '');
+      if (stage.now < result.at) return; // the line needs the history up to there
       render(resultLine, [drawResultLine(stage.projection, result, resultLine.clientWidth)]);
     }
   }

@@ -65,7 +65,9 @@ export class StepTerminal {
     const entries = this.#entriesByStep.get(step.id) ?? new Set();
     this.#entriesByStep.set(step.id, entries);
     const all = this.#view?.entries ?? [];
-    this.#recent.push(...all.filter(({ number = 0 }) => number > this.#lastNumber));
+    // The commands that prepare a round are not the learner's.
+    if (!('round' in step.element.dataset))
+      this.#recent.push(...all.filter(({ number = 0 }) => number > this.#lastNumber));
     this.#lastNumber = all.at(-1)?.number ?? this.#lastNumber;
     for (const entry of this.#recent) entries.add(entry);
     const shown = all.filter((entry) => entries.has(entry));
@@ -78,7 +80,10 @@ export class StepTerminal {
 
   #load() {
     const editor = requireElement('[data-step-editor]');
-    this.#loading ??= this.#stage.createTerminal(this.#element, editor).then((view) => (this.#view = view));
+    this.#loading ??= this.#stage.createTerminal(this.#element, editor).then((view) => {
+      this.#lastNumber = view.entries.at(-1)?.number ?? 0;
+      return (this.#view = view);
+    });
     return this.#loading;
   }
 }

@@ -59,7 +59,8 @@ export class LivePicture {
 
   /** Whether the cluster has told where the learner is. */
   get isReady() {
-    return this.#task.verdict !== null || !document.querySelector('[data-task-part]');
+    const { verdict, hasHistory } = this.#task;
+    return (verdict !== null && hasHistory) || !document.querySelector('[data-task-part]');
   }
 
   findStepToResume() {

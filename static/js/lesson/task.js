@@ -20,6 +20,8 @@ const SHORT_WAIT = 5e6; // microseconds before a part's first command that need 
 export class Task {
   verdict = /** @type {Verdict | null} */ (null);
   points = /** @type {TurningPoint[]} */ ([]);
+  /** Whether the turning points have arrived. In the past, they come after the verdict. */
+  hasHistory = false;
   terminal;
   #stage;
   #steps;
@@ -44,7 +46,10 @@ export class Task {
     this.#role.append(requireElement('[data-part="role"]', stage.root));
     stage.on('verdict', (verdict) => (this.verdict = verdict));
     stage.on('drawn', () => this.#giveDelayedCommand());
-    stage.on('turningPoints', (points) => (this.points = points));
+    stage.on('turningPoints', (points) => {
+      this.points = points;
+      this.hasHistory = true;
+    });
     document.addEventListener('click', (event) => {
       const { cause, undo } = closestToTarget(event, '[data-cause], [data-undo]')?.dataset ?? {};
       if (undo) this.#undo(Number(undo));

@@ -7,6 +7,8 @@ import { closestToTarget } from '../dom.js';
 /** @import { PageElement } from '../dom.js' */
 /** @import { Page } from '../state/page.js' */
 
+// The main button of a lesson starts a round, and keeps the focus.
+const PANEL_CONTROLS = '[data-part="role"], [data-main-button]';
 const DRAG_THRESHOLD = 6; // px
 
 /**
@@ -80,7 +82,7 @@ export function listenInScene(page, getTurn, sendMove) {
   const onKeyDown = (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const options = getTurn()?.options ?? [];
-    const isInPanel = Boolean(closestToTarget(event, '[data-part="role"]'));
+    const isInPanel = Boolean(closestToTarget(event, PANEL_CONTROLS));
     const isNumber = /^\d$/.test(event.key) && (isInPanel || isSubject(event)) && areLettersOn();
     const option = isNumber
       ? options[Number(event.key) - 1]
@@ -89,5 +91,6 @@ export function listenInScene(page, getTurn, sendMove) {
     if (option && !event.repeat) sendMove(option.move);
   };
   picture.addEventListener('keydown', onKeyDown);
-  page.part('role').addEventListener('keydown', onKeyDown);
+  for (const control of document.querySelectorAll(PANEL_CONTROLS))
+    /** @type {HTMLElement} */ (control).addEventListener('keydown', onKeyDown);
 }

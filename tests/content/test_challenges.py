@@ -13,6 +13,7 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks.experiments import Metric, Recording
 from k8sarch.sandbox.engine.jobs.pool import jobs
 from k8sarch.sandbox.models import SandboxRecord
+from tests.support import sampling
 from tests.support.sandboxes import wait_for_jobs
 
 NUMBERS = [lesson.number for lesson in catalogue.current().lessons if challenge_of(lesson)]
@@ -29,11 +30,14 @@ def test_every_module_ends_with_a_challenge():
 @pytest.mark.parametrize("number", NUMBERS)
 def test_reference_passes_while_nothing_a_wrong_design_and_a_cheat_fail(number):
     challenge = challenge_of(catalogue.current().numbered(number))
+    names = {"solution", "cheat"}
+    if sampling.is_exhaustive or number in NUMBERS[::4]:
+        names |= {"nothing", "wrong"}
 
-    results = prove(challenge.variant, challenge=challenge)
+    results = prove(challenge.variant, {*names, "another"}, challenge)
 
     assert [str(result) for result in results if not result.is_expected] == []
-    assert {"solution", "nothing", "wrong", "cheat"} <= {result.name for result in results}
+    assert names <= {result.name for result in results}
 
 
 @pytest.mark.parametrize(

@@ -18,7 +18,7 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox import routing as sandbox_routing
 from k8sarch.sandbox.protocol.requests import REQUEST_TYPES
 from tests.courses.sockets import open_socket
-from tests.support import access
+from tests.support import access, sampling
 from tests.support.access import (
     CLOSED,
     DRIVE,
@@ -256,6 +256,8 @@ async def test_sockets_match_the_matrix(with_new_clusters):
         path = await sync_to_async(fill_route)(f"/{route}", Page(), world)
         for person in PERSONS:
             if opens_new_cluster(row, person) != with_new_clusters:
+                continue
+            if with_new_clusters and person not in KINDS_OF_PERSON and not sampling.is_exhaustive:
                 continue
             socket = await open_socket(path, world.clients[person])
             got = await given(socket)

@@ -586,7 +586,14 @@ def test_join_code_guesses_are_rate_limited(server):
 
 # Every URL with every method
 
-FILLINGS = {"uuid": "00000000-0000-0000-0000-000000000000", "int": "1", "slug": "x", "path": "1", "str": "x"}
+FILLINGS = {
+    "uuid": "00000000-0000-0000-0000-000000000000",
+    "int": "1",
+    "slug": "x",
+    "path": "1",
+    "str": "x",
+    "moved": "etcd/electing-a-leader/",
+}
 VERBS = ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "PROPFIND", "\u00c4")
 
 

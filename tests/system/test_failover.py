@@ -265,6 +265,7 @@ async def test_no_shard_moves_while_the_database_is_down(site):
         await learner.stage.until(lambda: "could not save that" in learner.stage.error)
         await until(lambda: owner.metric(failures) > before + LEASE)  # all leases have ended
         at = learner.stage.at
+        await learner.stage.send({"do": "play"})
         await learner.stage.until(lambda: learner.stage.at > at)
         await asyncio.to_thread(site.postgresql.start)
         await until(
@@ -630,6 +631,7 @@ async def test_leaving_process_hands_over_all_its_classes_with_checkpoints(start
         ahead, behind = await one.join(), await other.join()
         assert await ahead.click()
         await ahead.stage.send({"do": "pace", "speed": 60})
+        await ahead.stage.send({"do": "play"})
         await ahead.stage.until(lambda: ahead.stage.at > 180_000_000)  # less would be replayed
         await ahead.stage.send({"do": "pace", "speed": 1})
 

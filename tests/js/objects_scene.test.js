@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { overlaps } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { draw } from '../../static/js/sandbox/scenes/objects/index.js';
+import { buildModel } from '../../static/js/sandbox/scenes/objects/model.js';
 import { HEALTHY, NODE_LOST, withTables } from './support.js';
 
 const WEB = 'workloads/shop/web';
@@ -43,6 +44,13 @@ test('owners stand above their pods, and those above the machines', () => {
   const tops = references.map((reference) => places[reference].y);
   assert.ok(tops.every((y, index) => !index || y > tops[index - 1]));
   assert.ok(height <= 690);
+});
+
+test('an adopted pod belongs to its stored owner', () => {
+  const owner = `object/replicasets/shop/${ROW.owner.split(' ')[1]}`;
+  const projection = withTables(HEALTHY, { pods: { ...HEALTHY.tables.pods, [POD]: { ...ROW, owner: '' } } });
+  const { byReference } = buildModel({ projection, tables: { pods: { [POD]: { owner } } } });
+  assert.ok(byReference.get(owner).pods.some((pod) => pod.key === POD));
 });
 
 test('a pod that is gone leaves an empty place, and still names its workload', () => {

@@ -10,6 +10,7 @@ import { Player } from './player.js';
 /** @import { Step } from './steps.js' */
 
 const FRAME_DURATION = 1100; // milliseconds
+const TABLE_GAP = /\S {2,}\S/; // between two columns; a table is not wrapped
 
 /** @type {(selector: string, parent?: ParentNode) => HTMLElement[]} */
 const findAll = (selector, parent = document) =>
@@ -90,7 +91,7 @@ export class TourPicture {
     stage.part('again').hidden = frames.length < 2;
     const lines = terminal.flatMap(([command, output]) => [
       tag('b', null, `$ ${command}\n`),
-      output && `${output}\n`,
+      output && tag('span', { class: TABLE_GAP.test(output) ? null : 'sentences' }, `${output}\n`),
     ]);
     if (lines.length)
       for (const box of findAll('.tour-terminal', page)) render(box, lines, { isVerbatim: true });

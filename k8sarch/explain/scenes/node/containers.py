@@ -66,6 +66,7 @@ class ContainerRow(ReportedContainerRow):
     memory: ResourceBounds  # in MiB
     cpu: ResourceBounds  # in millicores
     runs: list[ContainerRun]  # the last ones
+    has_image: bool  # the kubelet has found or pulled it
     pulls: list[int]  # the instants of the last failed pulls
     failed_pulls: int  # the number of all that are still known
     retry: int | None  # when its back-off ends
@@ -127,6 +128,7 @@ def build_container_row(subject: Subject, container: ContainerWorker, place: int
         "memory": read_bounds(container, "memory", 1_000 * MEBIBYTE),
         "cpu": read_bounds(container, "cpu", 1),
         "runs": runs[-ATTEMPTS_SHOWN:],
+        "has_image": container.has_image,
         "pulls": [pull.at for pull in pulls[-ATTEMPTS_SHOWN:]],
         "failed_pulls": len(pulls),
         "retry": subject.kubelet.due(timer) if subject.kubelet else None,

@@ -1018,6 +1018,7 @@ export interface ContainerRow {
   memory: ResourceBounds;
   cpu: ResourceBounds;
   runs: Array<ContainerRun>;
+  has_image: boolean;
   pulls: Array<number>;
   failed_pulls: number;
   retry: number | null;

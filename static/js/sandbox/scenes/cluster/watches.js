@@ -14,7 +14,7 @@ import { isSilent } from './workers.js';
 /** @import { Workers } from './workers.js' */
 
 /**
- * Draw a line to each worker. Workers in several rows share one line to their frame.
+ * Draw a line from each worker, because the kubelet is the caller. Workers in several rows share one line.
  *
  * @param {Canvas} canvas
  * @param {Box} entrance The API server, or the load balancer in front of the API servers.
@@ -27,7 +27,7 @@ export function drawWatches(canvas, entrance, { boxes, frame }, { step, isNumber
   const activeLine = {
     tone: 'kubelet',
     number: isNumbered ? step?.number : undefined,
-    numberAt: hasWaitingPods ? 0.2 : 0.6, // above those pods
+    numberAt: hasWaitingPods ? 0.8 : 0.4, // above those pods
   };
   const names = Object.keys(boxes);
   for (const [index, name] of names.entries()) {
@@ -39,12 +39,13 @@ export function drawWatches(canvas, entrance, { boxes, frame }, { step, isNumber
     if (frame) continue;
     const healthyLine = step?.address === `${name}/kubelet` ? activeLine : IDLE_LINE;
     const line = chooseBrokenLineStyle(projection, name) ?? healthyLine;
-    drawArrow(canvas, `watch/${name}`, path, { ...line, act: `depth:messages:components/${name}/kubelet` });
+    const points = line === activeLine ? path.toReversed() : path;
+    drawArrow(canvas, `watch/${name}`, points, { ...line, act: `depth:messages:components/${name}/kubelet` });
   }
   if (frame) {
     const start = port(entrance, 'bottom').point;
     const end = [start[0], frame.y];
-    drawArrow(canvas, 'watch', [start, end], step ? activeLine : IDLE_LINE);
+    drawArrow(canvas, 'watch', [end, start], step ? activeLine : IDLE_LINE);
   }
 }
 

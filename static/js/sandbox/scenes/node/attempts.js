@@ -56,7 +56,7 @@ function drawAttemptRows(canvas, box, attempts, now) {
         ),
     ];
   });
-  const title = [t('back-off before the next attempt'), t('back-off')];
+  const title = [t('delay before the next attempt'), t('delay')];
   return [
     shown.some((attempt) => measureBackoff(attempt) !== null) &&
       canvas.text(left, box.y + 8, title, { ...SOFT, width: room + 74 }),

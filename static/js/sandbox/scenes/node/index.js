@@ -143,9 +143,9 @@ function drawPrograms(canvas, layout, subject, activity) {
     const aliases = servers.map((address) => `components/${address}`);
     drawComponent(canvas, server, layout.api, { detail: activity.api, aliases });
   }
-  const isBackingOff = Boolean(container?.retry);
+  const isBackingOff = Boolean(container?.retry) && !subject.isManual;
   drawComponent(canvas, `${name}/kubelet`, layout.kubelet, {
-    detail: activity.kubelet,
+    detail: subject.isManual ? t('you decide for it') : activity.kubelet,
     detailColor: isBackingOff ? 'wait' : 'soft',
     active: isBackingOff || actor === 'kubelet',
   });

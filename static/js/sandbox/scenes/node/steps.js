@@ -38,8 +38,8 @@ function drawStepRow(canvas, box, y, steps) {
 }
 
 /** @type {Panel} */
-export function drawStartPanel(canvas, box, { pod, container, hasKubelet, hasRuntime }) {
-  const hasImage = pod.sandbox && container.reason.startsWith('Create');
+export function drawStartPanel(canvas, box, { pod, container, hasKubelet, hasRuntime, isManual }) {
+  const hasImage = container.has_image || (pod.sandbox && container.reason.startsWith('Create'));
   const done = [true, pod.accepted && pod.mounted, pod.sandbox, hasImage, false];
   const titles = [
     t('bound'),
@@ -48,12 +48,12 @@ export function drawStartPanel(canvas, box, { pod, container, hasKubelet, hasRun
     t('image'),
     t('start'),
   ];
-  const current = done.indexOf(false);
+  const current = isManual ? -1 : done.indexOf(false); // the learner chooses the next step
   /** @type {Step[]} */
   const steps = titles.map((title, index) => [
     title,
     '',
-    index < current ? 'done' : index > current ? 'later' : 'now',
+    done[index] ? 'done' : index === current ? 'now' : 'later',
   ]);
   const why = !hasKubelet
     ? t('The pod waits for the kubelet.')

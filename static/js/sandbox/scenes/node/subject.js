@@ -3,6 +3,7 @@ import { componentState } from '../../stage/states.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { hostsOf, machineRow, machinesOf } from '../kit/machines.js';
 import { matchesReference } from '../kit/references.js';
+import { findLearnerProgram } from '../kit/roles.js';
 
 /** @import { ContainerRow, NodeSubjectRow, ReportedContainerRow } from '../../connection/protocol.js' */
 /** @import { Input } from '../index.js' */
@@ -17,6 +18,7 @@ const NO_DETAILS = {
   memory: { request: 0, limit: 0 },
   cpu: { request: 0, limit: 0 },
   runs: [],
+  has_image: false,
   pulls: [],
   failed_pulls: 0,
   retry: null,
@@ -65,6 +67,7 @@ export function buildSubject({ projection, tables, focus, now }) {
     servers,
     server: servers.find(isWorking) ?? servers[0],
     hasKubelet,
+    isManual: findLearnerProgram({ tables }) === 'kubelet' && tables?.role?.now.machine === machine,
     hasRuntime: isWorking(`${machine}/runtime`),
     isHeard: hasKubelet && host.cable && servers.some(isWorking),
     silence: subjectRow?.silence ?? 50e6,

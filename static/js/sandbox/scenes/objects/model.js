@@ -93,10 +93,13 @@ export function buildModel({ projection, tables }) {
     const [namespace, name] = key.split('/');
     const [kind, ownerName] = row.owner.split(' ');
     const stored = tables?.pods?.[key];
-    const owner =
-      stored?.owner !== '' && WORKLOADS.test(kind)
-        ? findOrAdd(referenceOf(kind, `${namespace}/${ownerName}`), { kind, namespace, name: ownerName })
-        : findOrAdd(`bare/${namespace}`, { kind: 'Pod', namespace, name: '' });
+    // The projection has only the first owner of a pod, which may since have been released or adopted.
+    let owner = byReference.get(stored?.owner ?? '');
+    if (!owner || !WORKLOADS.test(owner.kind))
+      owner =
+        stored?.owner !== '' && WORKLOADS.test(kind)
+          ? findOrAdd(referenceOf(kind, `${namespace}/${ownerName}`), { kind, namespace, name: ownerName })
+          : findOrAdd(`bare/${namespace}`, { kind: 'Pod', namespace, name: '' });
     owner.pods.push({ uses: [], reads: [], ...stored, key, name, row });
   }
   const items = [...byReference.values()].sort(

@@ -74,7 +74,10 @@ export function buildVerdict({ subject }, { name, free }) {
       lines: [[t('the only node that fits')]],
     };
   const points = parts.map(([plugin, value]) => `${SCORERS[plugin] ?? plugin} ${value}`);
-  const detail = points.map((_, index) => points.slice(0, points.length - index).join(' · '));
+  // The total also has the points that are the same on all nodes.
+  const detail = points.map((_, index) =>
+    t('incl. {points}', { points: points.slice(0, points.length - index).join(' · ') }),
+  );
   const pointsBehind = Math.max(...allScores.map((score) => score.total)) - total;
   const isTie = allScores.filter((score) => score.total === total).length > 1;
   // Only a learner chooses a node that is behind.

@@ -64,7 +64,9 @@ def test_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
     expect(step.locator(".headline")).to_contain_text(
         re.compile(r"5\smin \d+\ss\.\s+You said\s+5\smin 50\ss")
     )
-    expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)  # the moment that decided it
+    expect(stage.thing("machines/worker-2")).to_have_accessible_name(
+        WITHOUT_POWER
+    )  # the moment that decided it
     stage.thing(new[0]).click()
     expect(stage.because.last).to_contain_text("You cut the power of worker-2")
     expect(stage.because.last).to_be_visible()

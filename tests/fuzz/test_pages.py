@@ -16,6 +16,7 @@ from django.http import HttpRequest
 from django.test import Client
 from django.urls import get_resolver
 
+from tests.support import sampling
 from tests.support.access import PAGES, PERSONS, YES, Page, Who
 from tests.support.access_world import PASSWORD, World, copy_client, create_world, fill_route, url_patterns
 from tests.support.sampling import sampled
@@ -50,7 +51,7 @@ def odd_requests(route: str, page: Page, world: World, names: list[str]) -> Iter
     """Yield (URL, data). A form stops at an invalid field, so some requests keep the usual fields valid."""
     address = fill_route(route, page, world)
     sends = {"username": "ines", "password": PASSWORD} if route == "/sign-in/" else page.sends
-    for value in ODD:
+    for value in ODD if sampling.is_exhaustive else ODD[len(route) % 2 :: 2]:
         everywhere = dict.fromkeys(names, value)
         yield address, everywhere
         if sends:

@@ -130,7 +130,7 @@ def test_figures_are_drawn_while_the_disk_is_full():
 
 def test_data_changes_what_is_drawn():
     assert "3 - 1 = 2 missing" in figure_svg("reconcile-loop", {"desired": "3", "observed": "1"})
-    assert "score 7" in figure_svg("scheduling-cycle", {"nodes": [{"node": "worker-1", "score": "7"}]})
+    assert "worker-1 7" in figure_svg("scheduling-cycle", {"nodes": [{"node": "worker-1", "score": "7"}]})
 
 
 def test_text_of_the_data_is_text():

@@ -19,6 +19,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
     """`pod`: the resources that the pod requests. `nodes`: a list of {node, score} or {node, refusal}."""
     nodes = cast(Rows, data.get("nodes", EXAMPLE))
     best = max((row for row in nodes if "score" in row), key=lambda row: int(row["score"]))
+    scored = ", ".join(f"{row['node']} {row['score']}" for row in nodes if "score" in row)
     boxes = [
         Box(
             "queue",
@@ -30,7 +31,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             (216, 0),
         ),
         Box("filter", "filter", "which nodes can?", "3.1", "scheduler", size=(150, 42), at=(216, 70)),
-        Box("score", "score", "which is best?", "3.1", "scheduler", size=(150, 42), at=(216, 236)),
+        Box("score", "score", scored, "3.1", "scheduler", size=(230, 42), at=(216, 236)),
         Box(
             "bind",
             "bind",
@@ -45,14 +46,13 @@ def drawing(data: Mapping[str, object]) -> Drawing:
     pitch = 424 // len(nodes)
     for number, row in enumerate(nodes):
         across = 4 + pitch // 2 + pitch * number
-        fact = f"score {row['score']}" if "score" in row else row["refusal"]
+        fact = row.get("refusal", "fits")
         kind = "component" if "score" in row else "unknown"
         boxes.append(Box(row["node"], row["node"], fact, "5.1", kind, (pitch - 6, 42), (across, 153)))
         lines.append(Line("filter:s", f"{row['node']}:n", kind="asks" if "score" in row else "loses"))
         if "score" in row:
             lines.append(Line(f"{row['node']}:s", "score:n"))
     refused = ", ".join(f"{row['node']} ({row['refusal']})" for row in nodes if "refusal" in row)
-    scored = ", ".join(f"{row['node']} {row['score']}" for row in nodes if "score" in row)
     return Drawing(
         title="Filter, score, bind",
         message=f"Filter asks of each node whether it can take the pod and drops {refused}. Score ranks "

@@ -32,11 +32,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
         boxes.append(Box(f"{key}-rule", name, rule, kind="plain", size=(424, 36), at=(217, down)))
         for number, (across, word) in enumerate(zip(COLUMNS, words, strict=True), start=1):
             kind = "standby" if word == "stands by" else key
-            boxes.append(
-                Box(
-                    f"{key}-{number}", "", f"cp-{number} {word}", lesson, kind, (134, 34), (across, down + 40)
-                )
-            )
+            boxes.append(Box(f"{key}-{number}", "", word, lesson, kind, (134, 34), (across, down + 40)))
     return Drawing(
         title="Three of everything, three different ways",
         message="All three API servers work; the load balancer sends the clients of a lost one to another. "

@@ -185,7 +185,7 @@ def make_scene_screenshots(browser: Browser, site: Server) -> None:
 
     for name, number, scheme in (("objects", "0.3", "light"), ("node", "5.4", "dark")):
         page = browser.new_page(
-            viewport={"width": 1440, "height": 900}, color_scheme=scheme, reduced_motion="reduce"
+            viewport={"width": 1366, "height": 768}, color_scheme=scheme, reduced_motion="reduce"
         )
         page.set_default_timeout(TIMEOUT_MS)
         lesson = Lesson(page, site, find_lesson(number).url).wait_until_live()

@@ -24,7 +24,7 @@ def test_solution_filter_separates_typing_from_clicking():
 
     assert solution(lessons.numbered("4.1").task)[-5:] == [
         ("You created a pod.", False),
-        ("You did nothing.", False),
+        ("You chose to do nothing.", False),
         ("You stopped the controller-manager on cp-1.", False),
         ("kubectl delete pod <pod of web> -n shop", True),
         ("You started the controller-manager on cp-1 again.", False),

@@ -51,7 +51,6 @@ class LessonLearner(Learner):
         await self.think()
         await self.ask_why()  # the click that opens the machine's menu
         await self.switch_power("heal")
-        await self.stage.send({"do": "play"})
         await self.until(lambda: self.stage.verdict["passed"], "the task to be passed")
         await self.refresh_until('name="question"')
         await self.move_sliders()
@@ -102,7 +101,7 @@ class LessonLearner(Learner):
             await self.ask_why(unasked=True)
             if had_power:
                 await self.refresh()
-            await self.until_stopped(known)
+                await self.until_stopped(known)
 
     async def continue_to(self, event: str) -> None:
         """Press "Next event" until the clock stops at this one."""

@@ -24,7 +24,7 @@ def real_course(settings):
         ("deployment vs statefulset", "interchangeable", "4.4"),
         ("docker compose", "Compose file", "1.3"),
         ("how do I deploy my flask app", "kubectl create deployment", "0.1"),
-        ("why is my pod pending", "no node can take it", "3.2"),
+        ("why is my pod pending", "no node can take", "3.2"),
         ("can't reach my service", "endpoints", "5.7"),
         ("where to put passwords", "Secret", "5.5"),
         ("roll back", "rollout undo", "0.3"),

@@ -78,6 +78,7 @@ def test_wrong_command_is_explained_and_can_be_undone(open_lesson):
     expect(lesson.status).to_be_hidden()
 
     lesson.stage.inject("isolate", "worker-2")
+    lesson.expect_step(r"event-\d+")  # until then the clock runs, and the main button is disabled
     expect(lesson.status).to_contain_text("You pulled the cable of worker-2.")
     lesson.page.get_by_role("button", name="Go back to before it").click()
 

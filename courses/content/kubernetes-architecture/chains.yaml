@@ -27,11 +27,11 @@
 - 0:01 etcd on cp-3 had 2 of 3 votes and became the leader.
 '5.7':
 - 0:00 You froze kube-proxy on worker-1.
-- '0:02 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
-- 0:02 The EndpointSlice controller no longer listed web-hx9mk as ready.
-- 0:02 kube-proxy on worker-1 did not read the new list and kept its rule for web-hx9mk.
-- 0:04 The kubelet of worker-2 stopped web-hx9mk, and its address was gone.
-- 0:05 A request followed the rules of worker-1 to web-hx9mk and failed.
+- '0:00 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
+- 0:00 The EndpointSlice controller no longer listed web-hx9mk as ready.
+- 0:00 kube-proxy on worker-1 did not read the new list and kept its rule for web-hx9mk.
+- 0:02 The kubelet of worker-2 stopped web-hx9mk, and its address was gone.
+- 0:03 A request followed the rules of worker-1 to web-hx9mk and failed.
 '6.1':
 - 0:00 You cut the power of worker-2.
 - 0:45 The node controller heard nothing from worker-2 for 50 s.
@@ -41,23 +41,23 @@
 - 5:50 The ReplicaSet controller created a new web pod.
 '6.2':
 - 0:00 A colleague pulled the cable of worker-2.
-- 0:41 The node controller heard nothing from worker-2 for 50 s.
-- 0:41 The node controller marked worker-2 as Unknown.
-- 0:41 The node controller marked the web pod on worker-2 as not ready.
-- 0:41 The EndpointSlice controller marked the address of the web pod on worker-2 as not ready.
+- 0:43 The node controller heard nothing from worker-2 for 50 s.
+- 0:43 The node controller marked worker-2 as Unknown.
+- 0:43 The node controller marked the web pod on worker-2 as not ready.
+- 0:43 The EndpointSlice controller marked the address of the web pod on worker-2 as not ready.
 '7.1':
 - 0:00 You cut the power of cp-1.
 - 0:15 The controller-manager on cp-1 did not renew its Lease for 15 s.
 - 0:15 The controller-manager on cp-3 took the Lease.
-- '0:45 You typed: kubectl scale deployment web --replicas=4 -n shop.'
-- 0:45 The ReplicaSet controller counted 3 of 4 pods and created web-wt5kb.
-- 0:45 The scheduler bound web-wt5kb to worker-3.
+- '0:30 You typed: kubectl scale deployment web --replicas=4 -n shop.'
+- 0:30 The ReplicaSet controller counted 3 of 4 pods and created web-wt5kb.
+- 0:30 The scheduler bound web-wt5kb to worker-3.
 '7.2':
 - 0:00 You cut the power of cp-2.
 - 0:00 cp-2 went down without closing its connections.
-- '0:13 You typed: kubectl get nodes.'
-- 0:13 The load balancer sent the connection to cp-2, because the last health check had passed.
-- 0:18 The load balancer gave up after 5 s and tried another API server.
+- '0:03 You typed: kubectl get nodes.'
+- 0:03 The load balancer sent the connection to cp-2, because the last health check had passed.
+- 0:08 The load balancer gave up after 5 s and tried another API server.
 '9.2':
 - '0:00 You typed: kubectl apply -f https://raw.githubusercontent.com/kubernetes-sigs/kindnet/main/install-kindnet.yaml.'
 - 0:00 The DaemonSet controller created a pod of the plugin for the node.

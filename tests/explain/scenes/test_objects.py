@@ -76,7 +76,7 @@ def test_a_claim_keeps_its_disk_after_its_pod_is_gone():
 
 @pytest.mark.slow
 def test_a_file_follows_its_config_map_and_a_variable_does_not():
-    pods = rows(at_stop("5.5", "A minute later"))["pods"]
+    pods = rows(at_stop("5.5", "have updated the files"))["pods"]
     reads = next(row["reads"] for key, row in pods.items() if key.startswith("shop/greeter-"))
     assert [(each["how"], each["value"], each["old"]) for each in reads] == [
         ("variable", "hello", True),

@@ -18,6 +18,8 @@ STATE = """() => {
   const text = document.querySelector('#lesson-text');
   return location.hash && !isBusy && [location.hash, button.textContent, now, text.scrollTop, text.innerText].join();
 }"""
+# The text can follow the cluster at any moment, and a press would then skip a step that was never looked at.
+PRESS_IF_UNCHANGED = f"old => ({STATE})() === old && document.querySelector('[data-main-button]').click()"
 PRESSES_MAX = 100
 # The causal chain of lesson 6.1: some text of each card, in order
 CAUSES = ("You cut the power", "heard nothing", "marked worker-2", "a taint", "waited 300 s", "a new web pod")
@@ -96,7 +98,8 @@ class Lesson:
             elif self.step.locator("form.predict").count():
                 self.predict()
             else:
-                self.press()
+                self.page.evaluate(PRESS_IF_UNCHANGED, state)
+                self.wait_for_change(state)
         raise AssertionError(f"{goal} did not come after {self.headings}")
 
     def make_move(self, line: str) -> None:

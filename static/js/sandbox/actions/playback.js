@@ -9,6 +9,7 @@ import { send, trySend } from './send.js';
 /** @import { Actions } from './index.js' */
 
 const APPROACH_SECONDS = 4; // the longest real time to the next turning point
+const APPROACH_TIMEOUT = 2000; // milliseconds after which a run that has left no trace counts as over
 const REPLAY_FROM = 1.5e6; // microseconds before a turning point
 const CONFIRM_WITHIN = 4000; // milliseconds for which "Start over" waits for its second click
 
@@ -109,8 +110,17 @@ export function sendAndApproach(page, sendCommand) {
   // A running clock could pass the first turning points before the request to stop there arrives.
   if (!page.playback.playhead.paused) trySend(page, { do: 'pause' });
   const isSent = sendCommand();
-  if (isSent) approach(page);
-  return isSent;
+  if (!isSent) return false;
+  approach(page);
+  // A frame can arrive between the two requests. A second request would then pass a turning point.
+  const { playback } = page;
+  const { at } = page.projection;
+  playback.approachRequestedAt = at;
+  setTimeout(() => {
+    if (playback.approachRequestedAt === at) playback.approachRequestedAt = null;
+    page.redraw();
+  }, APPROACH_TIMEOUT);
+  return true;
 }
 
 /** @param {Page} page */

@@ -201,8 +201,8 @@ class LessonConsumer(SandboxConsumer):
                 await super().handle(request)
                 self.record_request(request)
 
-    async def execute(self, command: Command, request_id: str = "") -> None:
-        await super().execute(command, request_id)
+    async def execute(self, command: Command, request_id: str = "", approach: int | None = None) -> None:
+        await super().execute(command, request_id, approach)
         line = command.line()
         if typed := extract_typed_text(line):
             self.queue_action("kubectl", typed)

@@ -107,6 +107,7 @@ BranchLetter = Annotated[str, allow_only(BRANCH_LETTERS)]
 TypedLine = Annotated[str, AfterValidator(check_typed_line)]
 ManifestText = Annotated[str, Field(max_length=MANIFEST_LENGTH_MAX)]
 CommandId = Annotated[str, Field(pattern=f"^{COMMAND_ID_PATTERN}$"), fall_back_to("")]
+ApproachSeconds = Annotated[int, allow_only(APPROACH_SECONDS)]
 
 
 # Base classes
@@ -136,8 +137,11 @@ class ConnectionRequest(Request):
     needs_hello = False
 
 
+@dataclass(frozen=True, kw_only=True)
 class CommandRequest(Request):
     """A request that gives the cluster a command. `commands.py` builds that."""
+
+    approach: ApproachSeconds | None = None  # if given, an `approach` with these seconds follows
 
 
 class PlaybackRequest(Request):
@@ -360,7 +364,7 @@ class RunUntil(TravelRequest):
 class Approach(TravelRequest):
     """Run to the next turning point, show the last second before it slowly, and stop there."""
 
-    seconds: Annotated[int, allow_only(APPROACH_SECONDS)]  # real seconds for the way: 4, 2, or 0 for a jump
+    seconds: ApproachSeconds  # real seconds for the way: 4, 2, or 0 for a jump
     slower: bool = False  # whether the last second is shown even more slowly
     do: Literal["approach"] = "approach"
 

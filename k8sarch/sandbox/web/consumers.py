@@ -267,9 +267,9 @@ class SandboxConsumer(PromptConsumer):
             case requests.Attend(level):
                 await host.set_detail_level(self.sandbox_id, self.connection, level)
             case requests.RunLine() | requests.Apply():
-                await self.execute(self._build_command(request), request.id)
+                await self.execute(self._build_command(request), request.id, request.approach)
             case requests.CommandRequest():
-                await self.execute(self._build_command(request))
+                await self.execute(self._build_command(request), approach=request.approach)
             case requests.AddWorker(zone):
                 name = await host.choose_worker_name(self.sandbox_id)
                 await self.execute(AddMachine(name, zone))
@@ -296,12 +296,12 @@ class SandboxConsumer(PromptConsumer):
             case _:
                 raise RequestError(describe_unknown_request(request.do))
 
-    async def execute(self, command: Command, request_id: str = "") -> None:
+    async def execute(self, command: Command, request_id: str = "", approach: int | None = None) -> None:
         """Give the cluster a command. In a copy it is marked as an instructor's, so that the learner who gets
         the fork sees who gave it."""
         if self.is_copy:
             command = ByInstructor(command)
-        await host.execute(self.sandbox_id, command, request_id)
+        await host.execute(self.sandbox_id, command, request_id, approach)
 
     def _build_command(self, request: requests.CommandRequest) -> Command:
         """Return the command of a request. Raises RequestError."""

@@ -61,9 +61,8 @@ export class Stage {
 
   /** Whether the clock runs to an instant at which it will stop by itself, or that instant is not judged yet. */
   get isRunningToStop() {
-    const { isApproaching, isSearching, isJudging, seekTarget, approachRequestedAt } = this.#page.playback;
-    const isRequested = seekTarget !== null || approachRequestedAt !== null;
-    return isApproaching || isSearching || (isJudging && this.isPaused) || isRequested;
+    const { isApproaching, isSearching, isJudging, seekTarget } = this.#page.playback;
+    return isApproaching || isSearching || (isJudging && this.isPaused) || seekTarget !== null;
   }
 
   /** Whether the clock has stopped because no turning point follows. */

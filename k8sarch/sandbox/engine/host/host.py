@@ -182,18 +182,23 @@ class Host:
 
     # Commands
 
-    async def execute(self, sandbox_id: UUID, command: Command, request_id: str = "") -> int:
+    async def execute(
+        self, sandbox_id: UUID, command: Command, request_id: str = "", approach: int | None = None
+    ) -> int:
         """Save the command and carry it out; in the past this opens a new branch. The output of kubectl
-        carries `request_id`. Returns the number of the command's change. Raises RequestError."""
+        carries `request_id`. With `approach`, the clock then runs to the next turning point in so many real
+        seconds. Returns the number of the command's change. Raises RequestError."""
         # A closing socket cancels its task. A command that is saved must be carried out all the same.
         try:
-            return await asyncio.shield(self._save_and_execute(sandbox_id, command, request_id))
+            return await asyncio.shield(self._save_and_execute(sandbox_id, command, request_id, approach))
         except TAPE_MAY_DIFFER as error:
             log.warning("a command of sandbox %s may not be saved: %s", sandbox_id, error)
             message = _("The database did not confirm your change. Check whether it took effect.")
             raise RequestError(message) from error
 
-    async def _save_and_execute(self, sandbox_id: UUID, command: Command, request_id: str) -> int:
+    async def _save_and_execute(
+        self, sandbox_id: UUID, command: Command, request_id: str, approach: int | None
+    ) -> int:
         """Do the work of `execute`, which protects it from cancellation."""
         async with self.lifecycle.locked(sandbox_id) as sandbox:
             await sandbox.wait_for_arrival()
@@ -227,6 +232,8 @@ class Host:
             if is_change and sandbox.playback.is_held and not isinstance(command, ApiCall):
                 # The page may not ask for this, and the first events would be over before the class goes on.
                 sandbox.playback.run_to_next(sandbox.now, APPROACH_SECONDS[0], is_for_class=True)
+            elif approach is not None and not sandbox.playback.is_held:
+                sandbox.playback.run_to_next(sandbox.now, approach)
             COMMANDS.inc()
             await self._publisher.send_result(sandbox)
             return number

@@ -55,8 +55,7 @@ const newId = () => Math.random().toString(36).slice(2, 14);
  * @param {boolean} movesClock
  */
 function sendCommand(page, request, appearance, movesClock) {
-  const send = () => trySend(page, request);
-  const isSent = movesClock ? sendAndApproach(page, send) : send();
+  const isSent = movesClock ? sendAndApproach(page, request, trySend) : trySend(page, request);
   // A command that fails changes nothing, so the clock then continues as before.
   const onFailure = page.playback.playhead.paused ? 'pause' : 'play';
   page.redraw();

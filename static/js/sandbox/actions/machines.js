@@ -24,7 +24,7 @@ export const machineActions = {
  */
 function sendFault(page, request) {
   const { machine, process } = request;
-  const isSent = sendAndApproach(page, () => send(page, request));
+  const isSent = sendAndApproach(page, request);
   closeMenu(page);
   if (!isSent) return;
   page.hasActed = true;
@@ -44,7 +44,7 @@ function switchComponent(page, state, process, controller) {
   const fault = controller
     ? { fault: 'switch_off_controller', controller }
     : { fault: 'switch_off', process };
-  sendAndApproach(page, () => send(page, { do: verb, ...fault }));
+  sendAndApproach(page, { do: verb, ...fault });
   closeMenu(page);
   page.hasActed = true;
 }

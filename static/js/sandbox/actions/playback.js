@@ -5,11 +5,11 @@ import { prefersReducedMotion } from '../stage/motion.js';
 import { findCurrentTurningPoint, listTurningPoints } from '../state/turning_points.js';
 import { send, trySend } from './send.js';
 
+/** @import { Request } from '../connection/protocol.js' */
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
 
 const APPROACH_SECONDS = 4; // the longest real time to the next turning point
-const APPROACH_TIMEOUT = 2000; // milliseconds after which a run that has left no trace counts as over
 const REPLAY_FROM = 1.5e6; // microseconds before a turning point
 const CONFIRM_WITHIN = 4000; // milliseconds for which "Start over" waits for its second click
 
@@ -98,29 +98,16 @@ export const mayContinue = (page) =>
  * turning point. In an exercise it runs in real time.
  *
  * @param {Page} page
- * @param {() => boolean} sendCommand Returns whether it was sent.
+ * @param {Extract<Request, {approach?: unknown}>} request
+ * @param {typeof send} sendRequest
  * @returns {boolean} Whether it was sent.
  */
-export function sendAndApproach(page, sendCommand) {
-  if (!approachesAfterCommands(page)) {
-    const isSent = sendCommand();
-    if (isSent && page.root.dataset.realTime && page.mayTravel) trySend(page, { do: 'play' });
-    return isSent;
-  }
-  // A running clock could pass the first turning points before the request to stop there arrives.
-  if (!page.playback.playhead.paused) trySend(page, { do: 'pause' });
-  const isSent = sendCommand();
-  if (!isSent) return false;
-  approach(page);
-  // A frame can arrive between the two requests. A second request would then pass a turning point.
-  const { playback } = page;
-  const { at } = page.projection;
-  playback.approachRequestedAt = at;
-  setTimeout(() => {
-    if (playback.approachRequestedAt === at) playback.approachRequestedAt = null;
-    page.redraw();
-  }, APPROACH_TIMEOUT);
-  return true;
+export function sendAndApproach(page, request, sendRequest = send) {
+  if (approachesAfterCommands(page))
+    return sendRequest(page, { ...request, approach: prefersReducedMotion() ? 0 : APPROACH_SECONDS });
+  const isSent = sendRequest(page, request);
+  if (isSent && page.root.dataset.realTime && page.mayTravel) trySend(page, { do: 'play' });
+  return isSent;
 }
 
 /** @param {Page} page */

@@ -1384,14 +1384,14 @@ export type Request =
   | { do: "hello"; since?: number | null; stream?: string | null; printed?: number | null }
   | { do: "seen"; number: number }
   | { do: "attend"; level: "closer" | "map" | "hidden" }
-  | { do: "inject"; fault: string; machine?: string | null; process?: string | null; controller?: string | null }
-  | { do: "heal"; fault: string; machine?: string | null; process?: string | null; controller?: string | null }
-  | { do: "kubectl"; line: string; id?: string; action?: string }
-  | { do: "apply"; manifest: string; id?: string }
-  | { do: "interrupt"; line: string }
-  | { do: "say"; line: string }
-  | { do: "move"; line: string }
-  | { do: "remove_worker"; machine: string }
+  | { do: "inject"; approach?: number | null; fault: string; machine?: string | null; process?: string | null; controller?: string | null }
+  | { do: "heal"; approach?: number | null; fault: string; machine?: string | null; process?: string | null; controller?: string | null }
+  | { do: "kubectl"; approach?: number | null; line: string; id?: string; action?: string }
+  | { do: "apply"; approach?: number | null; manifest: string; id?: string }
+  | { do: "interrupt"; approach?: number | null; line: string }
+  | { do: "say"; approach?: number | null; line: string }
+  | { do: "move"; approach?: number | null; line: string }
+  | { do: "remove_worker"; approach?: number | null; machine: string }
   | { do: "add_worker"; zone: string }
   | { do: "start_over" }
   | { do: "play" }

@@ -2,8 +2,6 @@ import { startPlayhead, updatePlayhead } from './playhead.js';
 
 /** @import { ClockState, FrameMessage, ProjectionMessage } from '../connection/protocol.js' */
 
-const COMMAND_SPAN = 100; // microseconds; each command moves a paused clock by one
-
 /** The state of the cluster's clock. Instants are microseconds. */
 export class Playback {
   playhead = startPlayhead(0, performance.now(), 1, true);
@@ -20,12 +18,6 @@ export class Playback {
   isSearching = false;
   /** Whether it runs to the next turning point. */
   isApproaching = false;
-  /**
-   * The instant of a command whose run to the next turning point has been requested, but has not begun.
-   *
-   * @type {number | null}
-   */
-  approachRequestedAt = null;
   /** Whether the clock stopped because no turning point follows. */
   isOver = false;
   /** Whether a new verdict on the steps of a lesson follows. */
@@ -61,7 +53,6 @@ export class Playback {
     this.isSearching = this.isApproaching = this.isOver = this.isPast = this.isHeld = false;
     this.isReadOnly = this.isJudging = false;
     this.stopped = this.undone = '';
-    this.approachRequestedAt = null;
     this.differs = message.differs ?? null;
     this.#update(message);
   }
@@ -72,8 +63,6 @@ export class Playback {
    */
   applyFrame(frame, wall) {
     this.playhead = updatePlayhead(this.playhead, frame, wall);
-    const hasMoved = frame.at - (this.approachRequestedAt ?? Infinity) > COMMAND_SPAN;
-    if (frame.approaching || frame.over || hasMoved) this.approachRequestedAt = null;
     this.#update(frame);
   }
 

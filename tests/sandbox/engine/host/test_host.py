@@ -510,8 +510,7 @@ async def test_pause_at_a_turning_point_survives_reopening():
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.send({"do": "hello"})
         await viewer.receive("projection")
-        await viewer.send({"do": "inject", "fault": "power_off", "machine": "worker-2"})
-        await viewer.send({"do": "approach", "seconds": 2})
+        await viewer.send({"do": "inject", "fault": "power_off", "machine": "worker-2", "approach": 2})
         while not (await viewer.receive("frame")).get("paused"):
             pass
         at = host.worker.sandboxes[record.id].cluster.now

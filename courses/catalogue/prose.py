@@ -19,6 +19,8 @@ from k8sarch import components
 
 SHAPE = re.compile(r"[a-zA-Z0-9*][a-zA-Z0-9./>*_-]*", re.ASCII)
 HYPHENATED = re.compile(r"(?<!\S)(?:(?=\S*-)\S{2,24}(?!\S)|-[^\s=]{1,22})")
+MACHINE_NAME = re.compile(r"\b(?:worker|cp)-\d+")
+WHOLE_WORD = r'<span class="word-whole">\g<0></span>'
 BEFORE_UNIT = re.compile(r"(?<=\d) (?=(?:ms|s|min|h|[kMG]i?B)\b|%)")
 COMPONENTS_IN_PARAGRAPH_MAX = 3  # more colours than this make a paragraph hard to read
 SAFE_LINK = re.compile(r"(https://|/(?!/)|#)[^\s\"'<>\\]*", re.ASCII)
@@ -52,15 +54,16 @@ def _render_code(
     """Render inline code. A browser may break a line after any hyphen, except in short words such as "-n" and
     "--replicas=5" and in the names of options.
     """
-    words = HYPHENATED.sub(r'<span class="word-whole">\g<0></span>', str(escape(tokens[index].content)))
+    words = HYPHENATED.sub(WHOLE_WORD, str(escape(tokens[index].content)))
     return f"<code>{words}</code>"
 
 
 def _render_text(
     renderer: RendererHTML, tokens: Sequence[Token], index: int, options: object, env: object
 ) -> str:
-    """Render text in which no line breaks between a number and its unit."""
-    return BEFORE_UNIT.sub("\N{NO-BREAK SPACE}", escapeHtml(tokens[index].content))
+    """Render text in which no line breaks between a number and its unit, or in the name of a machine."""
+    html = BEFORE_UNIT.sub("\N{NO-BREAK SPACE}", escapeHtml(tokens[index].content))
+    return MACHINE_NAME.sub(WHOLE_WORD, html)
 
 
 def _render_header_cell(renderer: RendererHTML, tokens: Sequence[Token], index: int, *more: Any) -> str:

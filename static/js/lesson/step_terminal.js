@@ -1,13 +1,11 @@
 /** The terminal in a step. It shows the commands that were given in this step, and takes others. */
-import { closestToTarget, requireElement } from '../sandbox/dom.js';
-import { t } from '../sandbox/i18n.js';
+import { requireElement } from '../sandbox/dom.js';
+import { listenForCommands, markCommands } from '../sandbox/terminal/text_commands.js';
 
 /** @import { Stage } from '../sandbox/api.js' */
 /** @import { Entry } from '../sandbox/state/terminal.js' */
 /** @import { InlineTerminal } from '../sandbox/terminal/inline.js' */
 /** @import { Step } from './steps.js' */
-
-const COMMAND = /^(kubectl|etcdctl|etcdutl|ipmitool|ssh|scp|mkdir|openssl|echo|for) \S+ \S/; // not `kubectl apply`
 
 export class StepTerminal {
   #stage;
@@ -27,16 +25,7 @@ export class StepTerminal {
   /** @param {Stage} stage */
   constructor(stage) {
     this.#stage = stage;
-    document.addEventListener('click', (event) => {
-      const command = closestToTarget(event, 'code.command');
-      if (command && event.detail < 2) this.run(command.textContent); // a double click runs it once
-    });
-    document.addEventListener('keydown', (event) => {
-      const command = closestToTarget(event, 'code.command');
-      if (!command || !['Enter', ' '].includes(event.key)) return;
-      event.preventDefault();
-      if (!event.repeat) this.run(command.textContent);
-    });
+    listenForCommands((line) => this.run(line));
   }
 
   /** @param {string} line */
@@ -61,7 +50,7 @@ export class StepTerminal {
    *   gives, the text to mark in the output, and whether the step is done in the terminal.
    */
   draw(step, { dueLine, mark, isNeeded }) {
-    markCommands(requireElement('#strip'));
+    markCommands('.hint, .is-current .prose');
     const entries = this.#entriesByStep.get(step.id) ?? new Set();
     this.#entriesByStep.set(step.id, entries);
     const all = this.#view?.entries ?? [];
@@ -85,20 +74,5 @@ export class StepTerminal {
       return (this.#view = view);
     });
     return this.#loading;
-  }
-}
-
-/**
- * Turn the commands in the text into buttons. They stay `code` elements, which can break into lines.
- *
- * @param {Element} text
- */
-function markCommands(text) {
-  for (const code of text.querySelectorAll(
-    ':is(.hint, .is-current .prose) code:not(.command, :is(a, button, pre) *)',
-  )) {
-    if (!COMMAND.test(code.textContent)) continue;
-    code.classList.add('command');
-    Object.assign(code, { role: 'button', tabIndex: 0, title: t('Run this command') });
   }
 }

@@ -129,6 +129,11 @@ class ChainState:
         return solution(self.cards)
 
     @property
+    def effect_at(self) -> int:
+        """The instant of what is to be explained."""
+        return int(self.solution[-1]["moment"]["at"])
+
+    @property
     def is_open(self) -> bool:
         """Whether the learner has neither found nor seen the solution."""
         return not self.is_right and not self.is_shown

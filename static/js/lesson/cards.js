@@ -1,7 +1,6 @@
 /**
- * The cards of the step "Explain". The learner drags one, moves it by the arrow keys or the buttons, or
- * chooses two to exchange them. The form sends the cards in the order of the page; the first places form the
- * answer.
+ * The cards of the step "Explain". The learner drags one, moves it by the arrow keys, or chooses two to
+ * exchange them. The form sends the cards in the order of the page; the first places form the answer.
  */
 import { closestToTarget, requireElement } from '../sandbox/dom.js';
 import { readStored, store } from '../sandbox/state/storage.js';
@@ -71,7 +70,6 @@ function moveCard(card, position) {
   const others = getCards().filter((other) => other !== card);
   if (position < 0 || position > others.length) return;
   arrangeCards([...others.slice(0, position), card, ...others.slice(position)]);
-  markChosen(findChosenCard());
   card.scrollIntoView({ block: 'nearest' });
   const neededCount = getLists()[0].children.length;
   announce(
@@ -94,7 +92,7 @@ function chooseCard(card) {
     [order[one], order[other]] = [card, first];
     arrangeCards(order);
     announce(t('The two cards are swapped.'));
-  } else if (!first) announce(t('Choose a second card to swap the two, or move this one up or down.'));
+  } else if (!first) announce(t('Choose a second card to swap the two.'));
   markChosen(first ? null : card);
 }
 
@@ -103,11 +101,6 @@ function markChosen(chosen) {
   choice = { text: chosen ? getText(chosen) : '', tries: getSection()?.dataset.tries };
   for (const card of getCards())
     card.querySelector('.card')?.setAttribute('aria-pressed', String(card === chosen));
-  for (const button of getSection()?.querySelectorAll('[data-move]') ?? [])
-    button.toggleAttribute(
-      'disabled',
-      !chosen || !getCards()[getCards().indexOf(chosen) + Number(button.getAttribute('data-move'))],
-    );
 }
 
 /**
@@ -121,12 +114,8 @@ function announce(text) {
 }
 
 document.addEventListener('click', (event) => {
-  const button = closestToTarget(event, '[data-cards] :is(.card, [data-move])'),
-    offset = Number(button?.getAttribute('data-move')),
-    card = offset ? findChosenCard() : cardAt(button);
-  if (!card || drag?.isDragged) return;
-  if (offset) moveCard(card, getCards().indexOf(card) + offset);
-  else chooseCard(card);
+  const card = cardAt(closestToTarget(event, '.card'));
+  if (card && !drag?.isDragged) chooseCard(card);
 });
 document.addEventListener('keydown', (event) => {
   const offset = { ArrowUp: -1, ArrowDown: 1 }[event.key];

@@ -92,7 +92,7 @@ test('the recorded future is drawn and labelled', () => {
   assert.equal(svg.attributes['aria-valuetext'], 'At 100.0 s, in the past; the record ends at 200.0 s');
   assert.deepEqual(
     withClass('point tone-kubelet').map((point) => textsOf(point)[0]),
-    ['1:40 worker-2 is Ready again.'],
+    ['worker-2 is Ready again.'],
   );
 });
 

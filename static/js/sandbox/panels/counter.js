@@ -37,9 +37,9 @@ export function draw(projection, now) {
 }
 
 /** @param {number} elapsed In microseconds. The first steps after a command are milliseconds apart. */
-function formatDuration(elapsed) {
+export function formatDuration(elapsed) {
   const milliseconds = Math.round(elapsed / 1e3);
-  if (milliseconds === 0 || elapsed >= EXACT_BELOW) return inMinutes(elapsed / 1e6);
+  if (milliseconds === 0 || elapsed >= EXACT_BELOW) return inMinutes(Math.round(elapsed / 1e5) / 10);
   if (milliseconds < 1000) return t('{milliseconds} ms', { milliseconds });
   return t('{seconds} s', { seconds: (elapsed / 1e6).toFixed(1) });
 }

@@ -152,7 +152,6 @@ function drawTimeline(page, { now, target }, { width, height }) {
     past: isPast,
     end: playback.isPast ? playback.end : now,
     prediction: page.timeline.prediction,
-    clockStart: page.clockStart,
     whole: page.timeline.showsAll,
     fixedSpan: dragSpan ?? (keepsSpan ? span : null),
     mayAct: page.mayTravel,

@@ -2,10 +2,11 @@
  * The timeline: the turning points since the last command, the visitors who got an error, and the prediction.
  * scrub.js handles dragging and keys. Pure.
  */
-import { classes, formatClock, formatInstant, tag } from '../stage/tag.js';
+import { classes, formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { isAt } from '../state/turning_points.js';
 import { computeSpan, positionOf } from './axis.js';
+import { formatDuration } from './counter.js';
 import { EVENTS } from './event_names.js';
 import { placeLabels } from './labels.js';
 import { collectHistory, drawVisitorMarks } from './tracks.js';
@@ -26,7 +27,6 @@ const ERROR_HEIGHT = 6;
  *   past?: boolean,
  *   end?: number,
  *   prediction?: PredictionMark[],
- *   clockStart?: number | null,
  *   whole?: boolean,
  *   fixedSpan?: [number, number] | null,
  *   mayAct?: boolean,
@@ -54,8 +54,6 @@ export function draw(projection, now, width, height, options = {}) {
   const acts = history.acts.filter(isOnAxis);
   const points = history.points.filter(isOnAxis);
   const failures = history.visitors.filter(([, , , failed]) => failed > 0);
-  /** @param {number} at */
-  const formatSinceStart = (at) => formatClock(at - (options.clockStart ?? from));
   const upperLabels = prediction
     .filter(({ at }) => at >= from)
     .map(({ at, message }) => ({ text: at > to ? `${message} →` : message, x: x(at), kind: 'yours' }));
@@ -64,7 +62,10 @@ export function draw(projection, now, width, height, options = {}) {
     ...points
       .filter(({ event }) => event in EVENTS)
       .toReversed()
-      .map(({ at, event }) => ({ text: `${EVENTS[event].name} at ${formatSinceStart(at)}`, x: x(at) })),
+      .map(({ at, event, after }) => ({
+        text: `${EVENTS[event].name} after ${formatDuration(after)}`,
+        x: x(at),
+      })),
     ...acts.toReversed().map(({ at, message }) => ({ text: message, x: x(at), side: -1, isCut: true })),
   ];
   return [
@@ -128,7 +129,7 @@ export function draw(projection, now, width, height, options = {}) {
             r: 6,
             'data-at': point.at,
           },
-          tag('title', { lang: 'en' }, `${formatSinceStart(point.at)} ${point.message}`),
+          tag('title', { lang: 'en' }, point.message),
         ),
       ),
     ),

@@ -27,7 +27,7 @@ from courses.catalogue.fields import (
 )
 from courses.catalogue.lesson import Hint, StopText, Task, TaskPart
 from k8sarch.explain.script import find_typed_text, parse_script
-from k8sarch.sandbox.checks import EVENTS, OF, POD, POD_EVENTS, TIME, Named, is_subject
+from k8sarch.sandbox.checks import EVENTS, NEW, OF, POD, POD_EVENTS, TIME, Named, is_subject
 from k8sarch.sandbox.checks import Part as JudgedPart
 
 STOP_WORDS_MAX = 12  # of a sentence that is read on the stage
@@ -154,7 +154,8 @@ class Stop(Model):
         if self.on in POD_EVENTS:
             placeholders.append(POD)
         for key, reference in [("focus", self.focus), *(("names", name) for name in self.names)]:
-            if reference and reference not in placeholders and not REFERENCE.fullmatch(reference):
+            is_placeholder = reference in placeholders or (key == "names" and reference == NEW)
+            if reference and not is_placeholder and not REFERENCE.fullmatch(reference):
                 raise Mistake(f"{reference!r} is not a reference like pods/shop/web-*", key)
         return self
 

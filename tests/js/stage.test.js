@@ -4,9 +4,10 @@ import { describe, test } from 'node:test';
 import { routeBetween } from '../../static/js/sandbox/scenes/kit/routes.js';
 import { overlaps } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { matchesReference } from '../../static/js/sandbox/scenes/kit/references.js';
-import { findFreeRoom, findTip } from '../../static/js/sandbox/stage/free_room.js';
+import { findFreeRoom, findPointer, findSubject } from '../../static/js/sandbox/stage/free_room.js';
 import { describeBeliefAndTaints, podState } from '../../static/js/sandbox/stage/states.js';
 import { tag } from '../../static/js/sandbox/stage/tag.js';
+import { listSubjects } from '../../static/js/sandbox/state/turning_points.js';
 import { HEALTHY, NODE_LOST, readJson, withTables } from './support.js';
 
 const [POD] = Object.values(HEALTHY.tables.pods);
@@ -43,12 +44,24 @@ describe('a caption', () => {
     assert.ok(subject.x - place.x - place.width < 24);
   });
 
-  test('points at a subject that it faces', () => {
+  test('points with a tip from nearby, and otherwise with a line that crosses no text', () => {
     const thing = { x: 100, y: 100, width: 100, height: 100 };
+    const point = (x, y, texts = []) => findPointer({ x, y, ...size }, thing, { texts });
 
-    assert.deepEqual(findTip({ x: 60, y: 210, ...size }, thing), { x: 90, y: 0 });
-    assert.deepEqual(findTip({ x: 210, y: 120, ...size }, thing), { x: 0, y: 30 });
-    assert.equal(findTip({ x: 60, y: 400, ...size }, thing), null);
+    assert.deepEqual(point(60, 210), { tip: { x: 90, y: 0 } });
+    assert.deepEqual(point(210, 120), { tip: { x: 0, y: 30 } });
+    assert.equal(point(60, 400).leader.length, 230);
+    assert.equal(point(60, 400, [{ x: 120, y: 300, width: 80, height: 12 }]), null);
+  });
+
+  test('about the new pods points at one of them', () => {
+    const projection = withTables(HEALTHY, {
+      turning_points: { 50: { event: 'command', at: 1 } },
+      pods: { 'shop/new': { ...POD, born: 60 }, 'shop/old': { ...POD, born: 40 } },
+    });
+    const places = { 'pods/shop/new': 'new', 'pods/shop/old': 'old' };
+
+    assert.equal(findSubject({ places }, listSubjects(projection, { names: ['{new}'], at: 2 })), 'new');
   });
 
   test('gets no place in a full picture', () => {

@@ -26,6 +26,7 @@ from k8sarch.sandbox.checks.pointing import FIELD, Located, locate
 from k8sarch.sandbox.checks.status import is_subject
 from k8sarch.sandbox.projection.commands import is_read_only as is_read_only
 from k8sarch.sandbox.projection.turning_points import EVENTS as EVENTS
+from k8sarch.sandbox.projection.turning_points import NEW as NEW
 from k8sarch.sandbox.projection.turning_points import OF as OF
 from k8sarch.sandbox.projection.turning_points import POD as POD
 from k8sarch.sandbox.projection.turning_points import POD_EVENTS as POD_EVENTS

@@ -89,9 +89,8 @@ ROWS_MAX = 100  # rows of one cluster; a command has about ten
 POD = "{pod}"  # in the sentence of a lesson, it stands for the pod of the event
 TIMEOUT = "{timeout}"  # such as "50 s"; an event without a timeout keeps its usual sentence
 OF = "{of}"  # in a focus or in names, it stands for the subject of the event
-QUICK_FAILURE_MAX = seconds(
-    1
-)  # a command that fails later, for example after a time-out, is part of the story
+NEW = "{new}"  # in names, the page replaces it by the pods that were created since the last command
+QUICK_FAILURE_MAX = seconds(1)  # a command that fails later, as after a time-out, is part of the story
 DISPLAY_NAMES = {
     "api-server": "The API server",
     "etcd": "etcd",

@@ -3,7 +3,7 @@
  * and points at it. If there is no such space, it gets a row of its own below the picture.
  */
 import { t } from '../i18n.js';
-import { findFreeRoom, findTip, measureLeader } from './free_room.js';
+import { findFreeRoom, findPointer, findSubject } from './free_room.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
 
@@ -52,24 +52,27 @@ export function showCaption(page, point) {
  *
  * @param {HTMLElement} box
  * @param {Drawing} drawing
- * @param {Box | null} subject
+ * @param {string[]} patterns What the caption speaks of.
  * @param {Size} room
  */
-export function placeCaption(box, drawing, subject, room) {
+export function placeCaption(box, drawing, patterns, room) {
   if (!box.offsetParent) return 0; // a style sheet has hidden it
   const sizes = measureSizes(box, room);
+  const subject = findSubject(drawing, patterns);
   const target = subject ?? { x: room.width / 2, y: room.height, width: 0, height: 0 };
-  const freeRoom = drawing.height <= room.height && findFreeRoom(drawing.occupied, target, sizes, room);
+  // Without a tip or a line, a caption would seem to speak of whatever is beside it.
+  const isClear = (/** @type {Box} */ place) => !subject || findPointer(place, subject, drawing) !== null;
+  const fits = drawing.height <= room.height;
+  const freeRoom = fits && findFreeRoom(drawing.occupied, target, sizes, room, isClear);
   const place = freeRoom || placeBelow(sizes[0], target, room);
-  const tip = subject && findTip(place, subject);
+  const scrolls = !freeRoom && drawing.height > place.y;
+  const { tip, leader } = (subject && !scrolls && findPointer(place, subject, drawing)) || {};
   Object.assign(box.style, { left: `${place.x}px`, top: `${place.y}px`, width: `${place.width}px` });
   box.classList.toggle('has-tip', Boolean(tip));
   box.style.setProperty('--tip-x', `${tip?.x ?? 0}px`);
   box.style.setProperty('--tip-y', `${tip?.y ?? 0}px`);
-  const leader =
-    freeRoom && subject && !tip ? measureLeader(place, subject, drawing.texts) : { length: 0, angle: 0 };
-  box.style.setProperty('--leader-length', `${leader.length}px`);
-  box.style.setProperty('--leader-angle', `${leader.angle}rad`);
+  box.style.setProperty('--leader-length', `${leader?.length ?? 0}px`);
+  box.style.setProperty('--leader-angle', `${leader?.angle ?? 0}rad`);
   return freeRoom ? 0 : place.height + 2 * MARGIN;
 }
 

@@ -1,6 +1,8 @@
 /** Finds free space for a caption in a drawing. Pure. */
-import { bottomOf, inset, overlaps, rightOf } from '../scenes/kit/boxes.js';
+import { bottomOf, centreOf, clamp, inset, overlaps, rightOf } from '../scenes/kit/boxes.js';
+import { matchesReference } from '../scenes/kit/references.js';
 
+/** @import { Drawing } from '../scenes/index.js' */
 /** @import { Box } from '../scenes/kit/boxes.js' */
 
 // In px.
@@ -8,7 +10,7 @@ const STEP = 6;
 const CLEARANCE = 5;
 const MARGIN = 12;
 const TIP_INSET = 16; // from the corners of the caption
-const TIP_REACH = 60; // from farther away, a tip would point at something else
+const TIP_REACH = 24; // from farther away, a tip would point at something else
 
 /** @type {(one: Box, other: Box) => number} */
 const measureDistance = (one, other) =>
@@ -19,6 +21,20 @@ const measureDistance = (one, other) =>
   Math.abs(one.x + one.width / 2 - other.x - other.width / 2) / 8;
 
 /**
+ * The thing that a caption points at: the last one that matches the first pattern with a match.
+ *
+ * @param {Pick<Drawing, 'places'>} drawing
+ * @param {string[]} patterns
+ */
+export function findSubject({ places }, patterns) {
+  const references = Object.keys(places);
+  const [first] = patterns.flatMap(
+    (pattern) => references.findLast((reference) => matchesReference(pattern, reference)) ?? [],
+  );
+  return first ? places[first] : null;
+}
+
+/**
  * The place nearest to `subject` where a box of one of the `sizes` covers nothing, or null.
  *
  * @template {{width: number, height: number}} Size
@@ -26,9 +42,10 @@ const measureDistance = (one, other) =>
  * @param {Box} subject
  * @param {Size[]} sizes
  * @param {{width: number, height: number}} room
+ * @param {(box: Box) => boolean} isAcceptable
  * @returns {(Box & Size) | null}
  */
-export function findFreeRoom(occupied, subject, sizes, room) {
+export function findFreeRoom(occupied, subject, sizes, room, isAcceptable = () => true) {
   let bestBox = null;
   let shortestDistance = Infinity;
   for (const size of sizes)
@@ -40,6 +57,7 @@ export function findFreeRoom(occupied, subject, sizes, room) {
         const distance = measureDistance(box, subject);
         if (distance >= shortestDistance) continue;
         if (obstaclesInRow.some((obstacle) => overlaps(obstacle, inset(box, -CLEARANCE)))) continue;
+        if (!isAcceptable(box)) continue;
         bestBox = box;
         shortestDistance = distance;
       }
@@ -54,7 +72,7 @@ export function findFreeRoom(occupied, subject, sizes, room) {
  * @param {Box} subject
  * @returns {{x: number, y: number} | null}
  */
-export function findTip(caption, subject) {
+function findTip(caption, subject) {
   if (!overlaps(inset(caption, -TIP_REACH), subject)) return null;
   const centreX = subject.x + subject.width / 2 - caption.x;
   const x = Math.min(Math.max(centreX, TIP_INSET), caption.width - TIP_INSET);
@@ -67,24 +85,26 @@ export function findTip(caption, subject) {
 }
 
 /**
- * The line from the centre of a caption to the nearest point of its subject: px and radians. It has no length
- * if it could cross one of the `texts`.
+ * How a caption points at its subject: with a tip, or with a line from its centre to the nearest point of the
+ * subject, in px and radians. Null if that line would cross a text.
  *
  * @param {Box} caption
  * @param {Box} subject
- * @param {Box[]} texts
+ * @param {Pick<Drawing, 'texts'>} drawing
+ * @returns {{tip?: {x: number, y: number}, leader?: {length: number, angle: number}} | null}
  */
-export function measureLeader(caption, subject, texts) {
-  const centreX = caption.x + caption.width / 2;
-  const centreY = caption.y + caption.height / 2;
-  const x = Math.min(Math.max(centreX, subject.x), rightOf(subject)) - centreX;
-  const y = Math.min(Math.max(centreY, subject.y), bottomOf(subject)) - centreY;
+export function findPointer(caption, subject, { texts }) {
+  const tip = findTip(caption, subject);
+  if (tip) return { tip };
+  const [centreX, centreY] = centreOf(caption);
+  const x = clamp(centreX, subject.x, rightOf(subject)) - centreX;
+  const y = clamp(centreY, subject.y, bottomOf(subject)) - centreY;
   const span = {
     x: centreX + Math.min(x, 0),
     y: centreY + Math.min(y, 0),
     width: Math.abs(x),
     height: Math.abs(y),
   };
-  const crossesText = texts.some((text) => overlaps(text, inset(span, -1)));
-  return { length: crossesText ? 0 : Math.hypot(x, y), angle: Math.atan2(y, x) };
+  if (texts.some((text) => overlaps(text, inset(span, -1)))) return null;
+  return { leader: { length: Math.hypot(x, y), angle: Math.atan2(y, x) } };
 }

@@ -5,7 +5,7 @@ import { SCENES } from '../scenes/index.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
 import { findLearnerProgram } from '../scenes/kit/roles.js';
 import { rowOf, withSystemRows } from '../state/projection.js';
-import { findCurrentTurningPoint } from '../state/turning_points.js';
+import { findCurrentTurningPoint, listSubjects } from '../state/turning_points.js';
 import { placeCaption, showCaption } from './caption.js';
 import { boxAround, findEdgeBetweenLines, fitScene } from './fit.js';
 import { prefersReducedMotion } from './motion.js';
@@ -69,7 +69,7 @@ export function drawStage(page, now, { width, height }) {
   const currentPoint = page.hasProjection ? findCurrentTurningPoint(page) : null;
   playback.currentPoint = currentPoint?.number ?? '';
   const point = page.showsCaptions && !selection.menu ? currentPoint : null;
-  const subjects = point ? (point.names ?? [point.of]) : [tables?.role?.now.turn?.subject ?? ''];
+  const subjects = point ? listSubjects(projection, point) : [tables?.role?.now.turn?.subject ?? ''];
   const namedReferences = subjects.filter(Boolean);
   const layout = `${name} ${width} ${height}`;
   if (layout !== captionRow.layout) Object.assign(captionRow, { layout, height: 0 });
@@ -89,12 +89,13 @@ export function drawStage(page, now, { width, height }) {
   const period = playback.playhead.paused ? '' : `${subject} ${height} ${Math.floor(now / STEADY_FOR)}`;
   let drawing = fitScene(scene.draw, input, period && period === steady.period ? steady.reduction : 0);
   Object.assign(steady, { period, reduction: drawing.reduction });
-  const captionHeight = point
-    ? placeCaption(part('turning'), drawing, boxAround(drawing, namedReferences), { width, height })
-    : 0;
+  const place = () =>
+    point ? placeCaption(part('turning'), drawing, namedReferences, { width, height }) : 0;
+  let captionHeight = place();
   if (captionHeight > captionRow.height) {
     captionRow.height = captionHeight;
     drawing = fitScene(scene.draw, { ...input, height: height - captionHeight }, drawing.reduction);
+    captionHeight = place();
   }
   const visibleHeight = findEdgeBetweenLines(drawing, height - captionHeight);
   const scroller = part('scroller');

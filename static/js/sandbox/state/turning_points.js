@@ -1,4 +1,5 @@
 /** The turning points of a projection, and the one at which the clock stands. Pure. */
+import { rowsOf } from './projection.js';
 
 /** @import { TurningPointRow } from '../connection/protocol.js' */
 /** @import { Page } from './page.js' */
@@ -32,6 +33,22 @@ export function findCurrentTurningPoint({ projection, playback }) {
   const point = listTurningPoints(projection).findLast((candidate) => isAt(candidate, projection.at));
   if (!point || point.event === 'command') return null;
   return point.at === projection.at || point.number === playback.currentPoint ? point : null;
+}
+
+/**
+ * The patterns for what a turning point speaks of. `{new}` stands for the pods since the command before it.
+ *
+ * @param {Projection} projection
+ * @param {TurningPoint} point
+ */
+export function listSubjects(projection, { names, of, at }) {
+  const command = listTurningPoints(projection).findLast(
+    (other) => other.event === 'command' && other.at <= at,
+  );
+  const newPods = rowsOf(projection, 'pods')
+    .filter(([, { born }]) => born > Number(command?.number))
+    .map(([key]) => `pods/${key}`);
+  return (names ?? [of]).flatMap((name) => (name === '{new}' ? newPods : name));
 }
 
 /**

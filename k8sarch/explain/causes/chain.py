@@ -121,8 +121,8 @@ def chain(records: Records, number: int, most: int = LINKS_MAX) -> list[ChainLin
 
 
 def find_deciding_links(records: Records, links: list[ChainLink]) -> list[int]:
-    """Return the indexes of the links that tell the story: both ends, and the weightiest in between. Of those
-    that repeat, as in a crash loop, only the newest counts."""
+    """Return the indexes of the first link, the last one, and the most important ones between them. If a link
+    repeats, as in a crash loop, only the newest counts."""
     if len(links) <= 3:
         return list(range(len(links)))
     weights, seen = {}, {links[0]["message"]}

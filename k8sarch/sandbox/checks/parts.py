@@ -202,7 +202,11 @@ class Judge:
         at = (self.done[-1].at if self.done else None) or evidence.arrival
         for command in self._compare_commands(evidence):
             remaining = part.commands[given_count:] if command.part == len(self.done) else ()
-            if (offset := _find_in_answer(command, remaining)) is not None:
+            offset = _find_in_answer(command, remaining)
+            if offset is None:
+                continue
+            has_wrong_name = command.change.number in evidence.failed and PLACEHOLDER.search(remaining[offset])
+            if not (has_wrong_name and offset == len(remaining) - 1):
                 given_count, at = given_count + offset + 1, command.change.at
         if given_count == len(part.commands):
             return None

@@ -32,6 +32,7 @@ export class InlineTerminal {
     this.#session = new Session(page, page.terminal.current);
     this.#input = new TouchInput(this.#session, prompt, t('Try a command of your own'));
     this.#editorContainer = editorContainer;
+    new ResizeObserver(() => this.#scrollToOutput()).observe(this.#log);
     page.redraw();
   }
 
@@ -60,17 +61,14 @@ export class InlineTerminal {
     this.#input.update();
     if (session.document !== this.#document) this.#openEditor(session.document);
     const last = entries.at(-1);
-    const output = `${last?.number} ${last?.text?.length} ${mark} ${this.#log.clientWidth}`;
-    if (output !== this.#scrolledTo) this.#scrollToOutput(Boolean(last && !last.isDone));
+    const output = `${last?.number} ${last?.text?.length} ${mark}`;
+    if (output !== this.#scrolledTo) this.#scrollToOutput();
     this.#scrolledTo = output;
   }
 
-  /**
-   * Show the marked text of the last command. Without one, show its beginning, or its end while it runs.
-   *
-   * @param {boolean} isRunning
-   */
-  #scrollToOutput(isRunning) {
+  /** Show the marked text of the last command. Without one, show its beginning, or its end while it runs. */
+  #scrollToOutput() {
+    const isRunning = this.entries.at(-1)?.isDone === false;
     const log = this.#log;
     const entry = log.querySelector('pre:last-of-type');
     const marked = entry?.querySelector('mark b');

@@ -44,6 +44,16 @@ def test_only_a_guided_part_tells_its_command_and_fills_in_its_names():
     assert "next" not in verdict_of(unguided)
 
 
+def test_command_with_a_wrong_name_is_offered_again():
+    answer = ("kubectl delete pod {pod:web} -n shop", "run 30s")
+    worker, sandbox = open_task(Part("pod_replaced", {"workload": "shop/web"}, answer=answer, is_guided=True))
+
+    act(worker, sandbox, "kubectl delete pod web-x -n shop")
+    worker.run_until(sandbox, sandbox.now + seconds(1))
+
+    assert verdict_of(sandbox)["next"]["position"] == 0
+
+
 def test_time_passes_only_until_the_next_command_is_due():
     part = Part("node_unknown", {"machine": "worker-2"}, answer=(CUT, "run 8s", REPAIR), is_guided=True)
     worker, sandbox = open_task(part, stops=(Named(TIME, seconds=12, command="fault"),))

@@ -3,7 +3,8 @@ import { test } from 'node:test';
 import { draw } from '../../static/js/sandbox/scenes/etcd/index.js';
 import { layOutRing } from '../../static/js/sandbox/scenes/etcd/ring.js';
 import { overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
-import { assertFits, HEALTHY } from './support.js';
+import { fitScene } from '../../static/js/sandbox/stage/fit.js';
+import { assertFits, HEALTHY, PHONE_SIZES } from './support.js';
 
 const drawWith = (tables, width = 960) =>
   draw({ projection: HEALTHY, tables, focus: '', now: 40e6, width, height: 690, viewer: {} });
@@ -20,12 +21,16 @@ test('members never overlap or leave their area', () => {
     }
 });
 
-test('three members and their logs fit a laptop', () => {
+test('three members and their logs fit a laptop, and a phone has the logs only if they are named', () => {
   const tables = {
     status: { etcd: { leader: 'cp-1', connected: ['cp-1', 'cp-2', 'cp-3'], quota: 2e9 } },
     entries: { 7: { index: 7, term: 2, verb: 'empty' } },
   };
-  assertFits(draw, { projection: HEALTHY, tables, focus: '', now: 40e6, viewer: {} });
+  const input = { projection: HEALTHY, tables, focus: '', now: 40e6, viewer: {} };
+  assertFits(draw, input);
+  assertFits(draw, input, PHONE_SIZES);
+  const viewer = { named: ['logs/etcd'] };
+  assert.ok(fitScene(draw, { ...input, ...PHONE_SIZES[0], viewer }).places['logs/etcd']);
 });
 
 test('before its rows arrive, the scene has the members and the routes between them', () => {

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { draw as drawCluster } from '../../static/js/sandbox/scenes/cluster/index.js';
 import { overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { draw } from '../../static/js/sandbox/scenes/network/index.js';
-import { assertFits, HEALTHY } from './support.js';
+import { assertFits, HEALTHY, PHONE_SIZES } from './support.js';
 
 const podsOf = (app) => Object.entries(HEALTHY.tables.pods).filter(([, row]) => row.app === app);
 const [[CLIENT, { node }]] = podsOf('web');
@@ -32,7 +32,7 @@ const PATH = {
   is_stale: false,
   is_assumed: false,
   slice: 'api-x9f2c',
-  ready: RULE.map(([ip]) => [ip, true]),
+  ready: RULE,
   ready_count: 3,
   unready_count: 0,
   policies: [],
@@ -96,6 +96,25 @@ function assertReadable({ texts }, width) {
 }
 
 test('the path of a request fits a laptop', () => assertFits(draw, inputOf({ path: { shown: PATH } })));
+
+test('the request of a visitor fits a phone, also if the EndpointSlice is named', () => {
+  for (const [ip] of RULE)
+    for (const named of [[], ['object/endpointslices/shop/api-*']]) {
+      const shown = { ...PATH, origin: 'visitor', client: '', name: '', node_port: 30080, ip };
+      assertFits(draw, { ...inputOf({ path: { shown } }), viewer: { named } }, PHONE_SIZES);
+    }
+});
+
+test('an address whose pod is gone is marked, and a pod that the rule lacks is drawn', () => {
+  const gone = ['10.244.2.99', 'shop/api-gone', 'worker-2', true];
+  for (const [ip, key, host] of RULE) {
+    const path = { ...PATH, client: '', name: '', ip: gone[0], rule: [gone] };
+    const { places, description } = drawPath({ ...path, ready: [gone, [ip, key, host, false]] });
+
+    assert.ok(description.includes(`10.244.2.99 gone, ${ip} new`));
+    assert.ok(places[`pods/${key}`]);
+  }
+});
 
 for (const width of [340, 700, 960, 1600])
   test(`all texts are readable at ${width} px`, () => {

@@ -23,6 +23,12 @@ const LAPTOP_SIZES = [
   { width: 1366, height: 450 },
 ];
 
+/** The picture of a lesson on a phone of 390x844, without and with a caption. */
+export const PHONE_SIZES = [
+  { width: 390, height: 365 },
+  { width: 390, height: 330 },
+];
+
 /** Assert that a scene needs no scrolling at these sizes, and that all its texts can be read. */
 export function assertFits(draw, input, sizes = LAPTOP_SIZES) {
   for (const size of sizes) {

@@ -21,7 +21,6 @@ from k8sarch.explain.scenes.etcd_log import (
     read_log_from_disk,
 )
 from k8sarch.explain.scenes.etcd_store import (
-    REVISIONS_SHOWN,
     RevisionRow,
     SnapshotRow,
     build_revision_rows,
@@ -62,7 +61,6 @@ class EtcdStatusRow(TypedDict):
     connected: list[str]  # the largest group of members that one of them reaches
     alarm: NotRequired[bool]
     quota: NotRequired[int]  # in bytes
-    revision: NotRequired[int | None]  # the last one that is not routine
     elected: NotRequired[int]  # when the leader was elected
     gap: NotRequired[int]  # from the failure of the previous leader to that election
 
@@ -92,12 +90,10 @@ def build_tables(cluster: Cluster, focus: str, *, hides: bool) -> EtcdTables:
     if members:
         newest = max(members.values(), key=lambda member: member.applied)
         status["alarm"] = bool(newest.store.alarms)
-        revisions = build_revision_rows(cluster, newest.store, REVISIONS_SHOWN if len(names) == 1 else 1)
         status["quota"] = newest.quota
-        status["revision"] = max(map(int, revisions), default=None)
         tables["snapshots"] = build_snapshot_rows(cluster, newest.store)
         if len(names) == 1 and not hides:
-            tables["revisions"] = revisions
+            tables["revisions"] = build_revision_rows(cluster, newest.store)
     if hides:
         return tables
     if leader:

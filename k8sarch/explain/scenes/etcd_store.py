@@ -44,8 +44,8 @@ class SnapshotRow(TypedDict):
     created: ObjectSummary | None  # what it has gained
 
 
-def build_revision_rows(cluster: Cluster, store: Store, count: int) -> dict[str, RevisionRow]:
-    """Return the last `count` revisions that are not routine."""
+def build_revision_rows(cluster: Cluster, store: Store) -> dict[str, RevisionRow]:
+    """Return the last revisions that are not routine."""
     schedulers: list[Scheduler] = ClusterView(cluster).processes("scheduler")
     frozen = [scheduler for scheduler in schedulers if scheduler.alive == FROZEN]
     informers = {name: informer for scheduler in frozen for name, informer in scheduler.informers.items()}
@@ -56,7 +56,7 @@ def build_revision_rows(cluster: Cluster, store: Store, count: int) -> dict[str,
         if not event.key_value.key.startswith(ROUTINE)
     )
     rows: dict[str, RevisionRow] = {}
-    for revision, event in islice(notable, count):
+    for revision, event in islice(notable, REVISIONS_SHOWN):
         key = event.key_value.key
         informer = informers.get((parse_key(key) or ("",))[0])
         rows[str(revision.number)] = {

@@ -76,7 +76,7 @@ class PathRow(TypedDict):
     is_assumed: bool  # the cluster hides it, so it is taken from the slice
     # Its EndpointSlice:
     slice: str
-    ready: list[tuple[str, bool]]  # of a few endpoints: address, whether the rule has it
+    ready: list[tuple[str, str, str, bool]]  # a few endpoints: address, pod, node, whether the rule has it
     ready_count: int
     unready_count: int
     # The rest of the picture:
@@ -363,7 +363,10 @@ class Network:
             "is_stale": self.kernel(trace.node) is not None and rule != in_slices,
             "is_assumed": self.hides,
             "slice": slices[0]["metadata"]["name"] if slices else "",
-            "ready": [(endpoint.ip, endpoint in rule) for endpoint in in_slices[:ENDPOINTS_SHOWN]],
+            "ready": [
+                (endpoint.ip, endpoint.pod, host_of(endpoint.ip), endpoint in rule)
+                for endpoint in in_slices[:ENDPOINTS_SHOWN]
+            ],
             "ready_count": len(in_slices),
             "unready_count": self.unready_count(service),
             "policies": policies[:2],

@@ -932,7 +932,6 @@ export interface EtcdStatusRow {
   connected: Array<string>;
   alarm?: boolean;
   quota?: number;
-  revision?: number | null;
   elected?: number;
   gap?: number;
 }
@@ -983,7 +982,7 @@ export interface PathRow {
   is_stale: boolean;
   is_assumed: boolean;
   slice: string;
-  ready: Array<[string, boolean]>;
+  ready: Array<[string, string, string, boolean]>;
   ready_count: number;
   unready_count: number;
   has_dns_pods: boolean;

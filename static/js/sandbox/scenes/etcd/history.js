@@ -24,7 +24,8 @@ const WATCHER_HEIGHT = 104; // px for the scheduler and the arrow to it
  * @param {Box} area
  */
 export function drawHistory(canvas, { members: [{ name }], revisions = {} }, area) {
-  const count = clamp(Math.floor((area.height - HEADER_HEIGHT - WATCHER_HEIGHT - 8) / ROW_HEIGHT), 6, 12);
+  const capacity = Math.floor((area.height - HEADER_HEIGHT - WATCHER_HEIGHT - 8) / ROW_HEIGHT);
+  const count = clamp(capacity, canvas.isBare ? 4 : 6, 12);
   const rows = Object.values(revisions)
     .sort((one, other) => one.revision - other.revision)
     .slice(-count);

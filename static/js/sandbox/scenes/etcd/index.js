@@ -32,14 +32,21 @@ export function draw(input) {
     return y;
   };
   const lowerHeight = logsHeight(canvas, model.members.length);
+  // A small picture has no room for the logs and the database, unless they are its subject.
+  const isAbridged = canvas.isBare && !isWide && !model.status.alarm;
+  const hasLower = !isAbridged || canvas.isNamed('logs/etcd') || Boolean(input.tables?.role);
   /** @param {number} y */
   const drawLower = (y) => {
+    if (!hasLower) return y;
     const box = { ...area, y, height: lowerHeight };
     if (model.entries) return drawLogs(canvas, model, box) + GAP;
     if (model.status.quota) return drawFiles(canvas, model, box) + GAP;
     return y;
   };
-  const cards = canvas.isCompact && model.snapshot ? [drawSnapshot] : [drawDatabase, drawSnapshot];
+  const hasDatabase = !isAbridged && !(canvas.isCompact && model.snapshot);
+  const cards = hasDatabase ? [drawDatabase, drawSnapshot] : [drawSnapshot];
+  if (isAbridged && model.revisions && model.status.leader && !model.snapshot)
+    return canvas.finish(drawHistory(canvas, model, area));
   let y = drawStack([drawMajority], area.y);
   if (model.revisions) {
     const belowHistory = drawHistory(canvas, model, isWide ? main : { ...main, y, height: 0 }) + GAP;

@@ -116,7 +116,7 @@ function chooseMemberLook(canvas, model, member) {
   if (!timeout) return { tone: 'etcd', icon: Database, title, lines: [] };
   const timer = { timeout, left: due ? clamp(due - canvas.input.now, 0, timeout) : timeout };
   if (isCandidate(member)) {
-    const votes = { count: member.votes?.length ?? 0, needed: model.quorum };
+    const votes = { count: member.votes?.length ?? 0, needed: model.quorum, all: model.members.length };
     const isPreVote = member.role === 'pre-candidate';
     const count = isPreVote
       ? t('pre-votes: {count}, needs {needed}', votes)
@@ -126,7 +126,7 @@ function chooseMemberLook(canvas, model, member) {
       tone: 'wait',
       isActive: true,
       title: isPreVote ? [t('Pre-candidate'), t('Pre-vote')] : [t('Candidate')],
-      lines: [[count, t('{count} of {needed} votes', votes)], [t('tries again at 0')]],
+      lines: [[count, t('{count} of {all} votes', votes)], [t('tries again at 0')]],
     };
   }
   const vote = [

@@ -68,12 +68,13 @@ export function drawMajority(canvas, model, place) {
       icon(index < count ? Check : X, x - 6, 72, 12, 'on-badge'),
     );
   });
-  const height = canvas.isMinimal ? 62 : 114;
+  const middle = canvas.isBare ? 24 : 31; // of the verdict
+  const height = canvas.isMinimal ? 2 * middle : 114;
   drawCard(canvas, 'etcd/majority', { ...place, height }, options, () => [
-    tag('rect', { class: 'wash', x: 5, y: 5, width: width - 10, height: 52, rx: 8 }),
-    icon(verdict.icon, PAD, 20, 22),
-    canvas.text(46, 22, verdict.title, { size: 15, bold: true, color: 'tone', width: width - 54 }),
-    canvas.text(46, 41, verdict.why, { size: 12, width: width - 54 }),
+    tag('rect', { class: 'wash', x: 5, y: 5, width: width - 10, height: 2 * middle - 10, rx: 8 }),
+    icon(verdict.icon, PAD, middle - 11, 22),
+    canvas.text(46, middle - 9, verdict.title, { size: 15, bold: true, color: 'tone', width: width - 54 }),
+    canvas.text(46, middle + 10, verdict.why, { size: 12, width: width - 54 }),
     !canvas.isMinimal && [
       canvas.text(PAD, 78, title, { size: 15, bold: true }),
       canvas.text(PAD, 98, quorumText, SOFT),
@@ -91,21 +92,14 @@ export function drawDatabase(canvas, { members, status }, place) {
   const { width } = place;
   const size = Math.max(...members.map((member) => member.size ?? 0));
   const usageText = t('{size} of a quota of {quota}', { size: formatBytes(size), quota: formatBytes(quota) });
-  const revision = status.revision ? t('last change: revision {revision}', status) : '';
   const tone = size >= quota * 0.9 ? 'fail' : 'etcd';
   drawCard(canvas, 'etcd/database', { ...place, height: 78 }, { tone }, () => [
     icon(Database, PAD, 12, 16),
     canvas.text(PAD + 22, 20, t('Database'), { size: 14, bold: true }),
-    revision &&
-      canvas.text(width - PAD, 20, [revision, t('revision {revision}', status)], {
-        ...SOFT,
-        anchor: 'end',
-        width: width - 122,
-      }),
     drawMeter({ x: PAD, y: 37, width: width - 2 * PAD, height: 8 }, Math.max(size / quota, 0.02)),
     canvas.text(PAD, 61, usageText, SOFT),
   ]);
-  canvas.describe(`${joinLabel(t('Database'), usageText, revision)}.`);
+  canvas.describe(`${joinLabel(t('Database'), usageText)}.`);
   return 78;
 }
 

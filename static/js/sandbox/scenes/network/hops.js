@@ -76,6 +76,10 @@ export function buildHops(path) {
   return hops;
 }
 
+/** @type {(hops: Hop[]) => string[]} */
+export const describeHops = (hops) =>
+  hops.map(({ title, detail }, index) => `${index + 1}. ${title}: ${detail[0]}.`);
+
 /**
  * Alternative texts that name the sender of the request, longest first.
  *

@@ -13,7 +13,7 @@ import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { POD_HEIGHT, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawArrow, drawMarker, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
 import { drawPolicy, drawUnreached, POLICY_HEIGHT } from './blocked.js';
-import { buildHops, isRemembered, describePath } from './hops.js';
+import { buildHops, describeHops, describePath, isRemembered } from './hops.js';
 import {
   drawClient,
   drawDns,
@@ -23,6 +23,8 @@ import {
   drawServices,
   drawSlice,
   heightOfRules,
+  listNewEndpoints,
+  sliceReference,
 } from './parts.js';
 import { drawRoutes } from './routes.js';
 
@@ -33,6 +35,7 @@ import { drawRoutes } from './routes.js';
 
 /** @typedef {ReturnType<typeof drawSource>} Source */
 /** @typedef {(kind: string) => number} HopNumber The number of a hop, or 0. */
+/** @typedef {(endpoint: PathRow['rule'][number]) => boolean} EndpointFilter */
 
 const ONE_COLUMN_BELOW = 640; // px of width
 const ABRIDGED_BELOW = 420; // px of height
@@ -73,9 +76,10 @@ export function draw(input) {
     return canvas.finish(area.y + 30);
   }
   const title = describePath(path, formatInstant(path.at));
-  canvas.label('network/title', [area.x, area.y + 12], title, titleStyle);
-  canvas.describe(`${title[0]}.`);
   const hops = buildHops(path);
+  canvas.describe(`${title[0]}.`, ...describeHops(hops));
+  if (canvas.isPhone && isAbridged(canvas, path)) return drawForPhone(canvas, path);
+  canvas.label('network/title', [area.x, area.y + 12], title, titleStyle);
   /** @type {HopNumber} */
   const hopNumber = (kind) => hops.findIndex((hop) => hop.kind === kind) + 1;
   const firstHop = isAbridged(canvas, path) ? hops.length - 1 : 0;
@@ -109,23 +113,51 @@ export function draw(input) {
 }
 
 /**
+ * Only the rule and the pod that it chooses. A named EndpointSlice takes the place of that pod.
+ *
+ * @type {(canvas: Canvas, path: PathRow) => Drawing}
+ */
+function drawForPhone(canvas, path) {
+  const { x, y, width } = canvas.area;
+  const hasSlice = !path.ip || canvas.isNamed(sliceReference(path));
+  /** @type {EndpointFilter} */
+  const isShown = ([ip, key]) => canvas.isNamed(`pods/${key}`) || (ip === path.ip && !hasSlice);
+  const source = drawSource(canvas, path, { x, y, width }, () => 0, isShown);
+  const below = { x, y: bottomOf(source.box) + 22, width };
+  const bottom = drawTargets(canvas, path, below, source, () => 0, isShown);
+  const end = bottom > below.y ? bottom : bottomOf(source.box);
+  return canvas.finish(hasSlice ? bottomOf(drawSlice(canvas, path, { x, y: end + 8, width })) : end);
+}
+
+/**
  * The client, and the node whose rules apply.
  *
  * @param {Canvas} canvas
  * @param {PathRow} path
  * @param {OpenBox} place
  * @param {HopNumber} hopNumber
+ * @param {EndpointFilter} [isShown]
  */
-function drawSource(canvas, path, place, hopNumber) {
+function drawSource(
+  canvas,
+  path,
+  place,
+  hopNumber,
+  isShown = ([ip]) => ip === path.ip || !isAbridged(canvas, path),
+) {
   const { node } = path;
   const isFromOutside = hopNumber('entry') > 0 && !isAbridged(canvas, path);
-  const localEndpoints = path.rule.filter(
-    ([ip, , host]) => host === node && (ip === path.ip || !isAbridged(canvas, path)),
-  );
+  const localEndpoints = path.rule.filter(isShown).filter(([, , host]) => host === node);
+  // It takes the place of the client.
+  const newEndpoint =
+    !path.client &&
+    listNewEndpoints(canvas, path)
+      .filter(isShown)
+      .find(([, , host]) => host === node);
   const localEndpoint = localEndpoints.find(([ip]) => ip === path.ip) ?? localEndpoints[0];
   const hasRules = Boolean(path.service) && path.fault !== 'no_entry';
   const podsHeight =
-    path.client || localEndpoint ? POD_HEIGHT + (hasRules && !canvas.isCompact ? 26 : 14) : 0;
+    path.client || localEndpoint || newEndpoint ? POD_HEIGHT + (hasRules && !canvas.isCompact ? 26 : 14) : 0;
   const rulesHeight = hasRules ? heightOfRules(canvas, path) + 8 : 0;
   const proxyHeight = canvas.isBare ? 36 : 46;
   const policyHeight = path.is_egress ? EGRESS_ARROW_LENGTH + POLICY_HEIGHT : 0;
@@ -143,6 +175,7 @@ function drawSource(canvas, path, place, hopNumber) {
     const points = [port(client, 'bottom').point, [client.x + POD_WIDTH / 2, rules.y]];
     if (hasRules) drawArrow(canvas, 'network/send', points, { tone: 'kube-proxy' });
   }
+  if (newEndpoint) drawEndpoint(canvas, path, newEndpoint, client);
   if (isFromOutside) {
     const isPending = path.balancer === '';
     const balancer = { ...place, height: 36 };
@@ -272,9 +305,14 @@ function drawLookup(canvas, path, place, source, hopNumber) {
 /**
  * Draw the ingress policy, if any, and the other nodes with endpoints. Returns their bottom edge.
  *
- * @type {(canvas: Canvas, path: PathRow, place: OpenBox, source: Source, hopNumber: HopNumber) => number}
+ * @param {Canvas} canvas
+ * @param {PathRow} path
+ * @param {OpenBox} place
+ * @param {Source} source
+ * @param {HopNumber} hopNumber
+ * @param {EndpointFilter} [isShown]
  */
-function drawTargets(canvas, path, place, source, hopNumber) {
+function drawTargets(canvas, path, place, source, hopNumber, isShown = () => true) {
   const isBeside = place.x > source.box.x;
   let { y } = place;
   if (path.policies.length && !path.is_egress) {
@@ -282,9 +320,9 @@ function drawTargets(canvas, path, place, source, hopNumber) {
     y += POLICY_HEIGHT + 12;
   }
   const { projection } = canvas.input;
-  const remoteEndpoints = path.rule.filter(
-    ([ip, , host]) => source.rows[ip] && host !== path.node && rowOf(projection, 'machines', host),
-  );
+  const remoteEndpoints = [...listNewEndpoints(canvas, path), ...path.rule.filter(([ip]) => source.rows[ip])]
+    .filter(isShown)
+    .filter(([, , host]) => host !== path.node && rowOf(projection, 'machines', host));
   /** @param {PathRow['rule'][number]} endpoint */
   const rank = ([ip, key]) => (ip === path.ip ? 2 : Number(canvas.isNamed(`pods/${key}`)));
   const chosenFirst = remoteEndpoints.toSorted((one, other) => rank(other) - rank(one));
@@ -297,7 +335,9 @@ function drawTargets(canvas, path, place, source, hopNumber) {
   const count = Math.max(capacity, chosenFirst.filter(rank).length, 1);
   const hosts = [...new Set(chosenFirst.map(([, , host]) => host))].slice(0, count).sort();
   for (const host of hosts) {
-    const [first, second] = chosenFirst.filter((endpoint) => endpoint[2] === host);
+    const onHost = chosenFirst.filter((endpoint) => endpoint[2] === host);
+    const first = onHost.find(([ip]) => source.rows[ip]) ?? onHost[0];
+    const second = onHost.find((endpoint) => endpoint !== first);
     const isChosen = first[0] === path.ip && !path.is_egress;
     const box = { ...place, y, height: TARGET_HEIGHT };
     const cells = grid(drawMachine(canvas, host, box, { dimmed: !isChosen }), 2, {
@@ -306,6 +346,8 @@ function drawTargets(canvas, path, place, source, hopNumber) {
     });
     drawEndpoint(canvas, path, first, cells[0]);
     if (second) drawEndpoint(canvas, path, second, cells[1]);
+    y += TARGET_HEIGHT + 12;
+    if (!source.rows[first[0]]) continue; // no rule leads here
     const stopsAtNode = isChosen && ['no_route', 'policy'].includes(path.fault);
     const end = stopsAtNode ? port(box, 'left', 0.63) : port(cells[0], 'left');
     const points = isBeside
@@ -318,7 +360,6 @@ function drawTargets(canvas, path, place, source, hopNumber) {
         points,
         chooseArrowStyle(path, first[0], isBeside ? hopNumber('route') : 0),
       );
-    y += TARGET_HEIGHT + 12;
   }
   return y - 12;
 }

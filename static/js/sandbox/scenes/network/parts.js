@@ -13,7 +13,7 @@ import { nameOf } from './hops.js';
 
 /** @import { PathRow } from '../../connection/protocol.js' */
 /** @import { Box, OpenBox } from '../kit/boxes.js' */
-/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Canvas, TextStyle } from '../kit/canvas.js' */
 /** @import { Hop } from './hops.js' */
 
 const LINE_HEIGHT = 19;
@@ -28,7 +28,6 @@ const DNS_POD_PREFIX = 'kube-system/coredns-';
  * @param {number} first The index of the first hop to draw.
  */
 export function drawHops(canvas, hops, y, first) {
-  canvas.describe(...hops.map(({ title, detail }, index) => `${index + 1}. ${title}: ${detail[0]}.`));
   const { x, width } = canvas.area;
   const columns = width >= Math.max(hops.length, 3) * 190 ? Math.max(hops.length, 3) : width >= 460 ? 2 : 1;
   const height = columns === 1 || canvas.isCompact ? 38 : 46;
@@ -58,7 +57,7 @@ export function drawHops(canvas, hops, y, first) {
 }
 
 /** @type {(canvas: Canvas) => number} The px from one rule to the next. */
-const rulePitch = ({ isCompact }) => (isCompact ? 29 : 36);
+const rulePitch = ({ isCompact, isBare, isPhone }) => (isBare && isPhone ? 25 : isCompact ? 29 : 36);
 
 /** @type {(canvas: Canvas, path: PathRow) => number} */
 export const heightOfRules = (canvas, path) =>
@@ -128,6 +127,17 @@ export function drawRules(canvas, path, box) {
 }
 
 /**
+ * The endpoints of the EndpointSlice that the rule lacks.
+ *
+ * @type {(canvas: Canvas, path: PathRow) => PathRow['ready']}
+ */
+export const listNewEndpoints = ({ input }, path) =>
+  path.ready.filter(
+    ([ip, key, , isInRule]) =>
+      !isInRule && !path.rule.some(([other]) => other === ip) && rowOf(input.projection, 'pods', key),
+  );
+
+/**
  * A pod at an endpoint, or the place where it was.
  *
  * @param {Canvas} canvas
@@ -137,8 +147,9 @@ export function drawRules(canvas, path, box) {
  */
 export function drawEndpoint(canvas, path, [ip, key], box) {
   if (rowOf(canvas.input.projection, 'pods', key)) {
-    const dimmed = ip !== path.ip || path.is_egress;
-    drawPod(canvas, key, box, { dimmed, ...(key === path.client && { key: `network/${key}` }) });
+    const isInRule = path.rule.some(([other]) => other === ip);
+    const look = isInRule ? { dimmed: ip !== path.ip || path.is_egress } : { detail: t('not in the rule') };
+    drawPod(canvas, key, box, { ...look, ...(key === path.client && { key: `network/${key}` }) });
     return;
   }
   drawMissingPod(canvas, ip, key, box);
@@ -164,6 +175,27 @@ function drawMissingPod(canvas, ip, key, box) {
 }
 
 /**
+ * The reference of the EndpointSlice, or "" if there is none.
+ *
+ * @param {PathRow} path
+ */
+export const sliceReference = ({ service, slice }) =>
+  slice && `object/endpointslices/${service.split('/')[0]}/${slice}`;
+
+/**
+ * An address of the EndpointSlice, marked if the rule lacks it or if its pod is gone.
+ *
+ * @type {(canvas: Canvas, endpoint: PathRow['ready'][number]) => {text: string, style: TextStyle}}
+ */
+function describeAddress(canvas, [ip, key, , isInRule]) {
+  const style = { size: 12, mono: true };
+  if (!isInRule) return { text: t('{ip} new', { ip }), style: { ...style, bold: true, color: 'wait' } };
+  if (key && !rowOf(canvas.input.projection, 'pods', key))
+    return { text: t('{ip} gone', { ip }), style: { ...style, bold: true, color: 'fail' } };
+  return { text: ip, style };
+}
+
+/**
  * The EndpointSlice, compared with the rule. Returns its box.
  *
  * @param {Canvas} canvas
@@ -171,12 +203,22 @@ function drawMissingPod(canvas, ip, key, box) {
  * @param {OpenBox} place
  */
 export function drawSlice(canvas, path, place) {
-  const cells = grid({ x: 12, y: 56, width: place.width - 24 }, path.ready.length, {
-    columns: Math.max(Math.floor(place.width / 112), 1),
-    height: LINE_HEIGHT,
-    gap: 0,
+  const isEmpty = !path.ready.length;
+  const hasCounts =
+    !(canvas.isBare && canvas.isPhone) ||
+    path.ready.length < path.ready_count ||
+    path.unready_count > 0 ||
+    isEmpty;
+  let [x, y] = [12, hasCounts ? 66 : 44];
+  const addresses = path.ready.map((endpoint) => {
+    const { text, style } = describeAddress(canvas, endpoint);
+    const width = widthOf(text, style);
+    if (x + width > place.width - 12) [x, y] = [12, y + LINE_HEIGHT];
+    const address = { x, y, text, style };
+    x += width + 20;
+    return address;
   });
-  const box = { ...place, height: (cells.length ? bottomOf(cells[cells.length - 1]) : 54) + 10 };
+  const box = { ...place, height: isEmpty ? 64 : y + LINE_HEIGHT };
   const counts = t('{ready} ready, {unready} not ready.', {
     ready: path.ready_count,
     unready: path.unready_count,
@@ -186,9 +228,7 @@ export function drawSlice(canvas, path, place) {
     : path.is_stale
       ? t('The rule differs from this list.')
       : t('The rule is a copy of this list.');
-  const reference = path.slice
-    ? `object/endpointslices/${path.service.split('/')[0]}/${path.slice}`
-    : undefined;
+  const reference = sliceReference(path) || undefined;
   drawCard(
     canvas,
     'network/slice',
@@ -204,21 +244,15 @@ export function drawSlice(canvas, path, place) {
         anchor: 'end',
         width: box.width - 160,
       }),
-      canvas.text(12, 43, [`${counts} ${state}`, counts], {
-        color: path.is_stale || !cells.length ? 'fail' : 'soft',
-        width: box.width - 24,
-      }),
-      ...path.ready.map(([ip, isInRule], index) =>
-        canvas.text(cells[index].x, cells[index].y + 10, isInRule ? ip : t('{ip} new', { ip }), {
-          size: 12,
-          mono: true,
-          bold: !isInRule,
-          color: isInRule ? 'ink' : 'wait',
+      hasCounts &&
+        canvas.text(12, 43, [`${counts} ${state}`, counts], {
+          color: path.is_stale || isEmpty ? 'fail' : 'soft',
+          width: box.width - 24,
         }),
-      ),
+      addresses.map((address) => canvas.text(address.x, address.y, address.text, address.style)),
     ],
   );
-  canvas.describe(`EndpointSlice: ${counts} ${state}`);
+  canvas.describe(`EndpointSlice: ${counts} ${state}`, addresses.map(({ text }) => text).join(', '));
   return box;
 }
 

@@ -120,6 +120,44 @@ test('the machines are drawn before the first projection arrives', () => {
   assert.ok(drawingOf(projection).places['machines/worker-4']);
 });
 
+test('a scheduler that does not lead waits for the Lease', () => {
+  const components = { 'cp-1/scheduler': HEALTHY.tables.components['cp-2/scheduler'] };
+
+  assert.match(wordsOf(drawingOf(withTables(resized(1, 2), { components }))), /waits for the Lease/);
+});
+
+test('requests fail at a lost worker only while a rule leads there', () => {
+  const stale = withTables(NODE_LOST, { proxies: HEALTHY.tables.proxies });
+
+  assert.match(wordsOf(drawingOf(HEALTHY)), /no errors/);
+  assert.match(wordsOf(drawingOf(stale)), /failed/);
+  assert.doesNotMatch(wordsOf(drawingOf(NODE_LOST)), /failed|no errors/);
+});
+
+test('a named component has its name in a narrow row', () => {
+  const viewer = { named: ['components/worker-1/kube-proxy'] };
+
+  assert.doesNotMatch(wordsOf(drawingOf(HEALTHY, { height: 450 })), /kube-proxy/);
+  assert.match(wordsOf(drawingOf(HEALTHY, { height: 450, viewer })), /kube-proxy/);
+});
+
+test('kube-proxy and its pod are one shape', () => {
+  const pods = { 'kube-system/kube-proxy-x': { ...POD, node: 'worker-1' } };
+  const { places } = drawingOf(withTables(HEALTHY, { pods }));
+
+  assert.equal(places['pods/kube-system/kube-proxy-x'], places['components/worker-1/kube-proxy']);
+});
+
+test('two members of etcd are linked around a lost one', () => {
+  const { machines } = HEALTHY.tables;
+  const hasBypass = (name) =>
+    drawingOf(
+      withTables(HEALTHY, { machines: { ...machines, [name]: { ...machines[name], cable: false } } }),
+    ).trees.some(({ key }) => key === 'raft-bypass/cp-3');
+
+  assert.deepEqual(['cp-1', 'cp-2'].map(hasBypass), [false, true]);
+});
+
 const withScheduler = (fields) => {
   const { components } = HEALTHY.tables;
   const scheduler = { ...components['cp-1/scheduler'], running: false, word: 'stopped', ...fields };

@@ -47,8 +47,8 @@
 - 0:43 The EndpointSlice controller marked the address of the web pod on worker-2 as not ready.
 '7.1':
 - 0:00 You cut the power of cp-1.
-- 0:15 The controller-manager on cp-1 did not renew its Lease for 15 s.
-- 0:15 The controller-manager on cp-3 took the Lease.
+- 0:15 The controller manager on cp-1 did not renew its Lease for 15 s.
+- 0:15 The controller manager on cp-3 took the Lease.
 - '0:30 You typed: kubectl scale deployment web --replicas=4 -n shop.'
 - 0:30 The ReplicaSet controller counted 3 of 4 pods and created web-wt5kb.
 - 0:30 The scheduler bound web-wt5kb to worker-3.

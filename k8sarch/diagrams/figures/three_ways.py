@@ -10,13 +10,13 @@ ROWS = (
     (
         "scheduler",
         "3.1",
-        "one works; another follows when its 15 s lease ends",
+        "one works; another follows when its 15 s Lease ends",
         ("leads", "stands by", "stands by"),
     ),
     (
-        "controller-manager",
+        "controller manager",
         "4.1",
-        "like the scheduler, with its own lease and leader",
+        "like the scheduler, with its own Lease and leader",
         ("stands by", "stands by", "leads"),
     ),
 )
@@ -37,8 +37,8 @@ def drawing(data: Mapping[str, object]) -> Drawing:
         title="Three of everything, three different ways",
         message="All three API servers work; the load balancer sends the clients of a lost one to another. "
         "Two of three etcd members must agree; when the leader is lost, another is elected in 1 "
-        "to 3 s. One scheduler and one controller-manager lead, the others stand by until the "
-        "lease of the leader has not been renewed for 15 s.",
+        "to 3 s. One scheduler and one controller manager lead, the others stand by until the "
+        "Lease of the leader has not been renewed for 15 s.",
         boxes=tuple(boxes),
         placed=True,
     )

@@ -371,7 +371,7 @@ def lease_unrenewed(causes: Causes) -> Link | None:
     taken, ended = causes.last_event(events.LEASE_TAKEN), causes.last(*STOP_FACTS)
     if taken is None or ended is None:
         return None
-    program = taken.fact.leader.rpartition("/")[2]
+    program = taken.fact.leader.rpartition("/")[2].replace("-", " ")
     message = (
         f"The {program} on {ended.fact.machine} did not renew its Lease for {taken.fact.lease_seconds} s."
     )
@@ -388,7 +388,7 @@ def lease_taken(causes: Causes) -> Link | None:
     if taken is None:
         return None
     machine, _, program = taken.fact.leader.partition("/")
-    return _link_at(taken, f"The {program} on {machine} took the Lease")
+    return _link_at(taken, f"The {program.replace('-', ' ')} on {machine} took the Lease")
 
 
 # Links that a lesson defines

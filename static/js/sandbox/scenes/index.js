@@ -42,7 +42,7 @@ import { t } from '../i18n.js';
  * @property {string[]} [named] Patterns of what the caption names. These things are marked, and never dimmed.
  * @property {Picks | null} [picks]
  * @property {boolean} [isAsked] A block `point` is open, so the picture must not tell who does what.
- * @property {string[]} [introduced] The workers and components that the overview of a tour draws.
+ * @property {string[]} [introduced] What a tour has introduced: workers, components and "static-pods".
  * @property {string[]} [blanks] The components that it leaves for the learner to name.
  * @property {boolean} [isRecording] Whether the user cannot change the focus.
  * @property {boolean} [mayAct] Whether machines have a power button.

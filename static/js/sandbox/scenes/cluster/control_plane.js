@@ -262,7 +262,8 @@ function drawMergedComponent(canvas, program, names, box, steps) {
   const address = findLeaderAddress(canvas, program, names);
   const refusesWrites = program === 'api-server' && rowOf(projection, 'metrics', 'shop')?.writable === false;
   const result = steps[program]?.result;
-  let detail = JOBS[program];
+  const row = rowOf(projection, 'components', address);
+  let detail = row?.word === 'stands by' ? [t('waits for the Lease'), t('no Lease'), ''] : JOBS[program];
   if (refusesWrites) detail = [t('cannot write'), ''];
   else if (result) detail = [result, ...detail];
   drawComponent(canvas, address, box, {
@@ -272,6 +273,5 @@ function drawMergedComponent(canvas, program, names, box, steps) {
     detailColor: refusesWrites ? 'fail' : 'soft',
     active: isLatest(steps, program),
   });
-  const row = rowOf(projection, 'components', address);
   if (row && !row.running) canvas.describe(t('The {name} does not run.', { name: COMPONENTS[program].name }));
 }

@@ -115,7 +115,7 @@ export function drawReplicas(canvas, steps) {
     if (!server?.left_out) usedCount += 1;
     if (!server?.left_out && !isAnswering) silentMachine = name;
   });
-  if (rows > 1) connectMembers(canvas, names.slice(0, columns), tiles);
+  if (rows > 1) connectMembers(canvas, names.slice(0, columns), tiles, boxes);
 
   const detail = silentMachine
     ? t('still sends to {machine}', { machine: silentMachine })
@@ -188,21 +188,33 @@ function describeReplica(projection, row) {
 const isWorking = (row) => Boolean(row?.running && !row.frozen);
 
 /**
- * Raft between the members of etcd.
+ * Raft between neighbouring members of etcd. Working members are also linked below the machines of lost ones.
  *
- * @type {(canvas: Canvas, names: string[], tiles: Record<string, Box>) => void}
+ * @type {(canvas: Canvas, names: string[], tiles: Record<string, Box>, boxes: Box[]) => void}
  */
-function connectMembers(canvas, names, tiles) {
+function connectMembers(canvas, names, tiles, boxes) {
+  const { projection } = canvas.input;
+  const working = names.filter(
+    (name) =>
+      machineRow(projection, name).cable && isWorking(rowOf(projection, 'components', `${name}/etcd`)),
+  );
+  /** @param {number} index Of the machine to the left of the gap. */
+  const gapAfter = (index) => (rightOf(boxes[index]) + boxes[index + 1].x) / 2;
+  working.slice(1).forEach((name, index) => {
+    const [from, to] = [working[index], name].map((end) => names.indexOf(end));
+    if (to === from + 1) return;
+    const start = port(tiles[`${names[from]}/etcd`], 'right', 0.8).point;
+    const end = port(tiles[`${name}/etcd`], 'left', 0.8).point;
+    const [left, right, y] = [gapAfter(from), gapAfter(to - 1), bottomOf(boxes[from]) + 6];
+    const path = [start, [left, start[1]], [left, y], [right, y], [right, end[1]], end];
+    drawArrow(canvas, `raft-bypass/${name}`, path, { tone: 'etcd', end: 'none' });
+  });
   names.forEach((name, index) => {
     for (const other of names.slice(index + 1)) {
       const path = [port(tiles[`${name}/etcd`], 'right').point, port(tiles[`${other}/etcd`], 'left').point];
       canvas.route(`${name}/etcd`, `${other}/etcd`, path);
       if (other !== names[index + 1]) continue;
-      const { projection } = canvas.input;
-      const isCut = [name, other].some(
-        (end) =>
-          !machineRow(projection, end).cable || !isWorking(rowOf(projection, 'components', `${end}/etcd`)),
-      );
+      const isCut = !working.includes(name) || !working.includes(other);
       const act = `depth:messages:components/${name}/etcd`;
       drawArrow(canvas, `raft/${name}`, path, {
         tone: isCut ? 'fail' : 'etcd',

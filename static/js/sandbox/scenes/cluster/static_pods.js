@@ -184,15 +184,23 @@ function drawFolder(canvas, name, box, { tileColumns, tileHeight }, hasPower) {
   const title = t('Static pods').toLocaleUpperCase();
   const left = 22 + widthOf(title, { size: 12, bold: true });
   const className = classes('folder', !hasPower && 'unpowered');
-  drawCard(canvas, `manifests/${name}`, box, { layer: 'back', className }, () => [
-    canvas.text(10, 15, title, { size: 12, bold: true, color: 'soft' }),
-    canvas.text(left, 15, [FOLDER, 'manifests/', ''], {
-      size: 12,
-      mono: true,
-      color: 'soft',
-      width: box.width - left - 6,
-    }),
-  ]);
+  const isIntroduced = canvas.input.viewer.introduced?.includes('static-pods') ?? true;
+  drawCard(
+    canvas,
+    `manifests/${name}`,
+    box,
+    { layer: 'back', className },
+    () =>
+      isIntroduced && [
+        canvas.text(10, 15, title, { size: 12, bold: true, color: 'soft' }),
+        canvas.text(left, 15, [FOLDER, 'manifests/', ''], {
+          size: 12,
+          mono: true,
+          color: 'soft',
+          width: box.width - left - 6,
+        }),
+      ],
+  );
   const isAlone = machinesOf(canvas.input.projection, 'control-plane').length === 1;
   const inner = { x: box.x + GAP, y: box.y + TITLE_HEIGHT, width: box.width - 2 * GAP };
   grid(inner, PROGRAMS.length, { columns: tileColumns, height: tileHeight, gap: GAP }).forEach(

@@ -4,7 +4,9 @@ import { t } from '../../i18n.js';
 import { formatRate } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, rightOf } from '../kit/boxes.js';
+import { machineRow } from '../kit/machines.js';
 import { drawArrow, drawChip } from '../kit/shapes.js';
+import { isSilent } from './workers.js';
 
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
@@ -12,6 +14,7 @@ import { drawArrow, drawChip } from '../kit/shapes.js';
 /** @import { Workers } from './workers.js' */
 
 const ALWAYS_SHOWN_FROM = 420; // px of height
+const BRANCH_WIDTH = 70; // px beside the chip, for the first arrow and its rate
 
 /**
  * The height of the visitors in px. It is reserved even without responses, so the layout is stable.
@@ -34,9 +37,13 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
   const { projection } = canvas.input;
   const success = rowOf(projection, 'metrics', 'shop')?.success ?? 100;
   const y = bottom + 31;
-  const source = drawChip(canvas, 'visitors', [canvas.area.x, y - 11], t('traffic'), { icon: Users });
   const loads = sumLoadsByNode(projection);
   const hasFailures = Object.values(loads).some(({ failed }) => failed) || success < 100;
+  const title = hasFailures ? t('traffic') : [t('traffic: no errors'), t('traffic')];
+  const source = drawChip(canvas, 'visitors', [canvas.area.x, y - 11], title, {
+    icon: Users,
+    width: Math.max(((frame ?? Object.values(boxes)[0])?.width ?? 0) - BRANCH_WIDTH, BRANCH_WIDTH),
+  });
   const targets = frame
     ? [
         {
@@ -64,7 +71,10 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
     const line = failed ? { tone: 'fail', end: 'cross' } : { tone: 'plain' };
     drawArrow(canvas, `requests/${name}`, path, { ...line, flows: true });
     const wordings = failed
-      ? [frame ? t('{percent} % fail', { percent: 100 - success }) : t('failed requests'), t('failed')]
+      ? [
+          frame ? t('last 10 s: {percent} % failed', { percent: 100 - success }) : t('failed requests'),
+          t('failed'),
+        ]
       : [formatRate(rate)];
     const width = rightOf(box) - x - 12;
     canvas.label(`rate/${name}`, [x + 14, bottom + 16], wordings, {
@@ -90,7 +100,22 @@ function sumLoadsByNode(projection) {
     for (const [key, { rate, failed = 0 }] of Object.entries(hop.per_pod ?? {})) {
       const load = (loads[rowOf(projection, 'pods', key)?.node ?? ''] ??= { rate: 0, failed: 0 });
       load.rate += rate;
-      load.failed += failed;
+      if (!isAvoided(projection, key)) load.failed += failed;
     }
   return loads;
+}
+
+/**
+ * Whether a pod is on a silent node, and the working nodes have taken it out of their rules. The rates cover
+ * ten seconds, so they still have its earlier failures.
+ *
+ * @type {(projection: Projection, key: string) => boolean}
+ */
+function isAvoided(projection, key) {
+  const pod = rowOf(projection, 'pods', key);
+  if (!pod || !isSilent(projection, pod.node)) return false;
+  const addresses = rowsOf(projection, 'proxies')
+    .filter(([name]) => machineRow(projection, name).power && machineRow(projection, name).cable)
+    .flatMap(([, { rules = {} }]) => Object.values(rules).flat());
+  return addresses.length > 0 && !addresses.includes(pod.ip);
 }

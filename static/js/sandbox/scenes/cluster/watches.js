@@ -27,7 +27,7 @@ export function drawWatches(canvas, entrance, { boxes, frame }, { step, isNumber
   const activeLine = {
     tone: 'kubelet',
     number: isNumbered ? step?.number : undefined,
-    numberAt: hasWaitingPods ? 0.8 : 0.4, // above those pods
+    numberAt: hasWaitingPods ? 0.8 : 0.15, // above those pods, or clear of kubectl's request
   };
   const names = Object.keys(boxes);
   for (const [index, name] of names.entries()) {

@@ -29,6 +29,8 @@ import { isLatest } from './steps.js';
 const PROGRAMS = ['kubelet', 'runtime', 'kube-proxy'];
 // In px.
 const GAP = 6;
+const ICON_WIDTH = 32; // of a component without its name
+const ICON_GAP = 3;
 const ROW_HEIGHT = 28; // height of the components in a row
 const STACK_HEIGHT = 46 + 2 * (ROW_HEIGHT + GAP); // height of the components in a column
 const BELIEF_HEIGHT = 54;
@@ -51,7 +53,7 @@ export function drawWorkers(canvas, room, steps) {
   const inner = rows > 1 ? inset(room, 6) : room;
   const podsWidth = (inner.width + gap) / columns - gap - 2 * MACHINE_PADDING - 1;
   /** @param {string} name */
-  const podsHeight = (name) => measureMinGridHeight(podsOn(projection, name), podsWidth);
+  const podsHeight = (name) => measureMinGridHeight(podsInGrid(canvas, name), podsWidth);
   let podsHeightMax = canvas.isBare ? POD_HEIGHT_SMALL : PODS_HEIGHT_MAX;
   if (canvas.input.viewer.showsSystem && !canvas.isMinimal) podsHeightMax += PODS_HEIGHT_MAX + GAP;
   /** @param {string} name */
@@ -105,6 +107,28 @@ function showsComponents(canvas, name) {
   });
 }
 
+/**
+ * The key of the pod that runs kube-proxy on a worker, if it is shown and healthy.
+ *
+ * @type {(projection: Projection, name: string) => string | undefined}
+ */
+const findProxyPod = (projection, name) =>
+  podsOn(projection, name).find(
+    ([key, pod]) => key.startsWith('kube-system/kube-proxy-') && pod.ready && pod.deleting === null,
+  )?.[0];
+
+/**
+ * The pods of a worker, except one that is drawn as a component.
+ *
+ * @param {Canvas} canvas
+ * @param {string} name
+ */
+function podsInGrid(canvas, name) {
+  const { projection } = canvas.input;
+  const proxyPod = showsComponents(canvas, name) && findProxyPod(projection, name);
+  return podsOn(projection, name).filter(([key]) => key !== proxyPod);
+}
+
 /** @type {(canvas: Canvas, name: string) => ReturnType<typeof describeBeliefAndTaints>} */
 const notesOf = ({ input: { projection } }, name) =>
   describeBeliefAndTaints(projection, name, machineRow(projection, name));
@@ -143,7 +167,7 @@ function drawWorker(canvas, name, box, mayStack, steps) {
     drawChip(canvas, `taints/${name}`, [room.x, y], wordings, options);
     y += CHIP_HEIGHT + GAP;
   }
-  drawPodGrid(canvas, name, pods, { ...room, y: y + 2, height: bottomOf(room) - y - 2 });
+  drawPodGrid(canvas, name, podsInGrid(canvas, name), { ...room, y: y + 2, height: bottomOf(room) - y - 2 });
   canvas.describe(
     t('{name}: {state}. Pods: {count}.', { name, state, count: pods.length }),
     ...chips.map(({ words }) => `${name}: ${words[0]}.`),
@@ -151,7 +175,7 @@ function drawWorker(canvas, name, box, mayStack, steps) {
 }
 
 /**
- * Returns the height used. In a narrow row, only the icons are shown.
+ * Returns the height used. A narrow row has room for one name: that of a named component, or the kubelet's.
  *
  * @type {(canvas: Canvas, name: string, room: Box, isStacked: boolean, steps: Steps) => number}
  */
@@ -162,10 +186,12 @@ function drawComponents(canvas, name, room, isStacked, steps) {
   const hasNames = isStacked || cells[0].width >= 116;
   const [kubelet, ...others] = cells;
   if (!hasNames) {
-    kubelet.width = room.width - 2 * (32 + 3);
-    for (const [index, cell] of others.entries()) {
-      cell.x = room.x + kubelet.width + 3 + index * (32 + 3);
-      cell.width = 32;
+    const wide = PROGRAMS.find((program) => canvas.isNamed(`components/${name}/${program}`)) ?? 'kubelet';
+    let { x } = room;
+    for (const [index, cell] of cells.entries()) {
+      cell.x = x;
+      cell.width = PROGRAMS[index] === wide ? room.width - 2 * (ICON_WIDTH + ICON_GAP) : ICON_WIDTH;
+      x += cell.width + ICON_GAP;
     }
   }
   if (isStacked) {
@@ -177,8 +203,10 @@ function drawComponents(canvas, name, room, isStacked, steps) {
     const row = rowOf(projection, 'components', address);
     const { word, behind } = row ? componentState(projection, now, row) : { word: '', behind: false };
     const renewed = rowOf(projection, 'nodes', name)?.renewed;
-    const ago = inMinutes(Math.max(now - (renewed ?? now), 0) / 1e6);
-    const heartbeat = renewed ? [t('heartbeat {duration} ago', { duration: ago }), ago] : [word];
+    const duration = inMinutes(Math.max(now - (renewed ?? now), 0) / 1e6);
+    const heartbeat = renewed
+      ? [t('heartbeat {duration} ago', { duration }), t('heartbeat {duration}', { duration }), '']
+      : [word];
     /** @type {Record<string, string[]>} */
     const details = {
       kubelet: step ? [step.result, ''] : heartbeat,
@@ -186,7 +214,9 @@ function drawComponents(canvas, name, room, isStacked, steps) {
       'kube-proxy': behind ? [t('stale rules'), t('stale')] : [],
     };
     const isKubeletSilent = program === 'kubelet' && isSilent(projection, name);
+    const pod = program === 'kube-proxy' && findProxyPod(projection, name);
     drawComponent(canvas, address, cells[index], {
+      ...(pod && { aliases: [`pods/${pod}`] }),
       className: isKubeletSilent ? 'dashed' : '',
       title: [COMPONENTS[program].name, ''],
       detail: details[program],

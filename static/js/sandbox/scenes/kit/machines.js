@@ -159,7 +159,10 @@ export function drawComponent(canvas, address, box, options = {}) {
     detail,
     detailColor: isBroken ? 'tone' : options.detailColor,
     reference: `components/${address}`,
-    label: joinLabel(t('{program} on {machine}', { program: name, machine: host }), word, [detail].flat()[0]),
+    label: joinLabel(
+      t('{program} on {machine}', { program: name, machine: host }),
+      ...new Set([word, [detail].flat()[0]]),
+    ),
     className: classes(
       options.className,
       isBroken && 'dashed',

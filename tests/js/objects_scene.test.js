@@ -64,3 +64,31 @@ test('a controller that is switched off is shown, also on a phone', () => {
   const switches = { 'controller-manager job': { process: 'controller-manager', part: 'job' } };
   assert.ok(wordsOf(drawn(withTables(HEALTHY, { switches }), WEB, 390)).includes('switched off'));
 });
+
+test('the tile of a controller says "controller" at any width', () => {
+  const switches = {
+    'controller-manager endpointslice': { process: 'controller-manager', part: 'endpointslice' },
+  };
+  for (const width of [340, 700, 880])
+    assert.match(
+      wordsOf(drawn(withTables(HEALTHY, { switches }), WEB, width)).join(' '),
+      /EndpointSlice controller/,
+    );
+});
+
+test('a ReplicaSet of its own shows the labels of its pods, and the pods without an owner', () => {
+  const focus = 'object/replicasets/default/mail';
+  const pods = { 'default/own': ROW, 'default/spare': ROW };
+  const tables = {
+    objects: { [focus]: { kind: 'ReplicaSet', namespace: 'default', name: 'mail', wants: 1 } },
+    pods: {
+      'default/own': { owner: focus, labels: 'app=mail' },
+      'default/spare': { owner: '', labels: 'app=test' },
+    },
+  };
+  const projection = withTables(HEALTHY, { pods });
+  const words = wordsOf(
+    draw({ projection, tables, focus, now: projection.at, width: 960, height: 690, viewer: {} }),
+  );
+  for (const expected of ['app=mail', 'app=test, no owner']) assert.ok(words.includes(expected), expected);
+});

@@ -11,10 +11,17 @@ from ..scheduler.scheduler import TOO_EXPENSIVE, AssumedPod, Scheduler, summariz
 from ..scheduler.snapshot import PodInfo
 from .role import ALLOWED, SAME, WRONG, Judgement, Option, Role, Turn
 
+ScoreParts = tuple[tuple[str, int, int], ...]  # plugin, score, weight
+
 SCORERS = {
     "NodeResourcesFit": "more room stays free there",
     "NodeResourcesBalancedAllocation": "its CPU and memory fill more evenly",
-    "PodTopologySpread": "it has fewer pods of this workload",
+    "PodTopologySpread": "it had fewer pods of this workload",
+}
+FILTERS = {
+    "NodeResourcesFit": "too little room",
+    "TaintToleration": "a taint that it does not tolerate",
+    "NodeAffinity": "a missing label",
 }
 
 
@@ -92,12 +99,14 @@ class SchedulerRole(Role):
         scheduler, (pod, outcome) = self.scheduler, self.choose()
         queued = scheduler.queue.take_out(pod.key)
         queued = queued._replace(because=merge(self.world.because, queued.because))
-        self.key, self.decision, path = pod.key, None, f"…/pods/{split_key(pod.key)[1]}"
+        pod_name = split_key(pod.key)[1]
+        self.key, self.decision, path = pod.key, None, f"…/pods/{pod_name}"
         if verb == "reject":
             request = f"PATCH {path}/status\nPodScheduled: False, Unschedulable"
             if isinstance(outcome, NoFit):
                 scheduler.mark_unschedulable(pod, queued, outcome, "")
-                return Judgement(SAME, request, "No node passes every filter, so the pod has to wait.")
+                obstacles = describe_obstacles(outcome, self.workers())
+                return Judgement(SAME, request, f"`{pod_name}` has to wait: {obstacles}.")
             scheduler.mark_unschedulable(pod, queued, NoFit("No node is available.", ()), "")
             return Judgement(WRONG, request, f"{outcome.node} passes every filter. Bind the pod there.")
         scheduler.snapshot.place(pod, name, is_assumed=True)
@@ -107,7 +116,7 @@ class SchedulerRole(Role):
             pod.key, name, table, summarize_verdicts(outcome.verdicts), scheduler.address, 1
         )
         self.decision = Change(0, self.world.now, (), fact)
-        grade, reason = grade_binding(name, outcome)
+        grade, reason = grade_binding(pod_name, name, outcome)
         return Judgement(grade, f'POST {path}/binding\n{{"target": {{"name": "{name}"}}}}', reason)
 
     def effect(self) -> str:
@@ -130,8 +139,25 @@ class SchedulerRole(Role):
         return not self.first_key()
 
 
-def grade_binding(node: str, outcome: Choice | NoFit) -> tuple[str, str]:
-    """Return the grade of a binding, and the reason."""
+def describe_obstacles(outcome: NoFit, workers: list[str]) -> str:
+    """Return what keeps a pod off the workers, such as "too little room on worker-1 and worker-3"."""
+    nodes: dict[str, list[str]] = {}
+    for node, plugin, why in sorted(summarize_verdicts(outcome.verdicts)):
+        if node in workers:
+            nodes.setdefault(FILTERS.get(plugin, why), []).append(node)
+    obstacles = (f"{obstacle} on {' and '.join(names)}" for obstacle, names in nodes.items())
+    return ", and ".join(obstacles) or "no node fits"
+
+
+def describe_advantage(better: ScoreParts, worse: ScoreParts) -> str:
+    """Return what contributes most to the difference between the scores of two nodes."""
+    pairs = zip(better, worse, strict=True)
+    plugin = max(pairs, key=lambda pair: (pair[0][1] - pair[1][1]) * pair[0][2])[0][0]
+    return SCORERS.get(plugin, "it suits the pod better")
+
+
+def grade_binding(pod: str, node: str, outcome: Choice | NoFit) -> tuple[str, str]:
+    """Return the grade of a binding, and the reason. That names the pod, because the next one may be due."""
     for name, plugin, why in summarize_verdicts(outcome.verdicts):
         if name == node:
             return WRONG, f"The filter `{plugin}` rules out {node}: {why}."
@@ -140,12 +166,13 @@ def grade_binding(node: str, outcome: Choice | NoFit) -> tuple[str, str]:
     best, highest, best_parts = outcome.table[0]
     total, parts = next(((total, parts) for name, total, parts in outcome.table if name == node), (0, ()))
     if len(outcome.table) == 1:
-        return SAME, f"Only {node} passes every filter."
+        return SAME, f"For `{pod}`, only {node} passed every filter."
+    second, second_total, second_parts = outcome.table[1]
+    if total == highest == second_total:
+        return SAME, f"For `{pod}`, no node scored higher than {node}."
     if total == highest:
-        return SAME, f"No node scores higher than {node}."
+        why = describe_advantage(parts, second_parts)
+        return SAME, f"For `{pod}`, {node} scored highest. It beat {second} because {why}."
     if not parts:
-        return ALLOWED, f"It fits, but {best} scores higher."
-    pairs = zip(best_parts, parts, strict=True)
-    plugin = max(pairs, key=lambda pair: (pair[0][1] - pair[1][1]) * pair[0][2])[0][0]
-    why = SCORERS.get(plugin, "it suits the pod better")
-    return ALLOWED, f"It fits, but {best} scores higher: {why}."
+        return ALLOWED, f"`{pod}` fits, but {best} scored higher."
+    return ALLOWED, f"`{pod}` fits, but {best} scored higher: {describe_advantage(best_parts, parts)}."

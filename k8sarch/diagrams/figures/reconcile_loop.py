@@ -13,11 +13,12 @@ def drawing(data: Mapping[str, object]) -> Drawing:
         title="One turn of the loop",
         message=f"You write the desired state, {desired} replicas, and leave. The ReplicaSet controller "
         f"reads it, reads the observed state, {observed} pods, and acts on the difference: it "
-        f"creates {missing} pods. What happens then is observed again, and the loop starts again.",
+        f"creates {missing} Pod objects, and counts again. The scheduler and the kubelets watch these "
+        "objects, and place and run the pods.",
         boxes=(
             Box("you", "You", "write once, then leave", kind="you"),
             Box("desired", "Desired", f"spec.replicas: {desired}", "1.1", "object"),
-            Box("observed", "Observed", f"pods that exist: {observed}", "1.1", "object"),
+            Box("observed", "Observed", f"Pod objects: {observed}", "1.1", "object"),
             Box(
                 "controller",
                 "ReplicaSet controller",
@@ -25,14 +26,14 @@ def drawing(data: Mapping[str, object]) -> Drawing:
                 "4.1",
                 "controller-manager",
             ),
-            Box("machines", "The machines", "scheduler, kubelet, runtime", "5.1"),
+            Box("machines", "Scheduler, kubelets", "place and run the pods", "5.1"),
         ),
         lines=(
             Line("you", "desired", "declares", "from-you"),
             Line("desired", "controller", "reads"),
             Line("observed", "controller", "reads"),
-            Line("controller", "machines", f"creates {missing} pods", "from-controller-manager"),
-            Line("machines:e", "observed:e", "report", pulls=False),
+            Line("controller:e", "observed:e", f"creates {missing}", "from-controller-manager", pulls=False),
+            Line("machines", "observed", "watch"),
         ),
         rows=(("desired", "observed"),),
         gap=(40, 30),

@@ -24,7 +24,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
         Box(
             "queue",
             "a pod without a node",
-            str(data.get("pod", "asks for 500m CPU, 512Mi memory")),
+            str(data.get("pod", "requests 0.5 CPUs, 512 Mi")),
             "3.1",
             "object",
             (230, 42),

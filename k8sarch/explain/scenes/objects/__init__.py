@@ -17,7 +17,7 @@ from k8sarch.explain.scope import Scope
 from k8sarch.explain.view import ClusterView
 
 from . import activity, kinds, links, settings
-from .documents import Stored, finalizers_of, owner_of, reference_of
+from .documents import ITEMS_MAX, Stored, finalizers_of, owner_of, reference_of, shorten
 from .rows import ObjectRow, ObjectsTables, StoredPodRow
 
 OBJECTS_MAX = 100  # of one kind
@@ -108,8 +108,10 @@ def build_pod_row(document: Document, cluster: Cluster) -> StoredPodRow:
     ends = [
         ((status.get("state") or {}).get("terminated") or {}).get("finishedAt") or "" for status in statuses
     ]
+    labels = islice((document["metadata"].get("labels") or {}).items(), ITEMS_MAX)
     return {
         "owner": owner_of(document),
+        "labels": shorten(",".join(f"{key}={value}" for key, value in labels), 30),
         "status": status_cell(Pod(document), cluster.now)[:40],
         "finished": instant_of(max(ends, default="") or None),
         "finalizers": finalizers_of(document),

@@ -104,6 +104,7 @@ class StoredPodRow(TypedDict):
     """What the projection does not have about a pod."""
 
     owner: str
+    labels: str  # the first ones, such as "app=mail"
     status: str  # the column of kubectl
     finished: int | None  # when its last container ended
     finalizers: list[str]

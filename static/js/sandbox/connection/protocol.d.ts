@@ -1222,6 +1222,7 @@ export interface ObjectsTables {
 
 export interface StoredPodRow {
   owner: string;
+  labels: string;
   status: string;
   finished: number | null;
   finalizers: Array<string>;

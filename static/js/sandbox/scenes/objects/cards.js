@@ -41,6 +41,7 @@ import { describeCounts, buildLines } from './words.js';
  * @property {'missing' | 'unwanted'} [empty] Why it has no pod. An unwanted one has left a claim.
  * @property {string} [name] In a StatefulSet.
  * @property {Item} [claim]
+ * @property {boolean} [showsLabels] Whether a ready pod has its labels in place of its state.
  */
 
 const PAD = 12; // px
@@ -229,15 +230,14 @@ export function buildSlots(item, claims = []) {
  */
 export function drawSlot(canvas, slot, box, key, aliases = []) {
   if (slot.pod) {
-    const { status, row } = slot.pod;
+    const { status, row, labels, owner } = slot.pod;
     // The rows can be older than the projection, whose status is sufficient for a pod that starts or runs.
     const isNotableStatus = status && !/^(Running|Pending|ContainerCreating)$/.test(status) && !row.ready;
-    const detail =
-      row.deleting !== null
-        ? 'Terminating'
-        : isNotableStatus
-          ? [status, status.replace(/BackOff$/, '')]
-          : undefined;
+    let detail;
+    if (row.deleting !== null) detail = 'Terminating';
+    else if (isNotableStatus) detail = [status, status.replace(/BackOff$/, '')];
+    else if (slot.showsLabels && row.ready && labels)
+      detail = owner ? labels : [t('{labels}, no owner', { labels }), labels];
     return drawPod(canvas, slot.pod.key, box, { asStored: true, detail });
   }
   const isMissing = slot.empty === 'missing';

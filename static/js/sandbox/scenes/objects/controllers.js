@@ -5,6 +5,7 @@ import { componentState } from '../../stage/states.js';
 import { classes, tag } from '../../stage/tag.js';
 import { rowsOf } from '../../state/projection.js';
 import { grid, rightOf } from '../kit/boxes.js';
+import { widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawComponent } from '../kit/machines.js';
 import { findLearnerProgram } from '../kit/roles.js';
@@ -26,6 +27,9 @@ import { drawCard, drawTile } from '../kit/shapes.js';
 
 export const CONTROLLER_HEIGHT = 46; // px
 const RECENT_DURATION = 20e6; // microseconds for which a plan is shown
+const ACTIVE_DURATION = 2e6; // for which a controller is marked as carrying it out
+const MANAGER_WIDTH = 176; // px, at most
+const CELL_MIN = 226; // for a controller with its switch
 const KINDS = [
   'Deployment',
   'ReplicaSet',
@@ -56,17 +60,18 @@ export function findManager({ projection, now }) {
 }
 
 /**
- * The main step of a plan, such as "create 2 pods". It is a request, which may have been refused.
+ * The main step of a plan, such as "creates 2 pods", and later "created 2 pods".
  *
- * @param {PlanRow['steps']} steps
+ * @type {(plan: PlanRow, isActive: boolean, isRefused: boolean) => string[]}
  */
-function describePlan(steps) {
+function describePlan({ steps }, isActive, isRefused) {
   const [count, verb, resource] = steps.find((step) => step[2] === 'pods') ?? steps[0];
   if (verb === 'empty') return [t('deletes the content')];
   const singular = resource.replace(/s$/, '');
   const kind = KINDS.find((name) => name.toLowerCase() === singular) ?? singular;
-  const request = `${verb} ${count} ${kind}${count === 1 ? '' : 's'}`;
-  return [t('asked to {request}', { request }), request, verb];
+  let action = isActive ? verb.replace(/ch$/, 'che') + 's' : verb.replace(/e?$/, 'ed');
+  if (isRefused) action = t('tried to {verb}', { verb });
+  return [kind, t('object')].map((noun) => `${action} ${count} ${noun}${count === 1 ? '' : 's'}`);
 }
 
 /**
@@ -78,13 +83,18 @@ export function drawControllers(canvas, manager, items, top) {
   const { tables, now } = canvas.input;
   const kinds = items.map(({ kind }) => (kind === 'Service' ? 'EndpointSlice' : kind));
   const needed = KINDS.filter((name) => kinds.includes(name)).map((name) => name.toLowerCase());
-  const keys = new Set(items.map(({ namespace, name }) => (namespace ? `${namespace}/${name}` : name)));
-  const columns = Math.max(Math.floor(canvas.area.width / 215), 2);
-  const cells = grid({ ...canvas.area, y: top }, columns, { height: CONTROLLER_HEIGHT, gap: 8 });
+  /** @param {Item} item */
+  const keyOf = ({ namespace, name }) => (namespace ? `${namespace}/${name}` : name);
+  const keys = new Set(items.map(keyOf));
+  const managerWidth = Math.min(MANAGER_WIDTH, canvas.area.width / 2 - 4);
+  const managerBox = { x: canvas.area.x, y: top, width: managerWidth, height: CONTROLLER_HEIGHT };
+  const room = { x: rightOf(managerBox) + 8, y: top, width: canvas.area.width - managerWidth - 8 };
+  const columns = Math.max(Math.floor((room.width + 8) / CELL_MIN), 1);
+  const cells = grid(room, columns, { height: CONTROLLER_HEIGHT, gap: 8 });
   const [host] = manager.address.split('/');
   const detail = manager.works ? t('active on {host}', { host }) : t('waits for the Lease');
-  drawComponent(canvas, manager.address, cells[0], { detail, aliases: manager.aliases });
-  [...new Set([...manager.off, ...needed])].slice(0, columns - 1).forEach((name, index) => {
+  drawComponent(canvas, manager.address, managerBox, { detail, aliases: manager.aliases });
+  [...new Set([...manager.off, ...needed])].slice(0, columns).forEach((name, index) => {
     const plan = Object.values(tables?.controllers ?? {})
       .filter(
         (candidate) =>
@@ -94,34 +104,36 @@ export function drawControllers(canvas, manager, items, top) {
     const isOff = manager.off.includes(name);
     const isRunning = manager.works && !isOff;
     const kind = KINDS.find((known) => known.toLowerCase() === name) ?? name;
-    const title = [t('{kind} controller', { kind }), kind];
+    const title = t('{kind} controller', { kind });
+    const isActive = isRunning && Boolean(plan) && now - plan.at < ACTIVE_DURATION;
+    const isRefused = items.some((item) => item.refusal && keyOf(item) === plan?.key);
     let activity = [t('watches')];
     if (isOff) activity = [t('switched off')];
     else if (!isRunning) activity = [t('does not run')];
-    else if (plan) activity = describePlan(plan.steps);
+    else if (plan) activity = describePlan(plan, isActive, isRefused);
     else if (name === 'replicaset' && findLearnerProgram(canvas.input) === 'controller-manager')
       activity = [t('you decide for it')];
-    canvas.describe(`${title[0]}: ${activity[0]}.`);
-    const cell = cells[index + 1];
+    canvas.describe(`${title}: ${activity[0]}.`);
+    const cell = cells[index];
     const { mayAct } = canvas.input.viewer;
+    const width = cell.width - (mayAct ? 28 : 0);
+    // The word "controller" moves to the second line if necessary. Without it, the tile would name an object.
+    const wraps = widthOf(title, { size: 12, bold: true }) > width - 52;
+    const wrapped = [`${t('controller')} ${activity[0]}`, isRunning ? t('controller') : t('controller off')];
     drawTile(
       canvas,
       `controllers/${name}`,
-      { ...cell, width: cell.width - (mayAct ? 28 : 0) },
+      { ...cell, width },
       {
         icon: isRunning ? RefreshCw : CircleOff,
-        title,
-        detail: activity,
+        title: wraps ? kind : title,
+        detail: wraps ? wrapped : activity,
         detailColor: isRunning ? 'soft' : 'fail',
         tone: isRunning ? 'controller-manager' : 'fail',
-        className: classes(
-          'loop',
-          !isRunning && 'dashed',
-          isRunning && plan && now - plan.at < 2e6 && 'active',
-        ),
+        className: classes('loop', !isRunning && 'dashed', isActive && 'active'),
       },
     );
-    if (mayAct) drawSwitch(canvas, name, title[0], isOff, cell);
+    if (mayAct) drawSwitch(canvas, name, title, isOff, cell);
   });
 }
 

@@ -8,7 +8,7 @@ import { icon } from '../kit/icons.js';
 import { drawArrow, drawChip, drawHeading } from '../kit/shapes.js';
 import { CONTROLLER_HEIGHT, drawControllers, findManager } from './controllers.js';
 import { drawMachines, measureMachines } from './machines.js';
-import { buildModel, chooseSubject, podsBelow, findRelatedObjects } from './model.js';
+import { buildModel, chooseSubject, podsBelow, findOrphans, findRelatedObjects } from './model.js';
 import { drawOverview } from './overview.js';
 import { drawTree } from './tree.js';
 
@@ -28,7 +28,8 @@ export function draw(input) {
   const terminatingNamespaces = model.items.filter((item) => item.kind === 'Namespace' && item.deleting);
   const roots = root ? [root] : model.roots.filter((item) => namespaces?.includes(item.namespace) ?? true);
   const related = roots.flatMap((item) => findRelatedObjects(model, item));
-  const shownPods = root || namespaces ? roots.flatMap(podsBelow) : null;
+  const orphans = root ? findOrphans(model, root) : [];
+  const shownPods = root || namespaces ? [...roots.flatMap(podsBelow), ...orphans] : null;
   const machines = measureMachines(canvas, shownPods, root ? related : []);
 
   let top = area.y;

@@ -137,6 +137,14 @@ export function findRelatedObjects(model, root) {
 }
 
 /**
+ * The pods without an owner that are drawn beside a ReplicaSet, because their labels decide on an adoption.
+ *
+ * @type {(model: Model, root: Item) => Pod[]}
+ */
+export const findOrphans = (model, root) =>
+  root.kind === 'ReplicaSet' ? (model.byReference.get(`bare/${root.namespace}`)?.pods ?? []) : [];
+
+/**
  * What to draw: one `root` as a tree, some `namespaces`, or else everything.
  *
  * @param {Model} model

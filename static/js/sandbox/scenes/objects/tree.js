@@ -7,7 +7,7 @@ import { icon } from '../kit/icons.js';
 import { drawPodGrid, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawArrow, drawCard } from '../kit/shapes.js';
 import { drawObjectCard, drawSlot, measureCard, buildSlots } from './cards.js';
-import { podEntriesBelow, podsBelow, findRelatedObjects } from './model.js';
+import { podEntriesBelow, podsBelow, findOrphans, findRelatedObjects } from './model.js';
 import { endpointsOf, buildLines } from './words.js';
 
 /** @import { Box, Port } from '../kit/boxes.js' */
@@ -94,6 +94,11 @@ export function drawTree(canvas, model, root, top, height, isShort) {
   const children = showsOwners ? chooseOwners(root, area.width < 860 ? 2 : 3) : [];
   const owners = children.length ? children : [root];
   const slots = owners.map((owner) => buildSlots(owner, root.claims?.length ? claims : []));
+  if (root.kind === 'ReplicaSet')
+    slots[0] = [...slots[0], ...findOrphans(model, root).map((pod) => ({ pod }))].map((slot) => ({
+      ...slot,
+      showsLabels: true,
+    }));
   const columnGap = isPhone ? 8 : 28;
   const weights = slots.map((row) => clamp(row.length, 3, isPhone || owners.length > 2 ? 3 : 5));
   const unit = (area.width - columnGap * (owners.length - 1)) / weights.reduce((a, b) => a + b);
@@ -252,7 +257,7 @@ function drawRow(canvas, owner, from, column, slots, pitch) {
     const box = boxes[index];
     const key = slot.pod?.key ?? `${owner.reference}/${index}`;
     drawSlot(canvas, slot, box, `vacant/${key}`, staleEndpoints);
-    if (slot.pod || slot.empty === 'missing')
+    if (slot.pod ? podsBelow(owner).includes(slot.pod) : slot.empty === 'missing')
       drawArrow(canvas, `owns/${key}`, curve(from, port(box, 'top')), { end: 'none', dashed: !slot.pod });
     const note = describeSlot(owner, slots, index);
     /** @type {TextStyle} */

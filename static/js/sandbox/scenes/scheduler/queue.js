@@ -111,7 +111,7 @@ function describeOutcome({ projection, tables }, { pod: row, decision }) {
 }
 
 /** @type {(canvas: Canvas, model: Model, box: Box) => void} */
-export function drawSubject(canvas, { subject }, box) {
+export function drawSubject(canvas, { subject, nodes }, box) {
   if (!subject) {
     // The rows have only the latest decisions. An older one is fetched by making its pod the focus.
     const { selected } = canvas.input.viewer;
@@ -143,6 +143,9 @@ export function drawSubject(canvas, { subject }, box) {
   const outcome = describeOutcome(canvas.input, subject);
   const name = key.slice(key.indexOf('/') + 1);
   const tolerated = (decision.tolerates ?? []).map((taint) => t('tolerates {taint}', { taint }));
+  // A learner who decides needs to see that, too. Otherwise the verdict on the node says it.
+  if (isManual(canvas.input) && !tolerated.length && nodes.some((node) => node.row?.taints.length))
+    tolerated.push(t('tolerates no taint here'));
   const rules = [...(decision.rules ?? []), ...tolerated];
   const [requestsText] = describeRequests(requests);
   const label = joinLabel(`${name} ${outcome.text}`, requestsText, ...rules);

@@ -7,6 +7,7 @@ import pytest
 from courses import catalogue
 from k8sarch.cluster import Cluster, ClusterSpec, CommandError, SpecError, parse_command, parse_spec, seconds
 from k8sarch.explain import ClusterView
+from k8sarch.explain.scenes import node
 from k8sarch.explain.scenes.role import build_role_tables
 from tests.support.sampling import sampled
 
@@ -76,6 +77,19 @@ def test_move_is_carried_out_and_compared(name, number, moves, grade, reason, ef
 
     judged = cluster.rounds.judged[-1]
     assert judged.grade == grade and reason in judged.reason and effect in judged.effect
+
+
+def test_node_scene_remembers_when_the_learner_stopped_the_container():
+    cluster, signals = in_round(KUBELET, 3), []  # a checkpoint has no history
+    while cluster.rounds.number < 4:
+        play(cluster, next_move(cluster))
+    for move in ("stop", "remove"):
+        play(cluster, move)
+        signals.append(
+            node.build_tables(cluster, "pods/shop/mail", hides=False)["shutdown"]["pod"]["signalled"]
+        )
+
+    assert signals[1] == pytest.approx(signals[0], abs=10_000)
 
 
 def test_refusal_by_the_kubelet_is_caused_by_the_move():

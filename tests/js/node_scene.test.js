@@ -130,6 +130,14 @@ test('on a machine without power, nothing is said to run or to be probed', () =>
   assert.ok(!words.includes('running') && !words.includes('probes'));
 });
 
+test('some seconds after its exit, a container is no longer said to be stopping', () => {
+  const tables = tablesFor('shutdown');
+  tables.shutdown.pod.exited = 41e6;
+  const words = wordsOf(drawn({ tables, now: 46e6 }));
+  assert.ok(words.includes('kept running') && words.includes('has stopped the container'));
+  assert.equal(words.filter((word) => word === 'SIGTERM').length, 1);
+});
+
 test('a result of a probe repeats until the next one, or until its container ends', () => {
   const runs = [{ attempt: 0, end: 45 }];
   const probe = {

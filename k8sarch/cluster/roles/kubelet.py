@@ -89,7 +89,7 @@ class KubeletRole(Role):
         worker, container, _ = due[0]
         name = split_key(worker.key)[1]
         desired = (
-            f"{name} is marked for deletion" if worker.is_ending else f"{name} is bound to {self.of}",
+            "it is marked for deletion" if worker.is_ending else f"it is bound to {self.of}",
             f"`restartPolicy: {worker.restart_policy}`",
         )
         sandbox, image, process = self.found(worker, container)
@@ -103,11 +103,11 @@ class KubeletRole(Role):
     def found(self, worker: PodWorker, container: ContainerWorker) -> tuple[str, str, str]:
         process = "a running container" if container.has_process else "no container"
         if container.stage == actions.EXITED:
-            process = f"a container that exited with code {container.exit_code}"
+            process = "an exited container"
         return (
-            f"a sandbox at {worker.ip}" if worker.ip else "no sandbox",
+            "a sandbox" if worker.ip else "no sandbox",
             "the image" if self.kubelet.has_image(container.spec["image"]) else "no image",
-            process + (f" (restarts: {container.attempt})" if container.attempt > 0 else ""),
+            process,
         )
 
     def expected(self) -> str:

@@ -18,7 +18,7 @@ from k8sarch.cluster import (
     RequestFailed,
     SandboxCreated,
 )
-from k8sarch.explain.events import NODE_UNKNOWN
+from k8sarch.explain.events import NODE_UNKNOWN, POD_READY
 from k8sarch.sandbox.checks.evidence import DONE, Begun, Evidence, Measured, Write
 from k8sarch.sandbox.checks.history import (
     StateChange,
@@ -165,7 +165,8 @@ def node_that_the_scheduler_prefers(evidence: Evidence) -> Measured | None:
         verb, _, node = change.fact.expected.partition(" ")
         if verb == "bind":
             message = f"{node} had the highest score"
-            return Measured(f"machines/{node}", change.fact.moved_at, change.at, change.number, message)
+            moved_at = change.fact.moved_at
+            return Measured(f"machines/{node}", moved_at, moved_at, change.number, message)
     return None
 
 
@@ -179,10 +180,11 @@ def replaced_by_a_new_name(evidence: Evidence, workload: str) -> Measured | None
     ready = ready_pods(evidence, workload)
     if deleted is None or created is None or created.fact.key not in ready or len(ready) < desired:
         return None
+    became_ready = evidence.find(POD_READY, {"key": created.fact.key})
     return Measured(
         True,
         deleted.at,
-        evidence.at,
+        became_ready[0].at if became_ready else evidence.at,
         created.number,
         f"{plural(len(ready), 'pod')} are ready, and {created.fact.key} is new",
     )
@@ -200,7 +202,7 @@ def pods_were_made_anew(evidence: Evidence, machine: str) -> Measured | None:
     return Measured(
         True,
         cut.at,
-        evidence.at,
+        ready[-1].at,
         ready[-1].number,
         join_names(f"{new} replaced {old}" for old, new in pairs)
         if len(pairs) == len(pods)
@@ -268,7 +270,7 @@ def nobody_followed_up(evidence: Evidence, workload: str) -> Measured | None:
         return Measured(
             not created and bool(failed),
             deleted[0].at,
-            end,
+            failed[-1].at if failed else end,
             (failed or created or deleted)[0].number,
             f"{plural(len(created), 'pod') if created else 'no pod'} replaced the deleted one in "
             f"{seconds_text(end - deleted[0].at)}, and {plural(len(failed), 'request')} failed",

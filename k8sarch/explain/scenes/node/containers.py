@@ -120,7 +120,6 @@ def build_container_row(subject: Subject, container: ContainerWorker, place: int
     if subject.worker:
         row["ready"] = container.is_ready or row["state"] == RUNNING and not probes_of(container.spec)
     is_passing = row["ready"] and all(probe.last is not False for probe in container.probes.values())
-    timer = f"{subject.uid} {container.name}: back-off"
     message = container.message or (pulls[-1].fact.why if pulls and not runs else "")
     return {
         **row,
@@ -131,7 +130,7 @@ def build_container_row(subject: Subject, container: ContainerWorker, place: int
         "has_image": container.has_image,
         "pulls": [pull.at for pull in pulls[-ATTEMPTS_SHOWN:]],
         "failed_pulls": len(pulls),
-        "retry": subject.kubelet.due(timer) if subject.kubelet else None,
+        "retry": find_back_off_end(subject, container),
         "probe_failure": "" if is_passing else container.probe_failure[:TEXT_MAX],
         "probes": [
             {
@@ -143,6 +142,17 @@ def build_container_row(subject: Subject, container: ContainerWorker, place: int
             for kind, probe in probes_of(container.spec).items()
         ],
     }
+
+
+def find_back_off_end(subject: Subject, container: ContainerWorker) -> int | None:
+    """Return when the back-off of a container ends. While a learner decides, that can be in the past."""
+    kubelet, worker = subject.kubelet, subject.worker
+    if kubelet is None or worker is None:
+        return None
+    is_waiting = kubelet.pods.is_manual and container.stage == EXITED and not worker.is_ending
+    if is_waiting and container.restarts_at > container.finished_at:
+        return container.restarts_at
+    return kubelet.due(f"{subject.uid} {container.name}: back-off")
 
 
 def read_bounds(container: ContainerWorker, resource: str, unit: int) -> ResourceBounds:

@@ -9,6 +9,7 @@ from k8sarch.cluster.kubelet.facts import PodKilled
 from k8sarch.cluster.kubelet.pod_actions import ContainerWorker
 from k8sarch.cluster.outside.facts import RequestFailed
 from k8sarch.cluster.proxy.facts import RulesSynced
+from k8sarch.cluster.roles.role import SAME
 from k8sarch.explain.scenes.node.containers import ContainerRow
 from k8sarch.explain.scenes.node.subject import Subject
 from k8sarch.explain.view import ClusterView
@@ -54,7 +55,8 @@ def build_shutdown_rows(
     if process is not None:
         signalled = process.signalled_at if process.is_stopping else None
     elif begun is not None and exited is not None and exited >= begun and "exec" not in hook:
-        signalled = min(begun + min(seconds(get(hook, "sleep.seconds") or 0), grace), exited)
+        stopped = find_stop_call(subject, begun, exited)
+        signalled = stopped and min(stopped + min(seconds(get(hook, "sleep.seconds") or 0), grace), exited)
     failed = [
         change
         for change in subject.history[RequestFailed]
@@ -77,6 +79,16 @@ def build_shutdown_rows(
         **describe_routing(subject, next(filter(None, addresses), ""), marked),
     }
     return {"pod": shutdown}
+
+
+def find_stop_call(subject: Subject, begun: int, exited: int) -> int | None:
+    """Return when the kubelet went on to stop the container: at once, unless a learner decided for it."""
+    rounds = subject.cluster.rounds
+    if rounds is None or rounds.role.of != subject.machine or rounds.role.program != "kubelet":
+        return begun
+    moves = [move for move in (*rounds.judged, rounds.pending) if move and begun <= move.moved_at <= exited]
+    stops = (move.moved_at for move in moves if (move.expected, move.grade) == ("stop", SAME))
+    return next(stops, None) if moves else begun
 
 
 def describe_routing(subject: Subject, ip: str, since: int) -> PodRouting:

@@ -199,6 +199,7 @@ export function describeBeliefAndTaints(projection, name, row) {
   for (const taint of node.taints ?? []) {
     const [fullKey, effect] = taint.split(':');
     const key = fullKey.replace('node.kubernetes.io/', '');
+    if (key === 'unschedulable' && node.unschedulable) continue; // "cordoned" says the same
     effectsByKey[key] = [...(effectsByKey[key] ?? []), effect];
   }
   const chips = Object.entries(effectsByKey).map(([key, effects]) => ({

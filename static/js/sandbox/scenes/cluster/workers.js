@@ -78,8 +78,13 @@ export function drawWorkers(canvas, room, steps) {
   }
   const frame = rows > 1 ? inset(computeBoundingBox(cells), -6) : null;
   if (frame) drawCard(canvas, 'workers', frame, { layer: 'back', className: 'group', radius: 16 });
+  // Healthy workers have the same layout, even if only one of them has a taint.
+  const notesHeight = Math.max(
+    ...names.map((name) => (notesOf(canvas, name).belief ? 0 : measureNotesHeight(canvas, name))),
+  );
   const isStacked =
-    evenHeight - MACHINE_HEADER - STACK_HEIGHT - 18 >= Math.max(...names.map(podsHeight), POD_HEIGHT);
+    evenHeight - MACHINE_HEADER - STACK_HEIGHT - notesHeight - 18 >=
+    Math.max(...names.map(podsHeight), POD_HEIGHT);
   names.forEach((name, index) => drawWorker(canvas, name, cells[index], isStacked, steps));
   const boxes = Object.fromEntries(names.map((name, index) => [name, cells[index]]));
   return { boxes, frame, bottom: bottomOf(frame ?? cells[0]) };

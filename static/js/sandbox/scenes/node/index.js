@@ -8,7 +8,7 @@ import { podsOn } from '../kit/pods.js';
 import { drawArrow, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
 import { drawMachineMemory, drawOtherPods, drawOtherWorkers } from './neighbours.js';
 import { drawOutside, isLate } from './outside.js';
-import { drawOpenedPod, hasLowPanel, rowsHeight } from './pod.js';
+import { barePanelHeight, drawOpenedPod, PANEL_HEIGHT, rowsHeight } from './pod.js';
 import { describeActivity } from './programs.js';
 import { buildSubject, hasPod } from './subject.js';
 
@@ -65,7 +65,7 @@ function computeWideLayout({ area, isCompact, isMinimal }, subject) {
 
 /**
  * One column. The Lease or the registry is drawn only when it is relevant. A bare drawing ends with the pod,
- * unless it is about resources.
+ * unless it is about resources. Without a kubelet, it has the Lease in place of the API server.
  *
  * @param {Canvas} canvas
  * @param {Subject} subject
@@ -73,12 +73,12 @@ function computeWideLayout({ area, isCompact, isMinimal }, subject) {
 function computeNarrowLayout({ area, isBare }, subject) {
   const hasOutside = isLate(subject) || subject.topic === 'pull';
   const hasFooter = !isBare || ['memory', 'cpu'].includes(subject.topic);
-  const apiHeight = isBare ? 26 : 36;
+  const apiHeight = !isBare ? 36 : hasOutside && subject.topic === 'unattended' ? 0 : 26;
   const top = area.y + apiHeight + 22 + (hasOutside ? TILE_HEIGHT + 6 : 0);
   const column = { x: area.x + 8, width: area.width - 16 };
   const [kubelet, runtime] = grid({ ...column, y: top + 40 }, 2, { height: 46, gap: 18 });
-  const isLow = isBare && hasPod(subject) && hasLowPanel(subject);
-  const pod = { ...column, y: top + 94, height: (isLow ? 206 : 256) + rowsHeight(subject) };
+  const panelHeight = isBare && hasPod(subject) ? barePanelHeight(subject) : PANEL_HEIGHT;
+  const pod = { ...column, y: top + 94, height: 96 + panelHeight + rowsHeight(subject) };
   /** @type {(offset: number, height: number) => Box} */
   const belowPod = (offset, height) => ({
     ...column,
@@ -139,7 +139,7 @@ export function draw(input) {
 function drawPrograms(canvas, layout, subject, activity) {
   const { machine: name, server, servers, host, shutdown, container, hasKubelet, hasRuntime } = subject;
   const actor = activity.actor?.program;
-  if (server) {
+  if (server && layout.api.height) {
     const aliases = servers.map((address) => `components/${address}`);
     drawComponent(canvas, server, layout.api, { detail: activity.api, aliases });
   }

@@ -2,7 +2,7 @@
 import { Box as Cube } from 'lucide';
 import { t } from '../../i18n.js';
 import { classes, joinLabel } from '../../stage/tag.js';
-import { bottomOf } from '../kit/boxes.js';
+import { bottomOf, clamp } from '../kit/boxes.js';
 import { fitText, SOFT, TONED, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawCard } from '../kit/shapes.js';
@@ -10,7 +10,13 @@ import { drawPullPanel, drawRestartsPanel } from './attempts.js';
 import { drawProbesPanel } from './probes.js';
 import { drawCpuPanel, drawGauges, GAUGES_HEIGHT, drawMemoryPanel } from './resources.js';
 import { drawSettingsPanel } from './settings.js';
-import { drawShutdownPanel, drawStartPanel, drawStatusPanel, drawUnattendedPanel } from './steps.js';
+import {
+  drawShutdownPanel,
+  drawStartPanel,
+  drawStatusPanel,
+  drawUnattendedPanel,
+  wasRouted,
+} from './steps.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, Wordings } from '../kit/canvas.js' */
@@ -32,6 +38,7 @@ const PANELS = {
 };
 const ROW_HEIGHT = 32; // px for each of the other containers, and for the sandbox
 const ROWS_MAX = 3;
+export const PANEL_HEIGHT = 160; // px in a narrow drawing
 
 /**
  * The height of the rows below the main container.
@@ -59,12 +66,15 @@ function minPanelHeight({ topic, container, settings: rows }) {
 }
 
 /**
- * Whether the panel fits into a pod that is 50 px lower than usual.
+ * The height of the panel in a bare drawing.
  *
  * @param {PodSubject} subject
  */
-export const hasLowPanel = (subject) =>
-  ['start', 'status'].includes(subject.topic) || minPanelHeight(subject) <= 110;
+export function barePanelHeight(subject) {
+  const { topic, shutdown } = subject;
+  const isLow = ['start', 'status'].includes(topic) || (shutdown && !wasRouted(shutdown));
+  return topic === 'unattended' ? 52 : isLow ? 110 : clamp(minPanelHeight(subject), 68, PANEL_HEIGHT);
+}
 
 /**
  * The state of a container in a word, and its tone.
@@ -77,7 +87,8 @@ function describeContainerState({ state, reason, code, ready, role, retry }, has
     return ready || role === 'init' ? [t('running'), 'ok'] : [t('running, not ready'), 'wait'];
   if (state === 'stopping') return [t('stopping'), 'wait'];
   if (state === 'pulling') return [t('pulling the image'), 'wait'];
-  if (state === 'exited' && retry && !reason) return ['CrashLoopBackOff', 'fail'];
+  if (state === 'exited' && retry && !reason)
+    return code === 0 ? [t('back-off'), 'wait'] : ['CrashLoopBackOff', 'fail'];
   if (state === 'exited') return [reason || t('exit code {code}', { code }), code ? 'fail' : 'plain'];
   return [reason || t('not started'), /Err|BackOff|Invalid/.test(reason) ? 'fail' : 'wait'];
 }

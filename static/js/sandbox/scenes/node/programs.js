@@ -18,6 +18,8 @@ import { hasPod } from './subject.js';
  * @property {Actor | null} actor Who acts on the container now, and how.
  */
 
+const SIGNAL_SHOWN_FOR = 1e6; // µs after the exit that it caused
+
 /**
  * @param {Subject} subject
  * @returns {Activity}
@@ -72,7 +74,7 @@ export function describeActivity(subject) {
     activity.kubelet = [t('killed it: the probe failed'), t('killed it')];
     setActor('kubelet', t('kills'), 'fail');
   }
-  if (container.retry !== null) {
+  if (container.retry !== null && container.retry >= now) {
     const values = { time: formatDuration(container.retry - now) };
     activity.kubelet = [
       t('back-off: tries again in {time}', values),
@@ -81,11 +83,13 @@ export function describeActivity(subject) {
     ];
   }
   if (shutdown && shutdown.begun !== null) {
-    activity.kubelet = [t('stops the pod')];
-    if (shutdown.signalled !== null)
+    const isOver = shutdown.exited !== null && now - shutdown.exited > SIGNAL_SHOWN_FOR;
+    activity.kubelet = isOver ? [t('has stopped the container'), t('stopped it')] : [t('stops the pod')];
+    if (isOver) activity.actor = null;
+    else if (shutdown.signalled !== null)
       setActor('runtime', lastEndedRun?.cause === 'grace' ? 'SIGKILL' : 'SIGTERM');
     else if (shutdown.hook) setActor('kubelet', 'preStop');
   }
-  if (!hasRuntime) activity.kubelet = [t('gets no answer from the runtime'), t('no answer')];
+  if (!hasRuntime) activity.kubelet = [t('cannot reach the runtime'), t('has no runtime')];
   return activity;
 }

@@ -5,6 +5,7 @@ import { SOFT, TONED, wrapText } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawBlock, formatDuration, drawLine, drawResultBadge, withTone } from './marks.js';
 
+/** @import { ShutdownRow } from '../../connection/protocol.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, Parts, TextStyle, Wordings } from '../kit/canvas.js' */
 /** @import { Panel } from './marks.js' */
@@ -72,6 +73,13 @@ export function drawStartPanel(canvas, box, { pod, container, hasKubelet, hasRun
   ];
 }
 
+/**
+ * Whether a Service has sent requests to the pod.
+ *
+ * @param {ShutdownRow} shutdown
+ */
+export const wasRouted = ({ routed, unrouted }) => routed > 0 || unrouted !== null;
+
 /** @type {Panel} */
 export function drawShutdownPanel(canvas, box, { shutdown: row, container, now, tone }) {
   if (!row) return [];
@@ -98,7 +106,7 @@ export function drawShutdownPanel(canvas, box, { shutdown: row, container, now, 
   const span = Math.max((end - marked) * 1.1, 0.1e6);
   /** @param {number} at */
   const xOf = (at) => left + (width * Math.max(at - marked, 0)) / span;
-  const step = Math.min((box.height - 70) / 3, 44);
+  const step = Math.min((box.height - 70) / (wasRouted(row) ? 3 : 1), 44);
   /** @param {number} lane */
   const yOf = (lane) => box.y + 62 + step * (lane + 0.5);
   /** @type {(index: number, title: string) => Parts} */
@@ -119,21 +127,22 @@ export function drawShutdownPanel(canvas, box, { shutdown: row, container, now, 
   const lastFailure = xOf(row.failed.at(-1) ?? marked);
   const failures = t('{count} failed', { count: row.failures });
   const staleRulesText =
-    routed > 1 ? t('still send requests here, on {count} workers', { count: routed }) : '';
+    routed > 1
+      ? t('still send requests here, on {count} workers', { count: routed })
+      : routed
+        ? t('still send requests here')
+        : t('still sent requests here');
+  const runEnd = signalled ?? exited;
+  const runText = runEnd === null ? t('still runs') : t('kept running');
+  const stopText = exited === null ? t('stopping') : t('shut down');
   return [
     drawStepRow(canvas, box, box.y + 11, steps),
     lane(0, t('container')),
-    container.runs.length > 0 && drawInterval(0, marked, signalled ?? exited ?? now, [t('still runs')], tone),
-    signalled !== null && drawInterval(0, signalled, exited ?? now, [t('stopping')], 'wait'),
-    (routed > 0 || unrouted !== null) && [
+    container.runs.length > 0 && drawInterval(0, marked, runEnd ?? now, [runText], tone),
+    signalled !== null && drawInterval(0, signalled, exited ?? now, [stopText], 'wait'),
+    wasRouted(row) && [
       lane(1, t('rules')),
-      drawInterval(
-        1,
-        marked,
-        unrouted ?? now,
-        [staleRulesText || t('still send requests here'), t('old rules')],
-        'kube-proxy',
-      ),
+      drawInterval(1, marked, unrouted ?? now, [staleRulesText, t('old rules')], 'kube-proxy'),
       lane(2, t('requests')),
       canvas.text(
         row.failures ? Math.max(lastFailure, left + 40) + 10 : left,
@@ -148,14 +157,15 @@ export function drawShutdownPanel(canvas, box, { shutdown: row, container, now, 
 
 /** @type {Panel} */
 export function drawUnattendedPanel(canvas, box) {
-  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  const hasBadge = box.height >= 100;
+  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2 - (hasBadge ? 0 : 20)];
   const middle = { anchor: /** @type {const} */ ('middle'), width: box.width };
   const words = [
     t('Without the kubelet, nobody probes it, restarts it or reports on it.'),
     t('Nobody reports on it.'),
   ];
   return [
-    drawResultBadge(x, y - 30, true, 16),
+    hasBadge && drawResultBadge(x, y - 30, true, 16),
     canvas.text(x, y + 6, t('The container still runs.'), { ...middle, size: 16, bold: true }),
     canvas.text(x, y + 28, words, { ...middle, color: 'soft' }),
   ];

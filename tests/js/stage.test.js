@@ -44,14 +44,15 @@ describe('a caption', () => {
     assert.ok(subject.x - place.x - place.width < 24);
   });
 
-  test('points with a tip from nearby, and otherwise with a line that crosses no text', () => {
+  test('points with a tip from nearby, and otherwise with a short line that crosses no text', () => {
     const thing = { x: 100, y: 100, width: 100, height: 100 };
     const point = (x, y, texts = []) => findPointer({ x, y, ...size }, thing, { texts });
 
     assert.deepEqual(point(60, 210), { tip: { x: 90, y: 0 } });
     assert.deepEqual(point(210, 120), { tip: { x: 0, y: 30 } });
-    assert.equal(point(60, 400).leader.length, 230);
-    assert.equal(point(60, 400, [{ x: 120, y: 300, width: 80, height: 12 }]), null);
+    assert.equal(point(60, 260).leader.length, 90);
+    assert.equal(point(60, 400), null);
+    assert.equal(point(60, 260, [{ x: 120, y: 230, width: 80, height: 12 }]), null);
   });
 
   test('about the new pods points at one of them', () => {

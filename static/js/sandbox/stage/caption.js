@@ -1,6 +1,6 @@
 /**
  * The caption of the turning point at which the clock is paused. It is placed in free space near its subject,
- * and points at it. If there is no such space, it gets a row of its own below the picture.
+ * and points at it. If there is no such space, it is a subtitle in a row below the picture.
  */
 import { t } from '../i18n.js';
 import { findFreeRoom, findPointer, findSubject } from './free_room.js';
@@ -64,9 +64,8 @@ export function placeCaption(box, drawing, patterns, room) {
   const isClear = (/** @type {Box} */ place) => !subject || findPointer(place, subject, drawing) !== null;
   const fits = drawing.height <= room.height;
   const freeRoom = fits && findFreeRoom(drawing.occupied, target, sizes, room, isClear);
-  const place = freeRoom || placeBelow(sizes[0], target, room);
-  const scrolls = !freeRoom && drawing.height > place.y;
-  const { tip, leader } = (subject && !scrolls && findPointer(place, subject, drawing)) || {};
+  const place = freeRoom || placeBelow(sizes[0], room);
+  const { tip, leader } = (freeRoom && subject && findPointer(freeRoom, subject, drawing)) || {};
   Object.assign(box.style, { left: `${place.x}px`, top: `${place.y}px`, width: `${place.width}px` });
   box.classList.toggle('has-tip', Boolean(tip));
   box.style.setProperty('--tip-x', `${tip?.x ?? 0}px`);
@@ -76,11 +75,9 @@ export function placeCaption(box, drawing, patterns, room) {
   return freeRoom ? 0 : place.height + 2 * MARGIN;
 }
 
-/** @type {(size: Size, subject: Box, room: Size) => Box} */
-function placeBelow({ width, height }, subject, room) {
-  const centred = subject.x + (subject.width - width) / 2;
-  const x = Math.max(Math.min(centred, room.width - width - MARGIN), MARGIN);
-  return { x, y: room.height - height - MARGIN, width, height };
+/** @type {(size: Size, room: Size) => Box} */
+function placeBelow({ width, height }, room) {
+  return { x: (room.width - width) / 2, y: room.height - height - MARGIN, width, height };
 }
 
 /** @type {(box: HTMLElement, room: Size) => Size[]} */

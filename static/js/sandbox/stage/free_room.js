@@ -10,6 +10,7 @@ const STEP = 6;
 const CLEARANCE = 5;
 const MARGIN = 12;
 const TIP_INSET = 16; // from the corners of the caption
+const LEADER_REACH = 70; // a longer line would look like a connection between components
 const TIP_REACH = 24; // from farther away, a tip would point at something else
 
 /** @type {(one: Box, other: Box) => number} */
@@ -86,7 +87,7 @@ function findTip(caption, subject) {
 
 /**
  * How a caption points at its subject: with a tip, or with a line from its centre to the nearest point of the
- * subject, in px and radians. Null if that line would cross a text.
+ * subject, in px and radians. Null if that line would be long, or cross a text.
  *
  * @param {Box} caption
  * @param {Box} subject
@@ -96,6 +97,7 @@ function findTip(caption, subject) {
 export function findPointer(caption, subject, { texts }) {
   const tip = findTip(caption, subject);
   if (tip) return { tip };
+  if (!overlaps(inset(caption, -LEADER_REACH), subject)) return null;
   const [centreX, centreY] = centreOf(caption);
   const x = clamp(centreX, subject.x, rightOf(subject)) - centreX;
   const y = clamp(centreY, subject.y, bottomOf(subject)) - centreY;

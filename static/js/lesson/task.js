@@ -180,8 +180,11 @@ export class Task {
 
   /** @param {NextCommand} command */
   #give(command) {
-    if (command.is_typed) this.terminal.run(command.line);
-    else this.#stage.sendFault(parseFault(command));
+    if (command.is_typed) return this.terminal.run(command.line);
+    const request = parseFault(command);
+    // A repair shows only after some time. But the text of a part that only waits has to be read first.
+    const isWaitNext = this.#steps.openPart?.element.matches(':has(+ [data-task-part]:not([data-commands]))');
+    return this.#stage.sendFault(request, request.do === 'heal' && !isWaitNext);
   }
 
   /** Give the command for which the clock has run a little further. */

@@ -1,5 +1,6 @@
 /** What lessons and other pages may do with their cluster. main.js exports the `stage` of the page. */
 import { act } from './actions/index.js';
+import { sendAndApproach } from './actions/playback.js';
 import { send } from './actions/send.js';
 import { createInlineTerminal, openEditor, typeCommand } from './actions/terminal.js';
 import { setScene } from './state/scene.js';
@@ -106,13 +107,14 @@ export class Stage {
   }
 
   /**
-   * Start or end a fault at the shown instant, and leave the clock paused there.
+   * Start or end a fault at the shown instant.
    *
-   * @param {Request} request
+   * @param {Extract<Request, {do: 'inject' | 'heal'}>} request
+   * @param {boolean} approaches Whether the clock then runs to the next turning point. Otherwise it is paused.
    */
-  sendFault(request) {
+  sendFault(request, approaches) {
     if (!this.isPaused && this.mayTravel) this.send({ do: 'pause' });
-    send(this.#page, request);
+    (approaches ? sendAndApproach : send)(this.#page, request);
   }
 
   /** @param {boolean} areShown */

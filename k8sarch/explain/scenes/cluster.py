@@ -157,14 +157,17 @@ def _build_step_rows(effects: list[Change]) -> dict[str, StepRow]:
         if isinstance(fact, ObjectStored) and fact.request and fact.request[3] == "pods/binding":
             followed_pod = followed_pod or f"{fact.namespace}/{fact.name}"
         for key, address, request, result in _describe_steps(fact, followed_pod):
-            number = steps[key]["number"] if key in steps else len(steps) + 1
+            if key == "kubelet" and key in steps and steps[key]["request"] != request:
+                del steps[key]  # stopping the old pod does not count as starting its replacement
             steps[key] = {
-                "number": number,
+                "number": 0,
                 "address": address,
                 "request": request,
                 "result": result,
                 "change": change.number,
             }
+    for number, step in enumerate(steps.values(), 1):
+        step["number"] = number
     return steps
 
 

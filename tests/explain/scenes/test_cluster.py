@@ -33,6 +33,12 @@ def test_steps_of_a_deployment_stay_while_the_learner_only_reads():
     ]
 
 
+def test_kubelet_starts_a_replacement_after_the_scheduler_has_bound_it():
+    steps = requests_after("kubectl delete pod {pod:web} -n shop", "run 5s")
+
+    assert steps[-2:] == ["scheduler: bind", "kubelet: a pod for this node"]
+
+
 def test_fault_replaces_the_steps_of_the_command_before_it():
     steps = requests_after(CREATE, "run 5s", "fault power_off machine=worker-2", "run 70s")
 

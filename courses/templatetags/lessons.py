@@ -122,6 +122,14 @@ def in_minutes(text: str) -> str:
 
 
 @register.filter
+def in_offset(duration: int) -> str:
+    """Write microseconds as the line above the picture does: "+5 ms", "+45 s", "+5 min 50 s"."""
+    if 0 < duration < formats.SECOND:
+        return f"+{round(duration / 1000)} ms"
+    return "+" + in_minutes(f"{duration // formats.SECOND} s")
+
+
+@register.filter
 def solution(task: Task) -> list[tuple[str, bool]]:
     """The steps of a task's answer, as (text, whether to type it into the terminal). Placeholders become
     words such as `<pod of web>`. Waiting is left out, and so is what depends on an accident.

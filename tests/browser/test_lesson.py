@@ -155,7 +155,7 @@ def test_cards_can_be_dragged_survive_a_reload_and_are_checked(open_lesson):
 
     lesson.press("Check")
     mistake = step.locator(".cards .misread")
-    expect(mistake).to_contain_text(re.compile(r"The node became Unknown at 0:\d\d"))
+    expect(mistake).to_contain_text(re.compile(r"The node became Unknown at \+\d\d s"))
     assert step.get_by_role("button", name="Show the answer").count() == 0
     moment = mistake.locator("[data-go]").first
     moment.click()

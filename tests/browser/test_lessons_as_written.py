@@ -84,7 +84,7 @@ def test_lesson_can_be_completed_as_written(page: Page, site: Server, number: st
     elif number == "6.2":
         diagnose_three_silences(lesson)
     else:
-        lesson.go_to("result")
+        lesson.go_to("result" if written.predict else "explanation")
         titles = {re.sub(r"[`*]", "", stop.title) for stop in written.task.told_stops}
         unseen = titles - set(lesson.headings)
         assert len(unseen) == (number in WITH_STOP_FOR_DETOUR), "the main button passes every turning point"

@@ -266,7 +266,7 @@ def test_the_page_does_not_tell_the_order_of_the_cards(choice_lesson):
 
     assert all(card["message"] in before for card in (wrong, *steps))
     assert "secret" not in before and "data-go" not in before
-    assert "secret" in after and 'data-go="777">0:07<' in compact(after) and after.count("data-go") == 1
+    assert "secret" in after and 'data-go="777">+7 s<' in compact(after) and after.count("data-go") == 1
 
 
 def test_hints_open_one_at_a_time_by_plain_forms():

@@ -49,13 +49,7 @@ class Explained:
 
 
 def build_cards(
-    find: Find,
-    evidence: Evidence,
-    asked: Explained,
-    called: NameShortener,
-    seed: str,
-    start: int,
-    after: int = 0,
+    find: Find, evidence: Evidence, asked: Explained, called: NameShortener, seed: str, after: int = 0
 ) -> list[dict[str, Any]] | None:
     """Return the cards in random order, which depends only on `seed`.
 
@@ -63,11 +57,12 @@ def build_cards(
       order. `needs` are the indexes of the cards that must come before it.
     - A wrong card: {"message", "because"}, with the reason as a list of texts and moments.
 
-    A moment is {"at", "after"}: its instant, and the time since `start`, in microseconds.
+    A moment is {"at", "after"}: its instant, and the time since the first card, in microseconds.
     """
     chain = next(filter(None, find_chains(find, evidence, asked, after)), None)
     if chain is None:
         return None
+    start = min(link.at for link in chain.values())
 
     def moment(link: Link) -> dict[str, int]:
         return {"at": link.at, "after": link.at - start}

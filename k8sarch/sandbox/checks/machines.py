@@ -69,7 +69,7 @@ def outage_lasted(evidence: Evidence, since: int, process: str, seconds: str) ->
     ]
     for begun, ended in spans:
         if ended is not None and ended - begun >= span:
-            return done(ended, f"{name} is back after {seconds_text(ended - begun)}.")
+            return done(ended, f"{name} is back. It was down for {seconds_text(ended - begun)}.")
     for begun, ended in spans:
         if ended is None and evidence.at - begun >= span:
             return todo(f"{name} has been down for more than {seconds} s. Start it again.")

@@ -205,7 +205,9 @@ class Judge:
             offset = _find_in_answer(command, remaining)
             if offset is None:
                 continue
-            has_wrong_name = command.change.number in evidence.failed and PLACEHOLDER.search(remaining[offset])
+            has_wrong_name = command.change.number in evidence.failed and PLACEHOLDER.search(
+                remaining[offset]
+            )
             if not (has_wrong_name and offset == len(remaining) - 1):
                 given_count, at = given_count + offset + 1, command.change.at
         if given_count == len(part.commands):

@@ -30,7 +30,6 @@ from k8sarch.cluster import (
     BackendDown,
     BackendSilent,
     Change,
-    ClusterSpec,
     CommandGiven,
     ContainerBackedOff,
     ContainerStarted,
@@ -197,13 +196,6 @@ def _picture_of(stop: Named, of: str, pod: str = "") -> StopPicture:
     if not stop.scene:
         return {"names": names} if stop.names else {}
     return {"scene": stop.scene, "focus": placeholders.get(stop.focus, stop.focus), "names": names}
-
-
-def clock_start(rows: dict[str, Row], spec: ClusterSpec) -> int:
-    """Return the instant from which a lesson counts all times: that of the first command. An incident has
-    begun earlier, so it counts from the learner's arrival. `clockStart` in `state/page.js` agrees."""
-    commands = (row["at"] for row in rows.values() if row["event"] == COMMAND)
-    return spec.arrival if spec.hidden else next(commands, spec.arrival)
 
 
 def timed_stops(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, TurningPointRow]:
@@ -395,9 +387,9 @@ class TurningPoints:
             "message": truncate(point.message),
             "line": self.line,
         } | {field: value for field, value in (("pod", pod), ("timeout", point.timeout)) if value}
-        if len(self.rows) > ROWS_MAX:
+        if len(self.rows) > ROWS_MAX:  # the first command stays, because a lesson counts time from it
             first = next((number for number, row in self.rows.items() if row["event"] == COMMAND), None)
-            del self.rows[next(number for number in self.rows if number != first)]  # see clock_start
+            del self.rows[next(number for number in self.rows if number != first)]
 
     def _find_leader(self, program: str) -> str:
         """Return a reference to the scheduler or controller-manager that leads, or ""."""

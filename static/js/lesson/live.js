@@ -140,8 +140,8 @@ export class LivePicture {
     const stage = this.#stage;
     const { steps } = this.#lesson;
     const { element, at } = step;
-    // The result looks back at the moment that decided it.
-    const point = step.id === 'result' ? this.#findPointAt(at) : step.point;
+    // These steps look back at the moment that decided.
+    const point = ['result', 'cards'].includes(step.id) ? this.#findPointAt(at) : step.point;
     stage.setFrame('workbench' in element.dataset ? 'workbench' : 'lesson');
     const { lessonScene = 'cluster', lessonFocus = '' } = stage.root.dataset;
     const { scene = point?.scene, focus = point?.focus ?? '' } = element.dataset;

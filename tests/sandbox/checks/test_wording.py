@@ -53,7 +53,7 @@ def judge(cluster: Cluster, changes: list[Change]) -> dict:
     return {
         "stops": projection.turning_points.rows,
         "parts": Judge(PARTS).look(evidence),
-        "chains": [build_cards(by_number.get, evidence, chain, str, "seed", 0) for chain in CHAINS],
+        "chains": [build_cards(by_number.get, evidence, chain, str, "seed") for chain in CHAINS],
     }
 
 

@@ -15,7 +15,7 @@ from k8sarch.sandbox.checks.evidence import DONE, MISSED
 from k8sarch.sandbox.checks.links import Find
 from k8sarch.sandbox.limits import INCIDENT_FORECAST_MAX, LOOK_AHEAD_MAX
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.turning_points import COMMAND, Named, clock_start, find_stop_deadline
+from k8sarch.sandbox.projection.turning_points import COMMAND, Named, find_stop_deadline
 from k8sarch.sandbox.protocol.messages import Measurement, NextCommand, Verdict
 from k8sarch.sandbox.timeline.look_ahead import Forecast
 
@@ -170,7 +170,6 @@ class OpenTask:
         if self.asked.explained is None:
             return None
         find, explained = cluster.world.journal.find, self.asked.explained
-        start = clock_start(projection.turning_points.rows, cluster.spec)
         return build_cards(
-            find, self.evidence, explained, projection.insert_short_pod_names, seed, start, self.tried
+            find, self.evidence, explained, projection.insert_short_pod_names, seed, self.tried
         )

@@ -50,6 +50,6 @@ export function formatDuration(elapsed) {
  * @param {string} lastAction
  */
 function describeLastAction(lastAction) {
-  if (/^You (typed|applied)/.test(lastAction)) return 'after your last command'; // it would not fit
+  if (/^You (typed|applied)/.test(lastAction)) return 'after your command'; // it would not fit
   return lastAction ? `after ${lastAction.charAt(0).toLowerCase()}${lastAction.slice(1)}` : '';
 }

@@ -57,16 +57,19 @@ export function draw(projection, now, width, height, options = {}) {
   const upperLabels = prediction
     .filter(({ at }) => at >= from)
     .map(({ at, message }) => ({ text: at > to ? `${message} →` : message, x: x(at), kind: 'yours' }));
-  // If labels compete for room, the latest one wins.
+  // Only what has happened has a label. If labels compete for room, the latest one wins.
   const lowerLabels = [
     ...points
-      .filter(({ event }) => event in EVENTS)
+      .filter(({ at, event }) => at <= now && event in EVENTS)
       .toReversed()
       .map(({ at, event, after }) => ({
         text: `${EVENTS[event].name} after ${formatDuration(after)}`,
         x: x(at),
       })),
-    ...acts.toReversed().map(({ at, message }) => ({ text: message, x: x(at), side: -1, isCut: true })),
+    ...acts
+      .filter(({ at }) => at <= now)
+      .toReversed()
+      .map(({ at, message }) => ({ text: message, x: x(at), side: -1, isCut: true })),
   ];
   return [
     tag(

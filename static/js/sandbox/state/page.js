@@ -154,8 +154,8 @@ export class Page {
   }
 
   /**
-   * The instant from which a lesson counts all times, or null on other pages. The server counts alike
-   * (`clock_start`). Until the first command, the clock has not started.
+   * The instant from which a lesson counts all times, or null on other pages. Until the first command,
+   * the clock has not started.
    */
   get clockStart() {
     return this.variant === 'lesson' ? (this.incidentAt ?? this.firstCommandAt ?? this.projection.at) : null;

@@ -107,6 +107,15 @@ test('a step is a numbered arrow with its request', () => {
   assert.match(wordsOf(drawingOf(HEALTHY, { tables: { steps: { scheduler } } })), /4 \| bind to worker-3/);
 });
 
+test('the load of the API server is drawn without the stages of a request', () => {
+  const level = { place: 0, server: 'cp-1', seats: 3, used: 3, waiting: 5, rejected: 2, user: '' };
+  const tables = { levels: { 'workload-low': level } };
+  const words = wordsOf(drawingOf(HEALTHY, { focus: 'api-server/load', tables }));
+
+  assert.match(words, /5 wait, 2 rejected/);
+  assert.doesNotMatch(words, /Authentication/);
+});
+
 test('a pod without a node waits above the workers', () => {
   const pods = { 'shop/x': { ...POD, node: '', phase: 'Pending', ready: false, word: 'Pending' } };
   const { places } = drawingOf(withTables(HEALTHY, { pods }));

@@ -4,7 +4,7 @@ import { draw } from '../../static/js/sandbox/scenes/etcd/index.js';
 import { layOutRing } from '../../static/js/sandbox/scenes/etcd/ring.js';
 import { overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { fitScene } from '../../static/js/sandbox/stage/fit.js';
-import { assertFits, HEALTHY, PHONE_SIZES } from './support.js';
+import { assertFits, HEALTHY, PHONE_SIZES, withTables } from './support.js';
 
 const drawWith = (tables, width = 960) =>
   draw({ projection: HEALTHY, tables, focus: '', now: 40e6, width, height: 690, viewer: {} });
@@ -31,6 +31,27 @@ test('three members and their logs fit a laptop, and a phone has the logs only i
   assertFits(draw, input, PHONE_SIZES);
   const viewer = { named: ['logs/etcd'] };
   assert.ok(fitScene(draw, { ...input, ...PHONE_SIZES[0], viewer }).places['logs/etcd']);
+});
+
+test('five members keep the count of the majority, and give up their logs', () => {
+  const { machines, components } = HEALTHY.tables;
+  const names = ['cp-4', 'cp-5'];
+  const projection = withTables(HEALTHY, {
+    machines: { ...machines, ...Object.fromEntries(names.map((name) => [name, machines['cp-3']])) },
+    components: {
+      ...components,
+      ...Object.fromEntries(
+        names.map((machine) => [`${machine}/etcd`, { ...components['cp-3/etcd'], machine }]),
+      ),
+    },
+  });
+  const tables = {
+    status: { etcd: { leader: 'cp-1', connected: ['cp-1', 'cp-2', 'cp-3'] } },
+    entries: { 7: { index: 7, term: 2, verb: 'empty' } },
+  };
+  const input = { projection, tables, focus: '', now: 40e6, viewer: {}, width: 896, height: 450 };
+  const drawing = fitScene(draw, input);
+  assert.ok(wordsOf(drawing).includes('3 of 5 etcd members') && drawing.height <= input.height);
 });
 
 test('before its rows arrive, the scene has the members and the routes between them', () => {

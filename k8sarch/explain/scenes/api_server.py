@@ -1,7 +1,7 @@
 """The rows of the opened API server, a part of the Cluster scene.
 
 The focus "api-server/pods" chooses the last request for pods, and "api-server/KEY" that of a row.
-"api-server/load" shows the priority levels even if no server is overloaded.
+"api-server/load" shows only the priority levels, even if no server is overloaded.
 """
 
 import re

@@ -31,7 +31,7 @@ def update_writable(projection: Projection, change: Change) -> None:
         if f"{key.partition('/')[0]}/etcd" not in voters:
             status_text = "no etcd"
         elif components[key].get("left_out"):
-            status_text = "left out"
+            status_text = "unhealthy"
         elif leader is None or is_full:
             status_text = "no writes"
         serving += status_text == "serving"

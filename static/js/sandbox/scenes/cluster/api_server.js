@@ -54,20 +54,13 @@ const toneOf = ({ code, stage }) => (stage ? 'fail' : code ? 'ok' : 'wait');
 export function drawApiServer(input) {
   const canvas = new Canvas(input);
   const { area } = canvas;
-  const request = input.tables?.request?.shown;
-  const access = input.tables?.access?.shown;
   const isNarrow = input.width < ONE_COLUMN_BELOW;
-  const stages = buildStages(request ?? NO_REQUEST, access);
-  const sender = { ...area, width: isNarrow ? area.width : Math.min(area.width * 0.58, 560), height: 52 };
-  drawSender(canvas, request, sender);
-  let y = drawStages(canvas, request, stages, bottomOf(sender) + 26, isNarrow);
-  if (request) y = drawAnswer(canvas, request, y + 12);
   const levels = Object.entries(input.tables?.levels ?? {});
-  if (levels.length) y = drawLevels(canvas, levels, y + 22, isNarrow);
-  if (access && (!(levels.length || canvas.isBare) || request?.stage === 'authorization'))
-    y = drawAccess(canvas, access, y + 22, isNarrow);
-  if (isNarrow || bottomOf(area) - y >= 34 + 2 * ROW_HEIGHT)
-    y = drawRequests(canvas, Object.entries(input.tables?.requests ?? {}), request?.key, y + 22, isNarrow);
+  // The requests that cause a load are not recorded, so any request that could be shown is another one.
+  const y =
+    input.focus === 'api-server/load' && levels.length
+      ? drawLevels(canvas, levels, area.y + 22, isNarrow)
+      : drawShownRequest(canvas, isNarrow);
   const backLabel = t('Whole cluster');
   const corner = isNarrow
     ? [area.x, y + 12]
@@ -86,6 +79,29 @@ export function drawApiServer(input) {
     label: cachesLabel,
   });
   return canvas.finish(Math.max(y, bottomOf(button)));
+}
+
+/**
+ * One request with its stages and its answer, and what else has room. Returns where they end.
+ *
+ * @type {(canvas: Canvas, isNarrow: boolean) => number}
+ */
+function drawShownRequest(canvas, isNarrow) {
+  const { area, input } = canvas;
+  const request = input.tables?.request?.shown;
+  const access = input.tables?.access?.shown;
+  const stages = buildStages(request ?? NO_REQUEST, access);
+  const sender = { ...area, width: isNarrow ? area.width : Math.min(area.width * 0.58, 560), height: 52 };
+  drawSender(canvas, request, sender);
+  let y = drawStages(canvas, request, stages, bottomOf(sender) + 26, isNarrow);
+  if (request) y = drawAnswer(canvas, request, y + 12);
+  const levels = Object.entries(input.tables?.levels ?? {});
+  if (levels.length) y = drawLevels(canvas, levels, y + 22, isNarrow);
+  if (access && (!(levels.length || canvas.isBare) || request?.stage === 'authorization'))
+    y = drawAccess(canvas, access, y + 22, isNarrow);
+  if (isNarrow || bottomOf(area) - y >= 34 + 2 * ROW_HEIGHT)
+    y = drawRequests(canvas, Object.entries(input.tables?.requests ?? {}), request?.key, y + 22, isNarrow);
+  return y;
 }
 
 /** @type {(canvas: Canvas, request: ShownRequestRow | undefined, box: Box) => void} */

@@ -20,7 +20,7 @@ import { drawKubectl, isLatest } from './steps.js';
 /** @import { Steps } from './steps.js' */
 
 const PROGRAMS = ['controller-manager', 'scheduler', 'etcd', 'api-server']; // from the top
-const WAITING_STATUSES = ['candidate', 'left out', 'no etcd'];
+const WAITING_STATUSES = ['candidate', 'unhealthy', 'no etcd'];
 const NARROW_WIDTH = 150; // px of a machine's width
 
 /**

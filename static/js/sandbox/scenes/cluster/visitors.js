@@ -21,9 +21,10 @@ const BRANCH_WIDTH = 70; // px beside the chip, for the first arrow and its rate
  *
  * @param {Canvas} canvas
  */
-export const heightOfVisitors = ({ input, isBare }) => {
-  const hasRoom = !isBare || input.height >= ALWAYS_SHOWN_FROM;
-  return hasRoom && rowOf(input.projection, 'metrics', 'shop')?.answered !== undefined ? 44 : 0;
+export const heightOfVisitors = (canvas) => {
+  const { input, isBare } = canvas;
+  const isShown = !isBare || input.height >= ALWAYS_SHOWN_FROM || canvas.isNamed('visitors');
+  return isShown && rowOf(input.projection, 'metrics', 'shop')?.answered !== undefined ? 44 : 0;
 };
 
 /**
@@ -42,6 +43,7 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
   const title = hasFailures ? t('traffic') : [t('traffic: no errors'), t('traffic')];
   const source = drawChip(canvas, 'visitors', [canvas.area.x, y - 11], title, {
     icon: Users,
+    aliases: ['visitors'],
     width: Math.max(((frame ?? Object.values(boxes)[0])?.width ?? 0) - BRANCH_WIDTH, BRANCH_WIDTH),
   });
   const targets = frame

@@ -33,8 +33,9 @@ export function draw(input) {
   };
   const lowerHeight = logsHeight(canvas, model.members.length);
   // A small picture has no room for the logs and the database, unless they are its subject.
-  const isAbridged = canvas.isBare && !isWide && !model.status.alarm;
-  const hasLower = !isAbridged || canvas.isNamed('logs/etcd') || Boolean(input.tables?.role);
+  const isSmall = canvas.isBare && !model.status.alarm;
+  const isAbridged = isSmall && !isWide;
+  const hasLower = !isSmall || canvas.isNamed('logs/etcd') || Boolean(input.tables?.role);
   /** @param {number} y */
   const drawLower = (y) => {
     if (!hasLower) return y;
@@ -53,7 +54,8 @@ export function draw(input) {
     const belowMember = drawRing(canvas, model, { ...side, y: isWide ? y : belowHistory, height: 0 }) + GAP;
     y = Math.max(belowHistory, drawStack(cards, belowMember));
   } else if (isWide) {
-    const belowRing = drawRing(canvas, model, { ...main, height: area.height - lowerHeight - GAP }) + GAP;
+    const height = area.height - (hasLower ? lowerHeight + GAP : 0);
+    const belowRing = drawRing(canvas, model, { ...main, height }) + GAP;
     y = drawLower(Math.max(belowRing, drawStack(cards, y)));
   } else {
     y = drawRing(canvas, model, { ...main, y, height: 0 }) + GAP;

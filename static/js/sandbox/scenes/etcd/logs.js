@@ -60,7 +60,7 @@ export function drawLogs(canvas, { members, entries = {} }, box) {
   const allIndexes = new Set(Object.values(entries).map((entry) => entry.index));
   const indexes = [...allIndexes].sort((a, b) => a - b).slice(-columns);
   const height = rowHeight(canvas, members.length);
-  const title = canvas.isPhone ? t('The logs') : t('The log of each member');
+  const title = canvas.isPhone ? t('The logs') : t("Each member's log of writes");
   const note = [t('newest on the right; without Lease renewals and Events'), t('without Leases, Events')];
   const noteLeft = PAD + widthOf(title, { size: 14, bold: true }) + 10;
   const hasLegend = box.width >= 800;

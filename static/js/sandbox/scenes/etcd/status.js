@@ -68,14 +68,16 @@ export function drawMajority(canvas, model, place) {
       icon(index < count ? Check : X, x - 6, 72, 12, 'on-badge'),
     );
   });
-  const middle = canvas.isBare ? 24 : 31; // of the verdict
-  const height = canvas.isMinimal ? 2 * middle : 114;
+  const isBesideTallRing = members.length > 3 && width < canvas.area.width;
+  const hasCount = !canvas.isMinimal || isBesideTallRing;
+  const middle = canvas.isBare && !hasCount ? 24 : 31; // of the verdict
+  const height = hasCount ? 114 : 2 * middle;
   drawCard(canvas, 'etcd/majority', { ...place, height }, options, () => [
     tag('rect', { class: 'wash', x: 5, y: 5, width: width - 10, height: 2 * middle - 10, rx: 8 }),
     icon(verdict.icon, PAD, middle - 11, 22),
     canvas.text(46, middle - 9, verdict.title, { size: 15, bold: true, color: 'tone', width: width - 54 }),
     canvas.text(46, middle + 10, verdict.why, { size: 12, width: width - 54 }),
-    !canvas.isMinimal && [
+    hasCount && [
       canvas.text(PAD, 78, title, { size: 15, bold: true }),
       canvas.text(PAD, 98, quorumText, SOFT),
       seats,
@@ -133,7 +135,7 @@ export function drawSnapshot(canvas, { snapshot }, place) {
   const state = t('{objects} objects', snapshot);
   const title = t('Snapshot {name}', snapshot);
   const height = 42 + parts.length * 40;
-  const options = { tone: 'you', className: 'outlined' };
+  const options = { tone: 'you', className: 'outlined', aliases: ['snapshot/etcd'] };
   drawCard(canvas, 'etcd/snapshot', { ...place, height }, options, () => [
     icon(FileArchive, PAD, 12, 16),
     canvas.text(PAD + 22, 20, [title, snapshot.name], { size: 14, bold: true, width: width - 122 }),

@@ -55,12 +55,13 @@ def in_round(name: str, number: int) -> Cluster:
 @pytest.mark.parametrize(
     ("name", "number", "moves", "grade", "reason", "effect"),
     [
-        (SCHEDULER, 1, ["bind worker-2"], "allowed", "worker-3 scored", "accepted"),
-        (SCHEDULER, 1, ["bind worker-3"], "same", "worker-3 scored highest. It beat", "accepted"),
+        (SCHEDULER, 1, ["bind worker-2"], "allowed", "worker-3 was better", "accepted"),
+        (SCHEDULER, 1, ["bind worker-3"], "same", "room overall than worker-1 and worker-2", "accepted"),
         (SCHEDULER, 2, ["bind worker-1"], "wrong", "Insufficient cpu", "OutOfcpu"),
         (SCHEDULER, 3, ["bind worker-2"], "wrong", "TaintToleration", "accepted the pod all the same"),
         (SCHEDULER, 4, ["reject"], "same", "`export` has to wait: too little room on worker-1", "Pending"),
         (CONTROLLER, 2, ["create", "create"], "wrong", "enough pods", "3 active pods"),
+        (CONTROLLER, 4, ["adopt spare", "wait"], "same", "mail-test does not count", "2 active pods"),
         (CONTROLLER, 4, ["adopt mail-test"], "wrong", "spare matched", "1 that it does not select"),
         (KUBELET, 1, ["sandbox", "run"], "wrong", "Pull the image.", "no container"),
         (KUBELET, 3, ["run"], "wrong", "back off", "running container"),

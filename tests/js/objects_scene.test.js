@@ -92,3 +92,14 @@ test('a ReplicaSet of its own shows the labels of its pods, and the pods without
   );
   for (const expected of ['app=mail', 'app=test, no owner']) assert.ok(words.includes(expected), expected);
 });
+
+test('a status that no controller corrects is shown beside the real count', () => {
+  const web = { kind: 'Deployment', namespace: 'shop', name: 'web', wants: 3, ready: 7 };
+  const tables = { objects: { 'object/deployments/shop/web': web } };
+  const showsStatus = (projection) =>
+    wordsOf(draw({ projection, tables, focus: WEB, now: 0, width: 960, height: 690, viewer: {} })).includes(
+      'its status still says 7 ready',
+    );
+  assert.ok(!showsStatus(HEALTHY));
+  assert.ok(showsStatus(withTables(HEALTHY, { components: {} })));
+});

@@ -4,6 +4,7 @@ import { overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { layOutBlocks } from '../../static/js/sandbox/scenes/scheduler/bins.js';
 import { draw } from '../../static/js/sandbox/scenes/scheduler/index.js';
 import { buildModel } from '../../static/js/sandbox/scenes/scheduler/model.js';
+import { buildVerdict } from '../../static/js/sandbox/scenes/scheduler/verdicts.js';
 import { assertFits, HEALTHY, withTables } from './support.js';
 
 /** A cluster with a pod of 250 millicores on each worker in turn, and one that waits with `cpu`. */
@@ -59,4 +60,14 @@ test('four nodes with their taints and verdicts fit a laptop', () => assertFits(
 test('before its rows arrive, the scene has the nodes and the waiting pod', () => {
   const { places } = draw({ ...inputWith({}), tables: null });
   assert.ok(places['machines/worker-1'] && places['pods/shop/large']);
+});
+
+test('the parts of a score add up to its distance from the best', () => {
+  const score = (room, spread) => ({
+    total: 300 + room + spread,
+    parts: Object.entries({ NodeResourcesFit: room, PodTopologySpread: spread }),
+  });
+  const subject = { decision: { node: 'a', scores: { a: score(48, 200), b: score(55, 170) } } };
+  const [[rank], [detail]] = buildVerdict({ subject }, { name: 'b' }).lines;
+  assert.deepEqual([rank, detail], ['fits, 23 below the best', 'spread −30 · free room +7']);
 });

@@ -120,7 +120,10 @@ class ReplicaSetRole(Role):
                 f"You had {len(counted)} of {counted_in_words(wanted, 'pod')}{remark}.",
                 "Create one.",
             ),
-            "wait": ("You had enough pods: each one counts, ready or not.", "Do nothing."),
+            "wait": (
+                f"You had enough pods: {len(counted)} of {wanted}.{self.explain_count()}",
+                "Do nothing.",
+            ),
             "delete": (
                 "Surplus pods go in order: first those without a node, last the ready ones.",
                 f"Delete {target}.",
@@ -133,6 +136,15 @@ class ReplicaSetRole(Role):
         grade = SAME if f"{verb} {name}".strip() in planned else ALLOWED if is_surplus or is_early else WRONG
         with self.runner.client.acting_for(self.name):
             return Judgement(grade, self.send(verb, name), reason if grade == SAME else f"{reason} {advice}")
+
+    def explain_count(self) -> str:
+        """Return a remark on a pod that one could count wrongly, after a space, or ""."""
+        for name, pod in self.pods().items():
+            if not is_selected(self.replica_set, pod):
+                return f" {name} does not count, because its label does not match."
+            if is_active(pod) and ready_since(pod) is None:
+                return " A pod counts even if it is not ready."
+        return ""
 
     def send(self, verb: str, name: str) -> str:
         """Send the request of a move, and return it as text."""

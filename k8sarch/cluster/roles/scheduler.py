@@ -14,9 +14,9 @@ from .role import ALLOWED, SAME, WRONG, Judgement, Option, Role, Turn
 ScoreParts = tuple[tuple[str, int, int], ...]  # plugin, score, weight
 
 SCORERS = {
-    "NodeResourcesFit": "more room stays free there",
-    "NodeResourcesBalancedAllocation": "its CPU and memory fill more evenly",
-    "PodTopologySpread": "it had fewer pods of this workload",
+    "NodeResourcesFit": "more room overall",
+    "NodeResourcesBalancedAllocation": "a better balance of CPU and memory",
+    "PodTopologySpread": "fewer pods of this workload",
 }
 FILTERS = {
     "NodeResourcesFit": "too little room",
@@ -149,11 +149,15 @@ def describe_obstacles(outcome: NoFit, workers: list[str]) -> str:
     return ", and ".join(obstacles) or "no node fits"
 
 
-def describe_advantage(better: ScoreParts, worse: ScoreParts) -> str:
-    """Return what contributes most to the difference between the scores of two nodes."""
-    pairs = zip(better, worse, strict=True)
-    plugin = max(pairs, key=lambda pair: (pair[0][1] - pair[1][1]) * pair[0][2])[0][0]
-    return SCORERS.get(plugin, "it suits the pod better")
+def describe_advantages(best: ScoreParts, others: dict[str, ScoreParts]) -> str:
+    """Return a sentence with what contributes most to the lead of the best node over each of the others."""
+    nodes: dict[str, list[str]] = {}
+    for node, parts in others.items():
+        pairs = zip(best, parts, strict=True)
+        plugin = max(pairs, key=lambda pair: (pair[0][1] - pair[1][1]) * pair[0][2])[0][0]
+        nodes.setdefault(SCORERS.get(plugin, "a higher score"), []).append(node)
+    advantages = (f"{advantage} than {' and '.join(names)}" for advantage, names in nodes.items())
+    return f"It had {', and '.join(advantages)}."
 
 
 def grade_binding(pod: str, node: str, outcome: Choice | NoFit) -> tuple[str, str]:
@@ -167,12 +171,11 @@ def grade_binding(pod: str, node: str, outcome: Choice | NoFit) -> tuple[str, st
     total, parts = next(((total, parts) for name, total, parts in outcome.table if name == node), (0, ()))
     if len(outcome.table) == 1:
         return SAME, f"For `{pod}`, only {node} passed every filter."
-    second, second_total, second_parts = outcome.table[1]
-    if total == highest == second_total:
-        return SAME, f"For `{pod}`, no node scored higher than {node}."
+    if total == highest == outcome.table[1][1]:
+        return SAME, f"For `{pod}`, no node was better than {node}."
     if total == highest:
-        why = describe_advantage(parts, second_parts)
-        return SAME, f"For `{pod}`, {node} scored highest. It beat {second} because {why}."
+        why = describe_advantages(parts, {name: others for name, _, others in outcome.table[1:3]})
+        return SAME, f"For `{pod}`, {node} was best. {why}"
     if not parts:
-        return ALLOWED, f"`{pod}` fits, but {best} scored higher."
-    return ALLOWED, f"`{pod}` fits, but {best} scored higher: {describe_advantage(best_parts, parts)}."
+        return ALLOWED, f"`{pod}` fits, but {best} was better."
+    return ALLOWED, f"`{pod}` fits, but {best} was better. {describe_advantages(best_parts, {node: parts})}"

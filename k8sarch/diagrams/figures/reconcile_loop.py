@@ -29,9 +29,9 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             Box("machines", "Scheduler, kubelets", "place and run the pods", "5.1"),
         ),
         lines=(
-            Line("you", "desired", "declares", "from-you"),
-            Line("desired", "controller", "reads"),
-            Line("observed", "controller", "reads"),
+            Line("you", "desired", "declare", "from-you"),
+            Line("desired", "controller", "reads", arrow="back"),
+            Line("observed", "controller", "reads", arrow="back"),
             Line("controller:e", "observed:e", f"creates {missing}", "from-controller-manager", pulls=False),
             Line("machines", "observed", "watch"),
         ),

@@ -40,6 +40,8 @@ from k8sarch.sandbox.checks.machines import PROXY_SYNC_DELAY, find_last_power_cu
 from k8sarch.sandbox.checks.parts import CHECKS
 from k8sarch.sandbox.checks.pointing import recorded_shape
 
+SETTLING_TIME = 1_000_000  # a result is shown this much later, when the other components have reacted
+
 
 def _measure_seconds(begun: int, change: Change, message: str) -> Measured:
     value = (change.at - begun) / 1_000_000
@@ -166,7 +168,7 @@ def node_that_the_scheduler_prefers(evidence: Evidence) -> Measured | None:
         if verb == "bind":
             message = f"{node} had the highest score"
             moved_at = change.fact.moved_at
-            return Measured(f"machines/{node}", moved_at, moved_at, change.number, message)
+            return Measured(f"machines/{node}", moved_at, moved_at + SETTLING_TIME, change.number, message)
     return None
 
 
@@ -184,7 +186,7 @@ def replaced_by_a_new_name(evidence: Evidence, workload: str) -> Measured | None
     return Measured(
         True,
         deleted.at,
-        became_ready[0].at if became_ready else evidence.at,
+        min(became_ready[0].at + SETTLING_TIME, evidence.at) if became_ready else evidence.at,
         created.number,
         f"{plural(len(ready), 'pod')} are ready, and {created.fact.key} is new",
     )

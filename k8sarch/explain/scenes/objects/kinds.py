@@ -20,6 +20,7 @@ def read_workload(spec: Document, status: Document, document: Document) -> KindF
     containers = ((spec.get("template") or {}).get("spec") or {}).get("containers") or [{}]
     return {
         "wants": spec.get("replicas", 1),
+        "ready": status.get("readyReplicas", 0),
         "image": shorten(containers[0].get("image", "").rpartition("/")[2]),
     }
 
@@ -50,7 +51,10 @@ def read_stateful_set(spec: Document, status: Document, document: Document) -> K
 
 
 def read_daemon_set(spec: Document, status: Document, document: Document) -> KindFields:
-    return read_workload(spec, status, document) | {"wants": status.get("desiredNumberScheduled", 0)}
+    return read_workload(spec, status, document) | {
+        "wants": status.get("desiredNumberScheduled", 0),
+        "ready": status.get("numberReady", 0),
+    }
 
 
 def read_job(spec: Document, status: Document, document: Document) -> KindFields:

@@ -34,6 +34,7 @@ class KindFields(TypedDict, total=False):
     wants: int  # pods, or completions of a Job
     image: str
     paused: bool
+    ready: int  # pods, according to the status
     # Deployment:
     limits: tuple[str, str] | None  # maxSurge and maxUnavailable
     stuck: bool

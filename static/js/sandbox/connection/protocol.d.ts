@@ -1153,6 +1153,7 @@ export interface ObjectRow {
   wants?: number;
   image?: string;
   paused?: boolean;
+  ready?: number;
   limits?: [string, string] | null;
   stuck?: boolean;
   revision?: number;
@@ -1249,6 +1250,7 @@ export interface KindFields {
   wants?: number;
   image?: string;
   paused?: boolean;
+  ready?: number;
   limits?: [string, string] | null;
   stuck?: boolean;
   revision?: number;

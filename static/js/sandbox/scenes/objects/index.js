@@ -56,6 +56,7 @@ export function draw(input) {
     drawChip(canvas, 'absent', [area.x + 240, top], t('There is no namespace {name}', { name: absent }), {
       icon: Folder,
       className: 'dashed',
+      aliases: [`object/namespaces/${absent}`],
       width: area.width - 240,
     });
   top += HEADING_HEIGHT;

@@ -109,17 +109,26 @@ export function measureMachines(canvas, focusedPods, claims) {
 export function drawMachines(canvas, { hosts, columns, hostHeight }, top) {
   grid({ ...canvas.area, y: top }, hosts.length, { columns, height: hostHeight }).forEach((box, index) => {
     const { name, shown, others, chips, shownHeight, readers } = hosts[index];
-    const room = drawMachine(canvas, name, box);
+    const inside = drawMachine(canvas, name, box);
+    /** @type {(list: typeof chips, y: number) => number} */
+    const drawChips = (list, y) => {
+      list.forEach(({ words, ...look }, row) =>
+        drawChip(canvas, `mark/${name}/${words[0]}`, [inside.x, y + row * CHIP_STEP], words, {
+          ...look,
+          width: inside.width,
+        }),
+      );
+      return y + list.length * CHIP_STEP;
+    };
+    // The marks of the node stand above the pods, so that they do not look like the state of one.
+    const marks = chips.filter((chip) => chip.icon === Ban);
+    const room = { ...inside, y: drawChips(marks, inside.y) };
     if (readers) drawReaders(canvas, readers, room);
     else if (shown.length)
       drawPodGrid(canvas, name, shown, { ...room, height: shownHeight - 6 }, { prefix: 'runs/' });
-    let y = room.y + shownHeight;
-    for (const { words, ...look } of chips) {
-      drawChip(canvas, `mark/${name}/${words[0]}`, [room.x, y], words, { ...look, width: room.width });
-      y += CHIP_STEP;
-    }
+    const y = drawChips(chips.slice(marks.length), room.y + shownHeight);
     if (others.length) {
-      const height = Math.max(room.y + room.height - y, ROW_HEIGHT - 6);
+      const height = Math.max(inside.y + inside.height - y, ROW_HEIGHT - 6);
       drawPodGrid(
         canvas,
         `${name}/rest`,

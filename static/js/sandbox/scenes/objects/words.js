@@ -1,6 +1,7 @@
 /** The texts on the card of an object. */
 import { t } from '../../i18n.js';
 import { rowOf } from '../../state/projection.js';
+import { findManager } from './controllers.js';
 import { countReady, isActive, isCustom, podsBelow } from './model.js';
 
 /** @import { ClaimDisk } from '../../connection/protocol.js' */
@@ -94,9 +95,23 @@ function buildWebhookLines(item, { projection }) {
   ];
 }
 
+/**
+ * A card counts the pods themselves. Without a controller manager, the stored status may say otherwise.
+ *
+ * @type {ListLines}
+ */
+function buildStatusLines(item, input) {
+  const { ready } = item;
+  if (ready === undefined || ready === countReady(podsBelow(item)) || findManager(input)?.works) return [];
+  const text = [t('its status still says {ready} ready', { ready }), t('status: {ready} ready', { ready })];
+  return [{ text, color: 'wait' }];
+}
+
 /** @type {Record<string, ListLines>} */
 const LINES = {
-  Deployment: (item) => [
+  ReplicaSet: buildStatusLines,
+  Deployment: (item, input) => [
+    ...buildStatusLines(item, input),
     item.limits &&
       item.children.length > 1 && { text: `maxSurge ${item.limits[0]} · maxUnavailable ${item.limits[1]}` },
     item.stuck && alarmLine('ProgressDeadlineExceeded'),

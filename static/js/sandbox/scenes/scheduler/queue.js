@@ -93,7 +93,8 @@ function describeOutcome({ projection, tables }, { pod: row, decision }) {
   const node = row.node || decision.node;
   if (node) {
     const when = decision.at ? t('decided at {instant}', { instant: formatInstant(decision.at) }) : '';
-    return { tone: 'scheduler', icon: CircleCheck, text: t('is assigned to {node}', { node }), note: when };
+    const text = row.node ? t('is assigned to {node}', { node }) : t('will be bound to {node}', { node });
+    return { tone: 'scheduler', icon: CircleCheck, text, note: when };
   }
   const waitingOutcome = { tone: 'wait', icon: Clock, note: t('It stays Pending.') };
   if (decision.nominated)
@@ -142,6 +143,7 @@ export function drawSubject(canvas, { subject, nodes }, box) {
   const { key, pod: row, requests, decision } = subject;
   const outcome = describeOutcome(canvas.input, subject);
   const name = key.slice(key.indexOf('/') + 1);
+  const shortName = name.replace(/-\w{8,10}(?=-\w{5}$)/, ''); // without the hash of its ReplicaSet
   const tolerated = (decision.tolerates ?? []).map((taint) => t('tolerates {taint}', { taint }));
   // A learner who decides needs to see that, too. Otherwise the verdict on the node says it.
   if (isManual(canvas.input) && !tolerated.length && nodes.some((node) => node.row?.taints.length))
@@ -158,7 +160,7 @@ export function drawSubject(canvas, { subject, nodes }, box) {
     canvas.text(
       42,
       top,
-      [name, row.app, t('The pod')].map((who) => `${who} ${outcome.text}`),
+      [name, shortName, row.app, t('The pod')].map((who) => `${who} ${outcome.text}`),
       { size: 16, bold: true, width },
     ),
     canvas.text(42, top + 21, [[requestsText, outcome.note].filter(Boolean).join(' · '), requestsText], {

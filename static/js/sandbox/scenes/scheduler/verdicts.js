@@ -27,7 +27,7 @@ const FILTERS = {
 /** @type {Record<string, string>} */
 const SCORERS = {
   NodeResourcesFit: t('free room'),
-  NodeResourcesBalancedAllocation: t('balance'),
+  NodeResourcesBalancedAllocation: t('CPU/memory balance'),
   PodTopologySpread: t('spread'),
   TaintToleration: t('taints'),
   NodeAffinity: t('labels'),
@@ -73,12 +73,15 @@ export function buildVerdict({ subject }, { name, free }) {
       title: [name === chosen ? t('Chosen') : t('Fits')],
       lines: [[t('the only node that fits')]],
     };
-  const points = parts.map(([plugin, value]) => `${SCORERS[plugin] ?? plugin} ${value}`);
-  // The total also has the points that are the same on all nodes.
-  const detail = points.map((_, index) =>
-    t('incl. {points}', { points: points.slice(0, points.length - index).join(' · ') }),
-  );
-  const pointsBehind = Math.max(...allScores.map((score) => score.total)) - total;
+  const best = allScores.reduce((one, other) => (other.total > one.total ? other : one));
+  const pointsBehind = best.total - total;
+  // Where the node loses and gains against the best one, the largest loss first.
+  const differences = parts
+    .map(([plugin, value], index) => ({ plugin, gain: value - best.parts[index][1] }))
+    .filter(({ gain }) => gain && pointsBehind)
+    .sort((one, other) => one.gain - other.gain)
+    .map(({ plugin, gain }) => `${SCORERS[plugin] ?? plugin} ${gain < 0 ? '−' : '+'}${Math.abs(gain)}`);
+  const detail = differences.map((_, index) => differences.slice(0, differences.length - index).join(' · '));
   const isTie = allScores.filter((score) => score.total === total).length > 1;
   // Only a learner chooses a node that is behind.
   if (name !== chosen || pointsBehind) {

@@ -174,17 +174,24 @@ export class Task {
       if (this.#isCommandDelayed) this.#stage.send({ do: 'run_until', what: 'instant', at: command.at });
       else this.#give(command);
     };
-    // A fault has no output to read.
-    return { label, run, advances: !command.is_typed };
+    // A fault has no output to read, but what follows a repair is told in this step.
+    return { label, run, advances: !command.is_typed && !this.#approaches(command) };
+  }
+
+  /**
+   * A repair shows only after some time. But the text of a part that only waits has to be read first.
+   *
+   * @param {NextCommand} command
+   */
+  #approaches(command) {
+    const isWaitNext = this.#steps.openPart?.element.matches(':has(+ [data-task-part]:not([data-commands]))');
+    return parseFault(command).do === 'heal' && !isWaitNext;
   }
 
   /** @param {NextCommand} command */
   #give(command) {
     if (command.is_typed) return this.terminal.run(command.line);
-    const request = parseFault(command);
-    // A repair shows only after some time. But the text of a part that only waits has to be read first.
-    const isWaitNext = this.#steps.openPart?.element.matches(':has(+ [data-task-part]:not([data-commands]))');
-    return this.#stage.sendFault(request, request.do === 'heal' && !isWaitNext);
+    return this.#stage.sendFault(parseFault(command), this.#approaches(command));
   }
 
   /** Give the command for which the clock has run a little further. */

@@ -81,7 +81,7 @@ test('two hundred pods are drawn as groups with their numbers', () => {
 test('a lost worker shows what is true beside what the cluster believes', () => {
   const drawing = drawingOf(NODE_LOST);
 
-  assert.match(wordsOf(drawing), /no power.*Unknown.*unreachable/);
+  assert.match(wordsOf(drawing), /no power.*Unknown.*NoSchedule, NoExecute/);
   assert.ok(drawing.description.includes('worker-2: no power. Pods: 2.'));
 });
 
@@ -141,6 +141,18 @@ test('requests fail at a lost worker only while a rule leads there', () => {
   assert.match(wordsOf(drawingOf(HEALTHY)), /no errors/);
   assert.match(wordsOf(drawingOf(stale)), /failed/);
   assert.doesNotMatch(wordsOf(drawingOf(NODE_LOST)), /failed|no errors/);
+});
+
+test('an error that names no pod is shown at a machine without power, or else by the chip', () => {
+  const { metrics, machines } = HEALTHY.tables;
+  const failing = withTables(HEALTHY, { metrics: { shop: { ...metrics.shop, success: 95 } } });
+  const dark = withTables(failing, {
+    machines: { ...machines, 'worker-2': { ...machines['worker-2'], power: false } },
+  });
+
+  assert.match(wordsOf(drawingOf(failing)), /recent errors/);
+  assert.match(wordsOf(drawingOf(dark)), /failed/);
+  assert.doesNotMatch(wordsOf(drawingOf(dark)), /errors/);
 });
 
 test('a named component has its name in a narrow row', () => {

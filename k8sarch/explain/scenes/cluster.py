@@ -195,7 +195,7 @@ def _describe_write(fact: ObjectStored, followed_pod: str) -> Step | None:
     program, (verb, resource) = address.partition("/")[2], fact.request[2:4]
     kind = fact.document["kind"][:NAME_MAX]
     if address.startswith("workstation/"):
-        return "kubectl", address, f"{verb} {kind}", ""
+        return "kubectl", address, f"{'evict' if resource == 'pods/eviction' else verb} {kind}", ""
     if resource == "pods/binding" and f"{fact.namespace}/{fact.name}" == followed_pod:
         node = fact.document["spec"]["nodeName"][:NAME_MAX]
         return "scheduler", address, f"bind to {node}", f"chose {node}"

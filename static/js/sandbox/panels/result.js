@@ -138,13 +138,12 @@ function describeErrors(runs, start, end) {
 }
 
 /**
- * How long a wait was: "5 min", "1.6 s", "12 ms".
+ * How long a wait was: "5 min", "1.6 s", "12 ms". Whole seconds are rounded down, as on the clock.
  *
  * @param {number} duration
  */
 function formatDuration(duration) {
   if (duration < 1e6) return t('{number} ms', { number: Math.round(duration / 1e3) });
-  return duration < 1e7
-    ? t('{seconds} s', { seconds: formatNumber(Math.round(duration / 1e5) / 10) })
-    : inMinutes(Math.round(duration / 1e6));
+  const seconds = Math.round(duration / 1e5) / 10;
+  return seconds < 10 ? t('{seconds} s', { seconds: formatNumber(seconds) }) : inMinutes(seconds);
 }

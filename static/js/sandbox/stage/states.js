@@ -205,7 +205,7 @@ export function describeBeliefAndTaints(projection, name, row) {
   const chips = Object.entries(effectsByKey).map(([key, effects]) => ({
     words: [
       `${key}: ${[...new Set(effects)].join(', ')}`,
-      `${key}: ${effects[effects.length - 1]}`,
+      ...(new Set(effects).size > 1 ? [[...new Set(effects)].join(', ')] : []),
       key,
       effects[effects.length - 1],
     ],

@@ -161,9 +161,10 @@ function drawReplica(canvas, address, box, steps) {
   const isDeposed = row?.leads && holder && holder !== name;
   const word = isDeposed ? t('believes it leads') : describeReplica(projection, row);
   const step = steps[program]?.address === address ? steps[program] : null;
+  const usualDetail = step ? [step.result, word] : word;
   drawComponent(canvas, address, box, {
     ...(box.width < 90 && { title: [COMPONENTS[program].name, ''] }),
-    detail: step && !isDeposed ? [step.result, word] : word,
+    detail: isDeposed ? [word, t('leads too')] : usualDetail,
     detailColor: isDeposed || word !== row?.word || WAITING_STATUSES.includes(word) ? 'wait' : 'soft',
     dimmed: row?.word === 'stands by' && !step,
     active: Boolean(step) && isLatest(steps, program),
@@ -235,6 +236,7 @@ function drawLeases(canvas, x, y) {
     drawChip(canvas, `lease/${program}`, [x, y + index * 26], wordings, {
       icon: KeyRound,
       tone: program,
+      aliases: [`object/leases/kube-system/kube-${program}`],
       width,
     });
     canvas.describe(`${words}.`);

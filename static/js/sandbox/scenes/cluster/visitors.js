@@ -38,14 +38,8 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
   const { projection } = canvas.input;
   const success = rowOf(projection, 'metrics', 'shop')?.success ?? 100;
   const y = bottom + 31;
-  const loads = sumLoadsByNode(projection);
+  const loads = sumLoadsByNode(projection, success < 100);
   const hasFailures = Object.values(loads).some(({ failed }) => failed) || success < 100;
-  const title = hasFailures ? t('traffic') : [t('traffic: no errors'), t('traffic')];
-  const source = drawChip(canvas, 'visitors', [canvas.area.x, y - 11], title, {
-    icon: Users,
-    aliases: ['visitors'],
-    width: Math.max(((frame ?? Object.values(boxes)[0])?.width ?? 0) - BRANCH_WIDTH, BRANCH_WIDTH),
-  });
   const targets = frame
     ? [
         {
@@ -56,6 +50,16 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
         },
       ]
     : Object.entries(boxes).map(([name, box]) => ({ name, box, ...(loads[name] ?? { rate: 0, failed: 0 }) }));
+  // A request that reaches no pod has no arrow.
+  const tellsOfErrors = hasFailures && !targets.some(({ failed }) => failed);
+  let title = hasFailures ? [t('traffic')] : [t('traffic: no errors'), t('traffic')];
+  if (tellsOfErrors) title = [t('traffic: recent errors'), t('recent errors'), t('errors')];
+  const source = drawChip(canvas, 'visitors', [canvas.area.x, y - 11], title, {
+    icon: Users,
+    aliases: ['visitors'],
+    tone: tellsOfErrors ? 'fail' : 'plain',
+    width: Math.max(((frame ?? Object.values(boxes)[0])?.width ?? 0) - BRANCH_WIDTH, BRANCH_WIDTH),
+  });
   // Failing ones are drawn last, so that they are on top.
   for (const { name, box, rate, failed } of targets.toSorted(
     (one, other) => Number(one.failed) - Number(other.failed),
@@ -91,18 +95,22 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
 }
 
 /**
- * The requests per second that the pods of each node answer, and those that fail there.
+ * The requests per second that the pods of each node answer, and those that fail there. A request that
+ * enters the cluster at a lost machine names no pod, so after an error all its requests count as failed.
  *
  * @param {Projection} projection
+ * @param {boolean} hasErrors
  */
-function sumLoadsByNode(projection) {
+function sumLoadsByNode(projection, hasErrors) {
   /** @type {Record<string, {rate: number, failed: number}>} */
   const loads = {};
   for (const [, hop] of rowsOf(projection, 'traffic'))
     for (const [key, { rate, failed = 0 }] of Object.entries(hop.per_pod ?? {})) {
-      const load = (loads[rowOf(projection, 'pods', key)?.node ?? ''] ??= { rate: 0, failed: 0 });
+      const node = rowOf(projection, 'pods', key)?.node ?? '';
+      const { power, cable } = machineRow(projection, node);
+      const load = (loads[node] ??= { rate: 0, failed: 0 });
       load.rate += rate;
-      if (!isAvoided(projection, key)) load.failed += failed;
+      if (!isAvoided(projection, key)) load.failed += failed + (hasErrors && !(power && cable) ? rate : 0);
     }
   return loads;
 }

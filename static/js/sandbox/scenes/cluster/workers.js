@@ -252,14 +252,15 @@ function findNodeTimer(projection, name, isReady) {
  *
  * @type {(canvas: Canvas, name: string, node: NodeRow, due?: number) => string[]}
  */
-function describeOutlook({ input: { projection, now, tables } }, name, { ready, renewed }, due) {
+function describeOutlook({ input: { projection, now, tables } }, name, { ready, renewed, taints }, due) {
   if (due !== undefined) {
     const duration = inMinutes(Math.ceil(Math.max(due - now, 0) / 1e6));
     if (ready === 'True') return [t('Unknown in {duration}', { duration }), duration];
-    return [t('evicts pods in {duration}', { duration }), t('evicts in {duration}', { duration }), duration];
+    return [t('eviction in {duration}', { duration }), duration];
   }
-  const isEvicting = ready !== 'True' && podsOn(projection, name).some(([, row]) => row.deleting !== null);
-  if (isEvicting) return [t('its pods are being deleted'), t('deletes its pods'), ''];
+  const isTainted = ready !== 'True' && taints?.some((taint) => taint.endsWith(':NoExecute'));
+  const isEvicting = isTainted && podsOn(projection, name).some(([, row]) => row.deleting !== null);
+  if (isEvicting) return [t('its pods are being deleted'), t('pods evicted'), ''];
   const seconds = tables?.tolerations?.[name]?.seconds;
   if (seconds !== undefined)
     return [

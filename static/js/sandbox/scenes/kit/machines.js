@@ -148,7 +148,8 @@ export function drawComponent(canvas, address, box, options = {}) {
   const absence = row && !on && hasPower ? describeStoppedComponent(projection, row) : null;
   const givenDetail = canvas.input.viewer.isAsked ? '' : (options.detail ?? '');
   const version = canvas.input.tables?.versions?.[address]?.version;
-  const runningDetail = version && options.detailColor !== 'wait' ? [version, ''] : givenDetail;
+  const versions = version && [version, version.replace(/^v|\.\d+$/g, ''), '']; // "v1.36.2", "1.36"
+  const runningDetail = versions && options.detailColor !== 'wait' ? versions : givenDetail;
   const detail = isBroken ? (absence?.words ?? word) : runningDetail;
   const leads = on && row?.leads && !options.aliases;
   drawTile(canvas, options.key ?? `components/${address}`, box, {

@@ -97,11 +97,12 @@ function assertReadable({ texts }, width) {
 
 test('the path of a request fits a laptop', () => assertFits(draw, inputOf({ path: { shown: PATH } })));
 
-test('the request of a visitor fits a phone, also if the EndpointSlice is named', () => {
+test('the request of a visitor fits a narrow picture, also if the EndpointSlice is named', () => {
+  const sizes = [...PHONE_SIZES, { width: 560, height: 496 }];
   for (const [ip] of RULE)
     for (const named of [[], ['object/endpointslices/shop/api-*']]) {
       const shown = { ...PATH, origin: 'visitor', client: '', name: '', node_port: 30080, ip };
-      assertFits(draw, { ...inputOf({ path: { shown } }), viewer: { named } }, PHONE_SIZES);
+      assertFits(draw, { ...inputOf({ path: { shown } }), viewer: { named } }, sizes);
     }
 });
 

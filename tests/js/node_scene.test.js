@@ -138,6 +138,13 @@ test('some seconds after its exit, a container is no longer said to be stopping'
   assert.equal(words.filter((word) => word === 'SIGTERM').length, 1);
 });
 
+test('a termination has the step preStop only if the container has that hook', () => {
+  const tables = tablesFor('shutdown');
+  assert.ok(wordsOf(drawn({ tables })).includes('preStop'));
+  tables.shutdown.pod.hook = false;
+  assert.ok(!wordsOf(drawn({ tables })).includes('preStop'));
+});
+
 test('a result of a probe repeats until the next one, or until its container ends', () => {
   const runs = [{ attempt: 0, end: 45 }];
   const probe = {

@@ -57,7 +57,7 @@ describe('a caption', () => {
 
   test('about the new pods points at one of them', () => {
     const projection = withTables(HEALTHY, {
-      turning_points: { 50: { event: 'command', at: 1 } },
+      turning_points: { 50: { event: 'command', at: 1 }, 9000: { event: 'command', at: 2 } },
       pods: { 'shop/new': { ...POD, born: 60 }, 'shop/old': { ...POD, born: 40 } },
     });
     const places = { 'pods/shop/new': 'new', 'pods/shop/old': 'old' };

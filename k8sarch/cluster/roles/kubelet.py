@@ -119,7 +119,7 @@ class KubeletRole(Role):
         if verb != expected_verb:
             reason += f" {CALLS[expected_verb][0]}."
         elif verb == "wait":
-            reason += " This pause is now over."
+            reason += " This delay is now over."
         self.moved = worker, container
         worker.because = merge(self.world.because, worker.because)
         container.because = merge(self.world.because, container.because)

@@ -36,18 +36,19 @@ export function findCurrentTurningPoint({ projection, playback }) {
 }
 
 /**
- * The patterns for what a turning point speaks of. `{new}` stands for the pods since the command before it.
+ * The patterns for what a turning point speaks of. `{new}` stands for the pods since the last command that
+ * led to new ones.
  *
  * @param {Projection} projection
  * @param {TurningPoint} point
  */
 export function listSubjects(projection, { names, of, at }) {
+  const pods = rowsOf(projection, 'pods');
   const command = listTurningPoints(projection).findLast(
-    (other) => other.event === 'command' && other.at <= at,
+    (other) =>
+      other.event === 'command' && other.at <= at && pods.some(([, { born }]) => born > Number(other.number)),
   );
-  const newPods = rowsOf(projection, 'pods')
-    .filter(([, { born }]) => born > Number(command?.number))
-    .map(([key]) => `pods/${key}`);
+  const newPods = pods.filter(([, { born }]) => born > Number(command?.number)).map(([key]) => `pods/${key}`);
   return (names ?? [of]).flatMap((name) => (name === '{new}' ? newPods : name));
 }
 

@@ -42,6 +42,7 @@ const ABRIDGED_BELOW = 420; // px of height
 const POD_WIDTH = 128;
 const TARGET_HEIGHT = MACHINE_HEADER + POD_HEIGHT_WITH_STATE + 10;
 const CAPTION_HEIGHT = 90;
+const SLICE_CARD_HEIGHT = 93; // with one line of addresses, and the gap above it
 const SLICE_HEIGHT = 140; // with the buttons below it
 const EGRESS_ARROW_LENGTH = 40; // px
 
@@ -52,7 +53,7 @@ const EGRESS_ARROW_LENGTH = 40; // px
  */
 const isAbridged = ({ isBare, input }, { client, service, balancer, is_local, fault }) =>
   isBare &&
-  input.height < ABRIDGED_BELOW &&
+  (input.height < ABRIDGED_BELOW || input.width < ONE_COLUMN_BELOW) &&
   Boolean(service) &&
   !client &&
   typeof balancer !== 'string' &&
@@ -78,14 +79,14 @@ export function draw(input) {
   const title = describePath(path, formatInstant(path.at));
   const hops = buildHops(path);
   canvas.describe(`${title[0]}.`, ...describeHops(hops));
-  if (canvas.isPhone && isAbridged(canvas, path)) return drawForPhone(canvas, path);
+  const isNarrow = input.width < ONE_COLUMN_BELOW;
+  if (isNarrow && isAbridged(canvas, path)) return drawAbridgedColumn(canvas, path);
   canvas.label('network/title', [area.x, area.y + 12], title, titleStyle);
   /** @type {HopNumber} */
   const hopNumber = (kind) => hops.findIndex((hop) => hop.kind === kind) + 1;
   const firstHop = isAbridged(canvas, path) ? hops.length - 1 : 0;
   const top = drawHops(canvas, hops, area.y + 28, firstHop) + (isCompact ? 10 : 16);
 
-  const isNarrow = input.width < ONE_COLUMN_BELOW;
   const left = { x: area.x, y: top, width: isNarrow ? area.width : clamp(area.width * 0.48, 330, 560) };
   const source = drawSource(canvas, path, left, hopNumber);
   const width = isNarrow ? area.width : clamp(area.width * (isCompact ? 0.4 : 0.34), 230, 400);
@@ -113,11 +114,11 @@ export function draw(input) {
 }
 
 /**
- * Only the rule and the pod that it chooses. A named EndpointSlice takes the place of that pod.
+ * Only the rule, the pod that it chooses and, if it fits, the EndpointSlice. A named slice replaces that pod.
  *
  * @type {(canvas: Canvas, path: PathRow) => Drawing}
  */
-function drawForPhone(canvas, path) {
+function drawAbridgedColumn(canvas, path) {
   const { x, y, width } = canvas.area;
   const hasSlice = !path.ip || canvas.isNamed(sliceReference(path));
   /** @type {EndpointFilter} */
@@ -126,7 +127,8 @@ function drawForPhone(canvas, path) {
   const below = { x, y: bottomOf(source.box) + 22, width };
   const bottom = drawTargets(canvas, path, below, source, () => 0, isShown);
   const end = bottom > below.y ? bottom : bottomOf(source.box);
-  return canvas.finish(hasSlice ? bottomOf(drawSlice(canvas, path, { x, y: end + 8, width })) : end);
+  if (!hasSlice && end + SLICE_CARD_HEIGHT > bottomOf(canvas.area)) return canvas.finish(end);
+  return canvas.finish(bottomOf(drawSlice(canvas, path, { x, y: end + 8, width })));
 }
 
 /**
@@ -191,6 +193,7 @@ function drawSource(
       tone: isPending ? 'wait' : 'plain',
       className: isPending ? 'dashed' : '',
       title: t('Load balancer'),
+      aliases: ['load-balancer'],
       detail,
     });
     const x = box.x + Math.min(box.width * 0.46, box.width - 190);

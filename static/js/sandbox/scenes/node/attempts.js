@@ -65,9 +65,10 @@ function drawAttemptRows(canvas, box, attempts, now) {
 }
 
 /** @type {Panel} */
-export function drawRestartsPanel(canvas, box, { container, now }) {
+export function drawRestartsPanel(canvas, box, { container, now, isManual }) {
   const attempts = container.runs.map(({ attempt, start, end, code }, index) => {
     const time = formatDuration((end ?? now) - (start ?? 0));
+    const next = container.runs[index + 1]?.start ?? container.retry;
     const exit = t('exit code {code}', { code });
     return {
       number: attempt + 1,
@@ -80,7 +81,8 @@ export function drawRestartsPanel(canvas, box, { container, now }) {
             : [t('exit code {code} after {time}', { code, time }), exit],
       passed: !code,
       end,
-      next: container.runs[index + 1]?.start ?? container.retry,
+      // A first restart has no back-off, however long a learner takes for it.
+      next: isManual && attempt === 0 && next !== null ? end : next,
     };
   });
   return drawAttemptRows(canvas, box, attempts, now);

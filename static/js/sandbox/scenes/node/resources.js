@@ -1,5 +1,5 @@
 /** Memory over time, and CPU time in the periods of its limit. */
-import { t } from '../../i18n.js';
+import { formatNumber, t } from '../../i18n.js';
 import { tag } from '../../stage/tag.js';
 import { pathOf } from '../kit/boxes.js';
 import { SOFT, TONED } from '../kit/canvas.js';
@@ -49,18 +49,19 @@ export function drawMemoryPanel(canvas, box, { container, samples, usage, now, t
     });
   /** @param {number} size */
   const drawThreshold = (size) => drawLine(box.x, yOf(size), right, yOf(size), 'plot-line threshold');
-  const isCrowded = yOf(request) - top < 20 || box.width < 420; // the label would touch a line
+  const isLimit = request === limit; // they share a line
+  const requestY = yOf(request) + (yOf(request) - top < 20 ? 12 : -10); // below, if the limit is close
   const limitWords = t('limit {size}', { size: formatMemory(limit) });
   const requestWords = t('request {size}', { size: formatMemory(request) });
   return [
     curves.map((curve) => curve?.shape),
     drawLine(box.x, bottom, right, bottom),
     limit > 0 && withTone('fail', drawThreshold(limit), canvas.text(box.x, top - 16, limitWords, TONED)),
-    request > 0 && request !== limit && withTone('plain', drawThreshold(request)),
+    request > 0 && !isLimit && withTone('plain', drawThreshold(request)),
     request > 0 &&
-      canvas.text(isCrowded ? right : box.x + 4, isCrowded ? top - 16 : yOf(request) - 10, requestWords, {
+      canvas.text(isLimit ? right : box.x + 4, isLimit ? top - 16 : requestY, requestWords, {
         ...SOFT,
-        anchor: isCrowded ? 'end' : 'start',
+        anchor: isLimit ? 'end' : 'start',
       }),
     curves.map((curve) => curve?.kill),
     canvas.text(box.x, bottom + 13, t('memory over {time}', { time: formatDuration(span) }), SOFT),
@@ -128,11 +129,11 @@ export const GAUGES_HEIGHT = 50;
 export function drawGauges(canvas, box, { container, usage, tone }) {
   if (!usage) return [];
   const width = box.width / 2 - 10;
-  /** @param {number} amount */
-  const formatMillicores = (amount) => `${amount}m`;
+  /** @param {number} amount In millicores. */
+  const formatCores = (amount) => formatNumber(amount / 1000);
   return [
     { name: t('memory'), used: usage.memory, unit: formatMemory, ...container.memory },
-    { name: 'CPU', used: usage.cpu, unit: formatMillicores, ...container.cpu },
+    { name: t('CPUs'), used: usage.cpu, unit: formatCores, ...container.cpu },
   ].map(({ name, used, unit, request, limit }, index) => {
     const x = box.x + index * (width + 20);
     const scaleMax = limit || 1.5 * Math.max(request, used);
@@ -140,7 +141,10 @@ export function drawGauges(canvas, box, { container, usage, tone }) {
     const limitText = limit ? t('limit {size}', { size: unit(limit) }) : t('no limit');
     const mark = x + (width * request) / scaleMax;
     return [
-      canvas.text(x, box.y + 10, `${name} ${unit(used)}`, { size: 12, bold: true }),
+      canvas.text(x, box.y + 10, t('{name} in use: {size}', { name, size: unit(used) }), {
+        size: 12,
+        bold: true,
+      }),
       drawMeter({ x, y: box.y + 21, width, height: 8 }, request || limit ? used / scaleMax : 0, tone),
       request > 0 && drawLine(mark, box.y + 18, mark, box.y + 32),
       canvas.text(x, box.y + 41, [`${requestText}, ${limitText}`, limit ? limitText : requestText], {

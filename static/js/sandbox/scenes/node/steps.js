@@ -1,5 +1,5 @@
 /** The steps of a container's startup and termination, and its status as kubectl prints it. */
-import { Circle, LoaderCircle, Minus } from 'lucide';
+import { Circle, LoaderCircle, Minus, TriangleAlert } from 'lucide';
 import { t } from '../../i18n.js';
 import { SOFT, TONED, wrapText } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
@@ -81,7 +81,7 @@ export function drawStartPanel(canvas, box, { pod, container, hasKubelet, hasRun
 export const wasRouted = ({ routed, unrouted }) => routed > 0 || unrouted !== null;
 
 /** @type {Panel} */
-export function drawShutdownPanel(canvas, box, { shutdown: row, container, now, tone }) {
+export function drawShutdownPanel(canvas, box, { shutdown: row, container, now, tone, isManual }) {
   if (!row) return [];
   const { marked, begun, signalled, exited, hook, routed, unrouted } = row;
   const isKilled = container.runs.at(-1)?.cause === 'grace';
@@ -95,11 +95,11 @@ export function drawShutdownPanel(canvas, box, { shutdown: row, container, now, 
   /** @type {Step[]} */
   const steps = [
     [row.evicted ? t('evicted') : t('deleted'), '', 'done'],
-    ['preStop', hook ? '' : t('none'), hook ? stateOf(signalled !== null, begun !== null) : 'skipped'],
-    [['SIGTERM', 'TERM'], formatDelay(signalled), stateOf(signalled !== null, !hook)],
+    [['SIGTERM', 'TERM'], formatDelay(signalled), stateOf(signalled !== null, !hook && !isManual)],
     [t('exit'), formatDelay(exited), isKilled ? 'skipped' : stateOf(hasEnded, signalled !== null)],
     [['SIGKILL', 'KILL'], isKilled ? formatDelay(exited) : deadline, stateOf(isKilled, false)],
   ];
+  if (hook) steps.splice(1, 0, ['preStop', '', stateOf(signalled !== null, begun !== null)]);
   const left = box.x + 74;
   const width = box.width - 84;
   const end = hasEnded && !routed ? Math.max(exited ?? 0, unrouted ?? 0, ...row.failed) : now;
@@ -156,7 +156,8 @@ export function drawShutdownPanel(canvas, box, { shutdown: row, container, now, 
 }
 
 /** @type {Panel} */
-export function drawUnattendedPanel(canvas, box) {
+export function drawUnattendedPanel(canvas, box, { pod, isReady }) {
+  const isMarked = !isReady && !pod.gone;
   const hasBadge = box.height >= 100;
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2 - (hasBadge ? 0 : 20)];
   const middle = { anchor: /** @type {const} */ ('middle'), width: box.width };
@@ -164,9 +165,15 @@ export function drawUnattendedPanel(canvas, box) {
     t('Without the kubelet, nobody probes it, restarts it or reports on it.'),
     t('Nobody reports on it.'),
   ];
+  const title = isMarked
+    ? [t('It still runs, but its pod is marked as not ready.'), t('It runs, but is marked as not ready.')]
+    : t('The container still runs.');
+  const badge = isMarked
+    ? withTone('wait', icon(TriangleAlert, x - 16, y - 46, 32))
+    : drawResultBadge(x, y - 30, true, 16);
   return [
-    hasBadge && drawResultBadge(x, y - 30, true, 16),
-    canvas.text(x, y + 6, t('The container still runs.'), { ...middle, size: 16, bold: true }),
+    hasBadge && badge,
+    canvas.text(x, y + 6, title, { ...middle, size: 16, bold: true }),
     canvas.text(x, y + 28, words, { ...middle, color: 'soft' }),
   ];
 }

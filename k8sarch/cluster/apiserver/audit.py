@@ -132,9 +132,7 @@ def entry_for(world: World, request: Request, client: str, server: str) -> Entry
     texts = (request.agent, request.verb, resource, request.namespace, request.name)
     agent, verb, resource, namespace, name = (str(text or "")[:TEXT_MAX] for text in texts)
     credential = "token" if request.options.get("token") else "certificate"
-    # For --as, the kubectl of the terminal sends the name of the other user.
-    is_other = client == KUBECTL and credential != "token" and request.user != "kubernetes-admin"
-    impersonates = is_other or "impersonateUser" in request.options
+    impersonates = "impersonateUser" in request.options
     command = world.traces.command if client in PEOPLE else 0
     what = verb, resource, namespace, name
     return Entry(

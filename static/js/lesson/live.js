@@ -183,8 +183,26 @@ export class LivePicture {
   chooseAction(step) {
     const action = this.#task.chooseAction(step);
     const next = this.#lesson.steps.neighbour(1);
-    if (action || next || !this.#stage.isPast) return action;
-    return { label: t('Go to the present'), run: () => this.#returnToPresent() };
+    if (action) return action;
+    if (!this.#stage.isPast) return next && this.#isBehind(next) ? this.#skipStopsBehind(step) : null;
+    return next ? null : { label: t('Go to the present'), run: () => this.#returnToPresent() };
+  }
+
+  /** @param {Step} step */
+  #isBehind({ point }) {
+    return point !== undefined && this.#stage.now - point.at > SAME_MOMENT;
+  }
+
+  /**
+   * A part can end after its turning points. The learner has then seen those already.
+   *
+   * @param {Step} step
+   */
+  #skipStopsBehind(step) {
+    const { all } = this.#lesson.steps;
+    const next = all.slice(all.indexOf(step) + 1).find((later) => !this.#isBehind(later));
+    if (!next) return { label: t('Please wait …') };
+    return { label: t('Next'), run: () => this.#lesson.show(next, { isForward: true }) };
   }
 
   /** @param {Step} step */
@@ -204,7 +222,11 @@ export class LivePicture {
     const isResult = step.id === 'result' && saved?.shape;
     const ownPick = isResult ? { among: [], picked: saved.shape, right: [String(measured)] } : null;
     stage.showPicks(readPicks(step.element) ?? ownPick);
-    stage.showPrediction(timelinePrediction(saved, verdict?.begun ?? null));
+    const decidedAt = verdict?.measured.number?.at ?? Infinity;
+    const hasMovedOn = this.#task.points.some(
+      ({ event, at }) => event === 'command' && at > decidedAt && at <= stage.now,
+    );
+    stage.showPrediction(hasMovedOn ? [] : timelinePrediction(saved, verdict?.begun ?? null));
     // A caption belongs to the step of its turning point, or to a moment that the learner looks up.
     stage.showCaptions(Boolean(step.point) || (stage.isPast && stage.now !== step.at));
 

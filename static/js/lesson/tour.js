@@ -4,6 +4,7 @@ import { t } from '../sandbox/i18n.js';
 import { prefersReducedMotion } from '../sandbox/stage/motion.js';
 import { render } from '../sandbox/stage/svg.js';
 import { inMinutes, tag } from '../sandbox/stage/tag.js';
+import { drawCommand } from '../sandbox/terminal/transcript.js';
 import { Player } from './player.js';
 
 /** @import { Lesson, Picture } from './main.js' */
@@ -90,7 +91,7 @@ export class TourPicture {
     const { frames = [], terminal = [] } = stage.steps[this.#index] ?? {};
     stage.part('again').hidden = frames.length < 2;
     const lines = terminal.flatMap(([command, output]) => [
-      tag('b', null, `$ ${command}\n`),
+      drawCommand(`$ ${command}\n`),
       output && tag('span', { class: TABLE_GAP.test(output) ? null : 'sentences' }, `${output}\n`),
     ]);
     if (lines.length)

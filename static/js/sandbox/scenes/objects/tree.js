@@ -339,7 +339,7 @@ function drawCaller(canvas, hop, service) {
     icon(hop.startsWith('users') ? Users : Boxes, 28, 2, 20),
     canvas.text(38, 33, name, { size: 12, color: 'soft', anchor: 'middle' }),
     failedPercent > 0 &&
-      canvas.text(38, 50, t('{failing} % fail now', { failing: failedPercent }), {
+      canvas.text(38, 50, t('{failing} % failed', { failing: failedPercent }), {
         size: 12,
         bold: true,
         color: 'fail',

@@ -23,7 +23,7 @@ def test_pods_are_bound_in_the_scene_and_a_wrong_move_is_taken_back(site, new_pa
     lesson.press("Start round 1")
     expect(panel).to_contain_text("Which node")
     page.keyboard.press("2")
-    expect(panel).to_contain_text("fits, but worker-3 scored")
+    expect(panel).to_contain_text("fits, but worker-3 was better")
     page.touchscreen.tap(**middle("machines/worker-3"))
     lesson.press("Next")
     take_pictures(page, "role-scores")

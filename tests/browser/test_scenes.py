@@ -12,6 +12,7 @@ from playwright.sync_api import Browser, Page, expect
 from courses import catalogue
 from k8sarch import frontend
 from k8sarch.explain.scenes import SCENES
+from k8sarch.sandbox.checks import NEW
 from tests.browser.conftest import PHONE, ROOT
 from tests.browser.layout import resize
 from tests.browser.sandboxes import open_new
@@ -70,7 +71,7 @@ def bare(chromium: Browser) -> Iterator[Page]:
 def test_every_stop_is_readable_and_shows_what_it_names(number, bare: Page):
     problems = []
     for trial, point in lesson_stops(number):
-        named = point.get("names") or [point["of"]]
+        named = [name.replace(NEW, "pods/*") for name in point.get("names") or [point["of"]]]
         shown = sample(trial, point.get("scene") or "cluster", point.get("focus", ""))
         given = json.dumps({**shown, "named": list(filter(None, named))})
         for width, height in SIZES:

@@ -173,7 +173,7 @@ def test_lesson_is_readable_without_javascript():
     page = Client().get("/lessons/first/one-choice/").content.decode()
 
     assert "Why three members and not four?" in page
-    assert "Cut the power of worker-1." in page
+    assert 'Cut the power of <span class="word-whole">worker-1</span>.' in page
     assert 'action="/lessons/first/one-choice/predict/"' in page
     assert 'action="/lessons/first/one-choice/hint/"' in page
     assert "Show hint 1 of 3" in page and "Look at the timers." not in page

@@ -128,7 +128,7 @@ class ReplicaSetRole(Role):
                 "Surplus pods go in order: first those without a node, last the ready ones.",
                 f"Delete {target}.",
             ),
-            "adopt": (f"{target} matched the selector, and had no owner.", "Adopt it."),
+            "adopt": (f"{target} had the right label, and no owner.", "Adopt it."),
             "release": (f"{target} no longer matches the selector.", "Release it first."),
         }[expected_verb]
         is_surplus = verb == expected_verb == "delete" and self.pods()[name] in counted

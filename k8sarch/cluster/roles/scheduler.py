@@ -16,7 +16,7 @@ ScoreParts = tuple[tuple[str, int, int], ...]  # plugin, score, weight
 SCORERS = {
     "NodeResourcesFit": "more room overall",
     "NodeResourcesBalancedAllocation": "a better balance of CPU and memory",
-    "PodTopologySpread": "fewer pods of this workload",
+    "PodTopologySpread": "fewer pods of this application",
 }
 FILTERS = {
     "NodeResourcesFit": "too little room",

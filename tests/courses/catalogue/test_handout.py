@@ -11,6 +11,7 @@ from courses.models import LessonProgress, Step
 from tests.courses.conftest import CONTENT
 
 pytestmark = pytest.mark.django_db
+INSTRUCTION = "Cut the power of"
 LESSON, MODULE = "/lessons/first/one-choice/handout/", "/handouts/first/"
 
 
@@ -26,12 +27,12 @@ def test_a_learner_gets_the_handout_after_the_lesson(url, room, join, choice_les
     )
     after = learner.get(url).content.decode()
 
-    assert "when you have finished the lesson" in before and choice_lesson.task.parts[0].say not in before
-    assert choice_lesson.task.parts[0].say in after
+    assert "when you have finished the lesson" in before and INSTRUCTION not in before
+    assert INSTRUCTION in after
 
 
 def test_instructor_always_gets_handout(signed_in, choice_lesson):
-    assert choice_lesson.task.parts[0].say in signed_in.get(LESSON).content.decode()
+    assert INSTRUCTION in signed_in.get(LESSON).content.decode()
 
 
 def test_handout_shows_saved_chain(settings, tmp_path, signed_in):

@@ -121,6 +121,6 @@ function drawJudgement({ grade, reason, request, moved_at: key }) {
     inlineIcon(icon),
     tag('p', { lang: 'en' }, tag('b', null, `${word} `), withCode(reason)),
     request !== '' &&
-      tag('details', null, tag('summary', null, t('Your request')), tag('pre', null, request)),
+      tag('details', null, tag('summary', null, t('What you sent')), tag('pre', null, request)),
   );
 }

@@ -95,8 +95,9 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
 }
 
 /**
- * The requests per second that the pods of each node answer, and those that fail there. A request that
- * enters the cluster at a lost machine names no pod, so after an error all its requests count as failed.
+ * The requests per second that the pods of each node get from visitors, and all that fail there, also between
+ * pods. A request that enters the cluster at a lost machine names no pod, so after an error all its requests
+ * count as failed.
  *
  * @param {Projection} projection
  * @param {boolean} hasErrors
@@ -104,12 +105,12 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
 function sumLoadsByNode(projection, hasErrors) {
   /** @type {Record<string, {rate: number, failed: number}>} */
   const loads = {};
-  for (const [, hop] of rowsOf(projection, 'traffic'))
+  for (const [name, hop] of rowsOf(projection, 'traffic'))
     for (const [key, { rate, failed = 0 }] of Object.entries(hop.per_pod ?? {})) {
       const node = rowOf(projection, 'pods', key)?.node ?? '';
       const { power, cable } = machineRow(projection, node);
       const load = (loads[node] ??= { rate: 0, failed: 0 });
-      load.rate += rate;
+      if (name === 'users>web') load.rate += rate;
       if (!isAvoided(projection, key)) load.failed += failed + (hasErrors && !(power && cable) ? rate : 0);
     }
   return loads;

@@ -355,7 +355,7 @@ function drawTargets(canvas, path, place, source, hopNumber, isShown = () => tru
     const end = stopsAtNode ? port(box, 'left', 0.63) : port(cells[0], 'left');
     const points = isBeside
       ? curve(port(source.rows[first[0]], 'right'), end)
-      : [port(source.box, 'bottom').point, [box.x + box.width / 2, place.y]];
+      : routeAroundProxy(source.rows[first[0]], source.box, [box.x + box.width / 2, place.y]);
     if (isChosen || (isBeside && !path.is_egress))
       drawArrow(
         canvas,
@@ -365,6 +365,17 @@ function drawTargets(canvas, path, place, source, hopNumber, isShown = () => tru
       );
   }
   return y - 12;
+}
+
+/**
+ * The way from a rule to a point below its machine. No packet passes through kube-proxy, so it goes around.
+ *
+ * @type {(rule: Box, machine: Box, end: number[]) => number[][]}
+ */
+function routeAroundProxy(rule, machine, end) {
+  const start = port(rule, 'right').point;
+  const [x, y] = [rightOf(machine) - 5, bottomOf(machine) + 5];
+  return [start, [x, start[1]], [x, y], [end[0], y], end];
 }
 
 /**

@@ -106,7 +106,7 @@ export function drawShutdownPanel(canvas, box, { shutdown: row, container, now, 
   const span = Math.max((end - marked) * 1.1, 0.1e6);
   /** @param {number} at */
   const xOf = (at) => left + (width * Math.max(at - marked, 0)) / span;
-  const step = Math.min((box.height - 70) / (wasRouted(row) ? 3 : 1), 44);
+  const step = Math.min((box.height - 70) / 3, 44);
   /** @param {number} lane */
   const yOf = (lane) => box.y + 62 + step * (lane + 0.5);
   /** @type {(index: number, title: string) => Parts} */
@@ -137,10 +137,11 @@ export function drawShutdownPanel(canvas, box, { shutdown: row, container, now, 
   const stopText = exited === null ? t('stopping') : t('shut down');
   return [
     drawStepRow(canvas, box, box.y + 11, steps),
-    lane(0, t('container')),
-    container.runs.length > 0 && drawInterval(0, marked, runEnd ?? now, [runText], tone),
-    signalled !== null && drawInterval(0, signalled, exited ?? now, [stopText], 'wait'),
+    // The lanes compare the container with the rules. Alone, its lane would seem to be the axis of the steps.
     wasRouted(row) && [
+      lane(0, t('container')),
+      container.runs.length > 0 && drawInterval(0, marked, runEnd ?? now, [runText], tone),
+      signalled !== null && drawInterval(0, signalled, exited ?? now, [stopText], 'wait'),
       lane(1, t('rules')),
       drawInterval(1, marked, unrouted ?? now, [staleRulesText, t('old rules')], 'kube-proxy'),
       lane(2, t('requests')),

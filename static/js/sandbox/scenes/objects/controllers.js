@@ -94,7 +94,9 @@ export function drawControllers(canvas, manager, items, top) {
   const [host] = manager.address.split('/');
   const detail = manager.works ? t('active on {host}', { host }) : t('waits for the Lease');
   drawComponent(canvas, manager.address, managerBox, { detail, aliases: manager.aliases });
-  [...new Set([...manager.off, ...needed])].slice(0, columns).forEach((name, index) => {
+  // With room for one tile only, the controller that creates the pods matters more than that of their owner.
+  const ranked = columns === 1 && needed.includes('replicaset') ? ['replicaset'] : needed;
+  [...new Set([...manager.off, ...ranked])].slice(0, columns).forEach((name, index) => {
     const plan = Object.values(tables?.controllers ?? {})
       .filter(
         (candidate) =>

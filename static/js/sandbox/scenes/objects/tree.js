@@ -326,20 +326,20 @@ function findTrafficHop(canvas, item) {
 }
 
 /**
- * Who sends requests to a Service, and how many of the visitors' requests fail.
+ * Who sends requests to a Service, and whether visitors have got errors lately.
  *
  * @type {(canvas: Canvas, hop: string, service: Box) => void}
  */
 function drawCaller(canvas, hop, service) {
-  const failedPercent = 100 - (rowOf(canvas.input.projection, 'metrics', 'shop')?.success ?? 100);
+  const hasErrors = (rowOf(canvas.input.projection, 'metrics', 'shop')?.success ?? 100) < 100;
   const name = hop.startsWith('users') ? t('visitors') : t('from {name}', { name: hop.split('>')[0] });
   const box = { x: service.x - CALLER_WIDTH, y: service.y + 2, width: 76, height: 60 };
-  const tone = failedPercent ? 'fail' : 'plain';
+  const tone = hasErrors ? 'fail' : 'plain';
   canvas.shape('caller', box, { tone }, () => [
     icon(hop.startsWith('users') ? Users : Boxes, 28, 2, 20),
     canvas.text(38, 33, name, { size: 12, color: 'soft', anchor: 'middle' }),
-    failedPercent > 0 &&
-      canvas.text(38, 50, t('{failing} % failed', { failing: failedPercent }), {
+    hasErrors &&
+      canvas.text(38, 50, t('recent errors'), {
         size: 12,
         bold: true,
         color: 'fail',

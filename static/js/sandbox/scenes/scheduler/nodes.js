@@ -118,8 +118,8 @@ function drawUprightBins(canvas, model, node, room) {
     drawBin(canvas, model, node, resource, bin);
     canvas.shape(key, { x, y, width: 0, height: 0 }, { className: node.theme }, () => [
       canvas.text(0, 0, NAMES[resource], { size: 12, bold: true, anchor: 'middle' }),
-      canvas.text(0, 16, [t('{free} of {all}', { free, all }), free], style),
-      canvas.text(0, 31, t('free'), style),
+      canvas.text(0, 16, [t('{free} free', { free }), free], style),
+      canvas.text(0, 31, t('of {all}', { all }), style),
     ]);
   });
   const list = { ...room, x: rightOf(room) - listWidth, width: listWidth };

@@ -1,7 +1,8 @@
 """No page has axe violations of any impact in either theme, or is wider than a phone.
 
 The pages are taken from the URL configuration, so a new page is checked automatically. A URL with parameters
-needs a value in `find_names`, or an entry in `ELSEWHERE` or `UNCHECKED`; otherwise the test fails.
+needs a value in `find_names`, or an entry in `ELSEWHERE` or `UNCHECKED`; otherwise the test fails. Without
+`--exhaustive`, the main pages and every second other page are checked.
 """
 
 import re
@@ -16,6 +17,7 @@ from tests.browser.people import Classroom
 from tests.browser.sandboxes import open_new
 from tests.browser.site_pages import PATTERNS_WITH_PARAMETERS, PLAIN_PATTERNS, is_page
 from tests.browser.stage import LESSON, Stage
+from tests.support import sampling
 from tests.support.sampling import sampled
 from tests.support.servers import Server
 
@@ -63,6 +65,13 @@ NO_PAGES = (
 )
 
 
+MAIN_PAGES = ("", "lessons/", LESSON[1:])
+
+
+def is_in_sample(index: int) -> bool:
+    return sampling.is_exhaustive or index % 2 == 0
+
+
 def visit(page: Page, address: str) -> None:
     """Open the URL, and wait for its cluster if it has one."""
     page.goto(address)
@@ -73,9 +82,11 @@ def visit(page: Page, address: str) -> None:
 def test_pages_of_a_visitor_are_accessible(site: Server, page: Page):
     paths = [path for path in PLAIN_PATTERNS if is_page(page, f"{site.address}/{path}")]
     problems = []
-    for path in (*paths, LESSON[1:], "no-such-page/"):
+    for index, path in enumerate(("no-such-page/", *paths, LESSON[1:])):
+        is_main_page = path in MAIN_PAGES
+        if not (is_main_page or is_in_sample(index)):
+            continue
         visit(page, f"{site.address}/{path}")
-        is_main_page = path in ("", "lessons/", LESSON[1:])
         problems += axe_violations(page, also_dark=is_main_page) + find_narrow_problems(page, NARROWEST)
         if is_main_page:
             problems += find_rtl_problems(page)
@@ -125,7 +136,7 @@ def test_pages_of_a_class_and_a_moment_are_accessible(
     names = find_names(classroom, stage)
     problems, unchecked = axe_violations(learner, "dialog[open]"), []
 
-    for pattern in (*PLAIN_PATTERNS, *PATTERNS_WITH_PARAMETERS):
+    for index, pattern in enumerate((*PLAIN_PATTERNS, *PATTERNS_WITH_PARAMETERS)):
         if pattern in ELSEWHERE or pattern in UNCHECKED or pattern.endswith(NO_PAGES):
             continue
         address = f"{site.address}/{pattern}"
@@ -137,6 +148,8 @@ def test_pages_of_a_class_and_a_moment_are_accessible(
         is_for_teachers = pattern.startswith(("teach/", "password/")) or re.search("notes/$|handout", pattern)
         page = instructor if is_for_teachers else learner
         if is_page(page, address):
+            if not is_in_sample(index):
+                continue
             page.emulate_media(color_scheme=scheme)
             visit(page, address)
             problems += run_axe(page, ALL_RULES)

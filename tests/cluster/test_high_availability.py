@@ -80,7 +80,7 @@ def take_writes(cluster: Cluster) -> list[ObjectStored]:
 
 
 QUICK = [f"kill_process machine={LEADER} process=etcd", f"freeze machine={LEADER} process=api-server"]
-SLOW = [line for line in list_faults() if line.split()[1] in (f"machine={LEADER}", "machine=worker-1")]
+SLOW = [line for line in list_faults() if line.split()[1] in (f"machine={LEADER}", "machine=worker-1")][::2]
 
 
 @pytest.mark.parametrize(
@@ -88,7 +88,7 @@ SLOW = [line for line in list_faults() if line.split()[1] in (f"machine={LEADER}
     [
         *QUICK,
         *(pytest.param(line, marks=pytest.mark.slow) for line in SLOW if line not in QUICK),
-        *sampled([line for line in list_faults() if line not in SLOW], ()),
+        *sampled([line for line in list_faults() if line not in (*QUICK, *SLOW)], ()),
     ],
 )
 def test_one_fault_does_not_harm_the_other_nodes(fault):

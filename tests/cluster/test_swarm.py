@@ -18,7 +18,7 @@ from tests.support.workloads import KINDS
 pytestmark = pytest.mark.slow
 
 # A minute of computing. With the two kinds of storms below, these are enough for everything rare to happen,
-# most of it more than once. CI plays the first two.
+# most of it more than once. CI plays the first.
 DEFAULT_SEEDS = (8, 10, 15, 19, 21, 40)
 # Seeds of shorter storms with workloads of all kinds. Together every controller has something to do.
 WORKLOAD_SEEDS, WORKLOAD_STORM = (2, 29), minutes(8)
@@ -93,7 +93,7 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
             for seed in range(first, first + requested)
         ]
     else:
-        seeds = DEFAULT_SEEDS if sampling.is_exhaustive else DEFAULT_SEEDS[:2]
+        seeds = DEFAULT_SEEDS if sampling.is_exhaustive else DEFAULT_SEEDS[:1]
         runs = [(seed, storm, RECOVERY, (), 1, False, True) for seed in seeds]
         runs += [
             (seed, min(storm, WORKLOAD_STORM), RECOVERY, tuple(KINDS), 1, False, False)

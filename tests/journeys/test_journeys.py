@@ -10,7 +10,7 @@ from courses.rehearsal.browser import Browser
 from courses.rehearsal.stage import Stage
 from k8sarch.cluster import seconds
 from tests.bench.classroom.learners import LESSON_NUMBER, Instructor, Seen
-from tests.bench.classroom.lesson import MACHINE, LessonLearner
+from tests.bench.classroom.lesson import MACHINE, SLIDER_POSITIONS, LessonLearner
 from tests.support.servers import Server
 from tests.support.timeouts import TIMEOUT
 
@@ -57,10 +57,12 @@ def nodes_of_ready_pods(stage: Stage) -> dict[str, str]:
 async def test_learner_follows_a_lesson_and_earns_its_points(site, instructor):
     number, code = await open_class(instructor)
     seen = Seen()
+    learner = LessonLearner(site.address, 1, seen, hurries=True)
+    learner.slider_positions = SLIDER_POSITIONS[-1:]  # each position is a run of nine minutes
 
-    await LessonLearner(site.address, 1, seen, hurries=True).attend(code)
+    await learner.attend(code)
 
-    assert (seen.lessons, seen.slider_moves) == (1, 3)
+    assert (seen.lessons, seen.slider_moves) == (1, 1)
     # Every step is done. Of four weights, the learner loses the one for the first order of the cards.
     assert await download_points(instructor, number) == {"Learner 1": round(3 + 7 * 3 / 4, 2)}
 

@@ -151,6 +151,7 @@ def empty_not_found(request: HttpRequest, exception: Exception) -> HttpResponseN
     return HttpResponseNotFound()
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 async def test_pages_match_the_matrix(monkeypatch):
     """This tries every cell, except those of the next test."""

@@ -30,6 +30,7 @@ class LessonLearner(Learner):
     def __init__(self, address: str, number: int, seen: Seen, *, hurries: bool = False) -> None:
         super().__init__(address, number, seen)
         self.hurries = hurries
+        self.slider_positions: tuple[int, ...] = SLIDER_POSITIONS
         self.strip = ""  # the HTML of the lesson's steps
 
     async def attend(self, code: str) -> None:
@@ -155,7 +156,7 @@ class LessonLearner(Learner):
 
     async def move_sliders(self) -> None:
         """The learner takes the same time in a checkout whose lesson has no slider."""
-        for position in SLIDER_POSITIONS:
+        for position in self.slider_positions:
             await self.think()
             for path in set(SLIDER.findall(self.strip)):
                 address = f"{path}?at={position}"

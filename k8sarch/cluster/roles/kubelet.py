@@ -28,7 +28,10 @@ STEPS: dict[type, tuple[str, str]] = {  # step of the kubelet → the move, and 
     actions.Restart: ("run", "A new container in the old sandbox keeps the pod's address."),
     actions.Wait: ("wait", "After repeated exits you back off: 10 s, then twice as long each time."),
     actions.Stop: ("stop", "SIGTERM gives the program time to finish its work."),
-    actions.RemoveSandbox: ("remove", "Nothing needs the sandbox once its container has stopped."),
+    actions.RemoveSandbox: (
+        "remove",
+        "The pod is deleted and its container has stopped, so the sandbox can go.",
+    ),
 }
 
 

@@ -22,10 +22,10 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             Box(
                 "proxy-2", "kube-proxy", "watches, writes", "5.7", "kube-proxy", size=(148, 42), at=(330, 126)
             ),
-            Box("rules-1", "rules", "web: .11 .12 .13", "5.7", "object", (148, 42), (102, 190)),
-            Box("rules-2", "rules", "web: .11 .12 .13", "5.7", "object", (148, 42), (330, 190)),
+            Box("rules-1", "rules", "web: pods A, B, C", "5.7", "object", (148, 42), (102, 190)),
+            Box("rules-2", "rules", "web: pods A, B, C", "5.7", "object", (148, 42), (330, 190)),
             Box("packet", "a packet", "to Service web", "5.7", "you", (148, 42), (102, 250)),
-            Box("pod", "web pod .12", "chosen at random", "5.2", size=(148, 42), at=(330, 250)),
+            Box("pod", "web pod B", "chosen at random", "5.2", size=(148, 42), at=(330, 250)),
         ),
         lines=(
             Line("proxy-1:n", "slice:s", kind="watches"),

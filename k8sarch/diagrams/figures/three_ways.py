@@ -5,12 +5,12 @@ from collections.abc import Mapping
 from k8sarch.diagrams.dot import Box, Drawing
 
 ROWS = (
-    ("API server", "1.1", "all three work; the load balancer picks another", ("works", "works", "works")),
+    ("API server", "1.1", "all three work; the load balancer skips a dead one", ("works", "works", "works")),
     ("etcd", "2.2", "two of three must agree; a new leader in 1 to 3 s", ("follows", "leads", "follows")),
     (
         "scheduler",
         "3.1",
-        "one works; another follows when its 15 s Lease ends",
+        "one works; a standby takes over after 15 s",
         ("leads", "stands by", "stands by"),
     ),
     (

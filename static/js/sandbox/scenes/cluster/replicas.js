@@ -124,7 +124,7 @@ export function drawReplicas(canvas, steps) {
     icon: Scale,
     title: t('load balancer'),
     tone: 'plain',
-    detail: [detail, `${usedCount}/${names.length}`],
+    detail: [detail, silentMachine ? '' : `${usedCount}/${names.length}`],
     detailColor: silentMachine ? 'fail' : usedCount < names.length ? 'wait' : 'soft',
   });
   canvas.describe(`${t('load balancer')}: ${detail}.`);

@@ -210,7 +210,7 @@ function drawComponents(canvas, name, room, isStacked, steps) {
     const renewed = rowOf(projection, 'nodes', name)?.renewed;
     const duration = inMinutes(Math.max(now - (renewed ?? now), 0) / 1e6);
     const heartbeat = renewed
-      ? [t('heartbeat {duration} ago', { duration }), t('heartbeat {duration}', { duration }), '']
+      ? [t('heartbeat {duration} ago', { duration }), t('{duration} ago', { duration }), '']
       : [word];
     /** @type {Record<string, string[]>} */
     const details = {

@@ -80,6 +80,7 @@ export function drawLogs(canvas, { members, entries = {} }, box) {
         !indexes.length && canvas.text(PAD + NAMES_WIDTH, y, t('Nothing else was written lately.'), SOFT),
         lagWidth > 0 &&
           member.behind &&
+          (member.log?.length ?? 0) < allIndexes.size && // it may lack only entries that are not drawn
           canvas.text(box.width - PAD, y, t('behind'), {
             size: 12,
             bold: true,

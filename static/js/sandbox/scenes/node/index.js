@@ -137,7 +137,7 @@ export function draw(input) {
 
 /** @type {(canvas: Canvas, layout: Layout, subject: Subject, activity: Activity) => void} */
 function drawPrograms(canvas, layout, subject, activity) {
-  const { machine: name, server, servers, host, shutdown, container, hasKubelet, hasRuntime } = subject;
+  const { machine: name, server, servers, host, container, hasKubelet, hasRuntime } = subject;
   const actor = activity.actor?.program;
   if (server && layout.api.height) {
     const aliases = servers.map((address) => `components/${address}`);
@@ -162,7 +162,7 @@ function drawPrograms(canvas, layout, subject, activity) {
       className: !host.power ? 'unpowered dashed' : actor === 'kernel' ? 'active' : '',
       aliases: [`components/${name}/kernel`],
     });
-  if (layout.proxy.height) drawComponent(canvas, `${name}/kube-proxy`, layout.proxy, { dimmed: !shutdown });
+  if (layout.proxy.height) drawComponent(canvas, `${name}/kube-proxy`, layout.proxy);
   canvas.describe(
     `API server: ${activity.api[0]}.`,
     `kubelet: ${hasKubelet ? activity.kubelet[0] : t('does not work')}.`,

@@ -42,7 +42,7 @@ export function describeActivity(subject) {
   const { pod, container } = subject;
   const storedStatus = pod.status === 'Running' && !isReady ? t('Running, not ready') : pod.status;
   activity.api = [
-    pod.gone ? t('the pod is deleted') : t('says: {status}', { status: storedStatus }),
+    pod.gone ? t('the pod is deleted') : t('the pod: {status}', { status: storedStatus }),
     storedStatus,
   ];
   if (topic === 'status' || topic === 'unattended') return activity;

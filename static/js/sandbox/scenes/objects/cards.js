@@ -237,7 +237,7 @@ export function drawSlot(canvas, slot, box, key, aliases = []) {
     if (row.deleting !== null) detail = 'Terminating';
     else if (isNotableStatus) detail = [status, status.replace(/BackOff$/, '')];
     else if (slot.showsLabels && row.ready && labels)
-      detail = owner ? labels : [t('{labels}, no owner', { labels }), labels];
+      detail = owner ? labels : [t('{labels}, no owner', { labels }), t('no owner')];
     return drawPod(canvas, slot.pod.key, box, { asStored: true, detail });
   }
   const isMissing = slot.empty === 'missing';

@@ -147,7 +147,7 @@ export function drawSubject(canvas, { subject, nodes }, box) {
   const tolerated = (decision.tolerates ?? []).map((taint) => t('tolerates {taint}', { taint }));
   // A learner who decides needs to see that, too. Otherwise the verdict on the node says it.
   if (isManual(canvas.input) && !tolerated.length && nodes.some((node) => node.row?.taints.length))
-    tolerated.push(t('no toleration for the taint'));
+    tolerated.push(t('no toleration'));
   const rules = [...(decision.rules ?? []), ...tolerated];
   const [requestsText] = describeRequests(requests);
   const label = joinLabel(`${name} ${outcome.text}`, requestsText, ...rules);

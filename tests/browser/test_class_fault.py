@@ -25,7 +25,7 @@ def test_class_fault_reaches_projector_and_learner(classroom, site):
 
     expect(shown).to_have_attribute("data-mode", "cluster")
     expect(Stage(projector).thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
-    expect(shown.locator("h1")).to_have_text("A request waits for an answer that will not come.")
+    expect(shown.locator("h1")).to_have_text("A request goes to worker-2, and gets no answer.")
     assert axe_violations(projector) == []
     expect_to_fit(projector)
     console.get_by_role("button", name="Next event").click()

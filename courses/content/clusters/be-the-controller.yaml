@@ -26,4 +26,4 @@ rounds:
     - "@1s kubectl run mail-test --image=nginx:1.27 --labels=app=test"
     - "@1s kubectl run spare --image=nginx:1.27 --labels=app=mail"
   - - "@0s kubectl delete pod mail-test"
-    - "@0s kubectl label pod spare app=debug --overwrite"
+    - "@0s kubectl label pod spare app=old --overwrite"

@@ -22,12 +22,12 @@ CALLS = {  # move → its label, and its calls in the Container Runtime Interfac
     "wait": ("Wait", ""),
 }
 STEPS: dict[type, tuple[str, str]] = {  # step of the kubelet → the move, and why
-    actions.RunSandbox: ("sandbox", "The sandbox comes first, because a container needs its network."),
+    actions.RunSandbox: ("sandbox", "The sandbox comes first. It holds the container's network."),
     actions.Pull: ("pull", "The runtime can start only an image that is on the node."),
     actions.Start: ("run", "The container needs nothing but its sandbox and its image."),
     actions.Restart: ("run", "A new container in the old sandbox keeps the pod's address."),
     actions.Wait: ("wait", "After repeated exits you back off: 10 s, then twice as long each time."),
-    actions.Stop: ("stop", "SIGTERM gives the program time to finish its work."),
+    actions.Stop: ("stop", "The stop signal, SIGTERM, gives the program time to finish its work."),
     actions.RemoveSandbox: (
         "remove",
         "The pod is deleted and its container has stopped, so the sandbox can go.",

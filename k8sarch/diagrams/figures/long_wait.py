@@ -44,7 +44,13 @@ def drawing(data: Mapping[str, object]) -> Drawing:
         Box("start-message", f"{start} s", kind="plain", size=(60, 20), at=(RIGHT - 20, ABOVE), side="right"),
         Box("cut", "", "power\nis cut", "6.1", "plain", (60, 34), (cut + 30, BELOW)),
         Box(
-            "unknown", "", "Ready=Unknown,\ntraffic leaves", "6.1", "plain", (120, 34), (unknown + 60, BELOW)
+            "unknown",
+            "",
+            "Unknown and tainted,\ntraffic has left",
+            "6.1",
+            "plain",
+            (120, 34),
+            (unknown + 60, BELOW),
         ),
         Box(
             "ready",

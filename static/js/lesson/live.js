@@ -154,7 +154,10 @@ export class LivePicture {
     this.#task.terminal.leaveOutputBehind();
     // The learner goes on with the open part where they left it.
     const isResumed = step === steps.openPart && !this.#task.isDone(step) && !steps.neighbour(1)?.point;
-    if (at !== null && at !== -Infinity) this.#visit(isResumed ? Infinity : at);
+    if (at === null || at === -Infinity) return;
+    // The result has the picture of its turning point, which can be a few milliseconds later.
+    const shownAt = step.id === 'result' && point && point.event !== 'command' ? Math.max(at, point.at) : at;
+    this.#visit(isResumed ? Infinity : shownAt);
   }
 
   /** @param {number | null} at */

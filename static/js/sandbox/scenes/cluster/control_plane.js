@@ -1,7 +1,7 @@
 /** The control plane, drawn as one machine: every other component talks only to the API server. */
 import { Maximize2, Power } from 'lucide';
 import { t } from '../../i18n.js';
-import { joinLabel } from '../../stage/tag.js';
+import { joinLabel, tag } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, clamp, curve, grid, pointAlong, port, rightOf } from '../kit/boxes.js';
 import { TONED } from '../kit/canvas.js';
@@ -68,11 +68,12 @@ export function drawControlPlane(canvas, steps) {
   canvas.birthplace = [boxes['controller-manager'].x, boxes['controller-manager'].y];
   const api = boxes['api-server'];
   const kubectlBox = {
-    x: box.x + pad,
-    y: centreOf(api)[1] + tileHeight * 0.2 - 15,
+    x: box.x,
+    y: centreOf(api)[1] + tileHeight * 0.3 - 15,
     width: isPhone ? 88 : box.width > 800 ? 140 : 108,
     height: 30,
   };
+  drawNotch(canvas, box, kubectlBox);
   drawKubectl(canvas, kubectlBox);
   if (!isPhone)
     drawChip(canvas, 'open-api-server', [rightOf(api) + 22, bottomOf(api) - 16], t('Follow a request'), {
@@ -84,6 +85,20 @@ export function drawControlPlane(canvas, steps) {
 
   drawLinks(canvas, names, { ...boxes, kubectl: kubectlBox }, steps, api.y - rowGap / 2 + 2);
   return { bottom: bottomOf(box), entrance: api, gap: 84 };
+}
+
+/**
+ * Cut the corner of the control plane away around kubectl, which runs on the learner's own machine.
+ *
+ * @type {(canvas: Canvas, plane: Box, kubectl: Box) => void}
+ */
+function drawNotch(canvas, plane, kubectl) {
+  const top = kubectl.y - 7;
+  const [width, height] = [kubectl.width + 8, bottomOf(plane) - top];
+  canvas.shape('notch', { x: plane.x, y: top, width, height }, { layer: 'back', className: 'notch' }, () => [
+    tag('path', { d: `M-2,0H${width - 12}q12,0 12,12V${height + 2}H-2z` }),
+    tag('path', { class: 'edge', d: `M0,0H${width - 12}q12,0 12,12V${height}` }),
+  ]);
 }
 
 /**
@@ -169,8 +184,8 @@ function drawLinks(canvas, names, boxes, steps, labelY) {
   drawRequest('scheduler', [pointAlong(fromScheduler, 0.16)[0] - 22, labelY], 'end', labelWidth);
   drawLink('etcd', [port(api, 'top').point, port(boxes.etcd, 'bottom').point], 0.38);
   const start = port(boxes.kubectl, 'right').point;
-  drawLink('kubectl', [start, [api.x, start[1]]], 0.3);
-  drawRequest('kubectl', [api.x - 10, start[1] + 19], 'end', api.x - start[0] - 14);
+  drawLink('kubectl', [start, [api.x, start[1]]], 0.16);
+  drawRequest('kubectl', [api.x - 10, start[1] + 13], 'end', (api.x - start[0]) * 0.84 - 22);
 }
 
 /** @param {string} key Of a step. */

@@ -189,7 +189,8 @@ function describeReplica(projection, row) {
 const isWorking = (row) => Boolean(row?.running && !row.frozen);
 
 /**
- * Raft between neighbouring members of etcd. Working members are also linked below the machines of lost ones.
+ * Raft between neighbouring members of etcd. Working members are also linked below the machines of lost ones,
+ * and the first to the last of three, because each member talks to every other.
  *
  * @type {(canvas: Canvas, names: string[], tiles: Record<string, Box>, boxes: Box[]) => void}
  */
@@ -202,7 +203,8 @@ function connectMembers(canvas, names, tiles, boxes) {
   /** @param {number} index Of the machine to the left of the gap. */
   const gapAfter = (index) => (rightOf(boxes[index]) + boxes[index + 1].x) / 2;
   working.slice(1).forEach((name, index) => {
-    const [from, to] = [working[index], name].map((end) => names.indexOf(end));
+    const partner = names.length === 3 ? working[0] : working[index];
+    const [from, to] = [partner, name].map((end) => names.indexOf(end));
     if (to === from + 1) return;
     const start = port(tiles[`${names[from]}/etcd`], 'right', 0.8).point;
     const end = port(tiles[`${name}/etcd`], 'left', 0.8).point;
@@ -231,11 +233,12 @@ function connectMembers(canvas, names, tiles, boxes) {
 function drawLeases(canvas, x, y) {
   const width = rightOf(canvas.area) - x;
   Object.entries(canvas.input.tables?.leases ?? {}).forEach(([program, { holder }], index) => {
+    const isRenewed = isWorking(rowOf(canvas.input.projection, 'components', `${holder}/${program}`));
     const words = t('Lease of the {name}: {holder}', { name: COMPONENTS[program].name, holder });
     const wordings = [words, t('Lease: {holder}', { holder }), holder];
     drawChip(canvas, `lease/${program}`, [x, y + index * 26], wordings, {
       icon: KeyRound,
-      tone: program,
+      tone: isRenewed ? program : 'plain',
       aliases: [`object/leases/kube-system/kube-${program}`],
       width,
     });

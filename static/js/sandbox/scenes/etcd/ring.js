@@ -165,7 +165,8 @@ function chooseMessage(model, sender, receiver) {
   if (hasVoted && (receiver.role === 'candidate' || (model.isJustElected && receiver.role === 'leader')))
     return { rank: 0, text: t('vote'), tone: 'ok' };
   if (sender.role === 'leader') return { rank: 1, text: t('heartbeat'), tone: 'etcd' };
-  return isCandidate(sender) ? { rank: 2, text: t('asks for vote'), tone: 'wait' } : null;
+  const text = sender.role === 'candidate' ? t('asks for vote') : t('would you vote?');
+  return isCandidate(sender) ? { rank: 2, text, tone: 'wait' } : null;
 }
 
 /** @type {(canvas: Canvas, model: Model, pair: Member[], points: Point[]) => void} */

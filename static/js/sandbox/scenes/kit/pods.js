@@ -120,7 +120,11 @@ export function drawPod(canvas, key, box, options = {}) {
     const hasIcon =
       state !== 'ready' || widthOf(row.app, { size: 12, bold: true }) <= width - (height < 40 ? 27 : 32);
     if (height < 40) {
-      const names = [`${row.app} ${suffix}`, row.app];
+      const isTwin = (/** @type {PodRow} */ other) =>
+        other !== actual && other.app === row.app && other.node === row.node;
+      const needsSuffix =
+        row.node && state !== 'ready' && rowsOf(projection, 'pods').some(([, other]) => isTwin(other));
+      const names = [`${row.app} ${suffix}`, needsSuffix && suffix ? suffix : row.app];
       const left = hasIcon ? 23 : 7;
       const text = canvas.text(left, height / 2, names, { size: 12, bold: true, width: width - left - 4 });
       return [frame, hasIcon && icon(stateIcon, 6, height / 2 - 6.5, 13), text];

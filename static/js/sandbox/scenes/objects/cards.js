@@ -76,7 +76,11 @@ const LOOKS = {
  *
  * @param {Item} item
  */
-const toneOf = (item) => (item.pods.length ? `app${item.pods[item.pods.length - 1].row.hue}` : undefined);
+function toneOf({ name, pods }) {
+  // An adopted pod has a name and a colour of its own.
+  const pod = pods.findLast(({ key }) => key.includes(`/${name}-`)) ?? pods.at(-1);
+  return pod && `app${pod.row.hue}`;
+}
 
 /**
  * Lay out a card of the given width. `lines` replace the counts and the usual lines.
@@ -237,7 +241,7 @@ export function drawSlot(canvas, slot, box, key, aliases = []) {
     if (row.deleting !== null) detail = 'Terminating';
     else if (isNotableStatus) detail = [status, status.replace(/BackOff$/, '')];
     else if (slot.showsLabels && row.ready && labels)
-      detail = owner ? labels : [t('{labels}, no owner', { labels }), t('no owner')];
+      detail = owner ? labels : [t('{labels}, no owner', { labels }), labels];
     return drawPod(canvas, slot.pod.key, box, { asStored: true, detail });
   }
   const isMissing = slot.empty === 'missing';

@@ -1,7 +1,7 @@
 /** Above the nodes: the scheduler, the pods without a node, and the pod whose scheduling is explained. */
 import { Ban, CircleCheck, Clock } from 'lucide';
 import { t } from '../../i18n.js';
-import { formatInstant, joinLabel } from '../../stage/tag.js';
+import { joinLabel } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { grid } from '../kit/boxes.js';
 import { SOFT, widthOf } from '../kit/canvas.js';
@@ -92,9 +92,8 @@ export function drawQueue(canvas, { waiting, requestsOf }, box) {
 function describeOutcome({ projection, tables }, { pod: row, decision }) {
   const node = row.node || decision.node;
   if (node) {
-    const when = decision.at ? t('decided at {instant}', { instant: formatInstant(decision.at) }) : '';
     const text = row.node ? t('is assigned to {node}', { node }) : t('will be bound to {node}', { node });
-    return { tone: 'scheduler', icon: CircleCheck, text, note: when };
+    return { tone: 'scheduler', icon: CircleCheck, text, note: '' };
   }
   const waitingOutcome = { tone: 'wait', icon: Clock, note: t('It stays Pending.') };
   if (decision.nominated)

@@ -111,11 +111,14 @@ def inline_code(text: str) -> SafeString:
 
 @register.filter
 def in_minutes(text: str) -> str:
-    """Write long times in minutes: "355.9 s" becomes "5 min 55 s". Other texts stay as they are."""
+    """Write times from 10 s as the clock does: "15.7 s" as "15 s", "355.9 s" as "5 min 55 s". Other texts
+    stay as they are."""
     match = re.fullmatch(r"(\d+(?:\.\d+)?) s", text)
-    if match is None or float(match[1]) < 60:
+    if match is None or float(match[1]) < 10:
         return text
     minutes, seconds = divmod(int(float(match[1])), 60)
+    if not minutes:
+        return f"{seconds} s"
     if not seconds:
         return _("{minutes} min").format(minutes=minutes)
     return _("{minutes} min {seconds} s").format(minutes=minutes, seconds=seconds)

@@ -117,7 +117,7 @@ class ReplicaSetRole(Role):
         remark = ", because a terminating pod does not count" if is_one_leaving else ""
         reason, advice = {
             "create": (
-                f"You had {len(counted)} of {counted_in_words(wanted, 'pod')}{remark}.",
+                f"Before your move, you had {len(counted)} of {counted_in_words(wanted, 'pod')}{remark}.",
                 "Create one.",
             ),
             "wait": (

@@ -13,7 +13,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
         title="One turn of the loop",
         message=f"You write the desired state, {desired} replicas, and leave. The ReplicaSet controller "
         f"reads it, reads the observed state, {observed} pods, and acts on the difference: it "
-        f"creates {missing} Pod objects, and counts again. The scheduler and the kubelets watch these "
+        "creates the missing Pod objects, and counts again. The scheduler and the kubelets watch these "
         "objects, and place and run the pods.",
         boxes=(
             Box("you", "You", "write once, then leave", kind="you"),

@@ -85,6 +85,7 @@ class LookAheads:
         if not ahead.is_over and (ahead.found is None or ahead.found >= sandbox.now):
             return
         sandbox.look_ahead = None
+        sandbox.absorb()  # the part may have been done since the last frame
         # A part that will not be done by itself says so when it is overdue, so the clock runs until then.
         due = task.due(sandbox.cluster, sandbox.projection) if task is not None else None
         if due is None:

@@ -145,5 +145,5 @@ function describeErrors(runs, start, end) {
 function formatDuration(duration) {
   if (duration < 1e6) return t('{number} ms', { number: Math.round(duration / 1e3) });
   const seconds = Math.round(duration / 1e5) / 10;
-  return seconds < 20 ? t('{seconds} s', { seconds: formatNumber(seconds) }) : inMinutes(seconds);
+  return seconds < 10 ? t('{seconds} s', { seconds: formatNumber(seconds) }) : inMinutes(seconds);
 }

@@ -271,9 +271,11 @@ export function podState(projection, now, row) {
       left: 0,
       believed: machine && !machine.cable ? t('not ready') : '',
     };
+  const hasRuntime = rowOf(projection, 'components', `${row.node}/runtime`)?.running !== false;
+  const startingWord = hasRuntime ? POD_STATUSES.starting : t('waiting');
   return {
     state: 'starting',
-    word: row.node ? POD_STATUSES.starting : 'Pending',
+    word: row.node ? startingWord : 'Pending',
     left: row.node ? 0.72 : 0,
     believed: '',
   };

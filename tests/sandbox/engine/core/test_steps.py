@@ -77,3 +77,23 @@ def test_turning_point_after_the_end_of_its_part_is_expected_until_it_has_come()
 
     worker.run_until(sandbox, sandbox.now + seconds(2))
     assert "expects_stop" not in verdict_of(sandbox)
+
+
+def test_clock_that_has_passed_the_end_of_a_part_does_not_wait_for_it():
+    command = "kubectl get pods -n shop"
+    worker, sandbox = open_task(
+        Part("kubectl_answered", {}, answer=(command, "run 2s")),
+        Part("power_cut", {"machine": "worker-2"}, answer=(CUT,), is_guided=True),
+    )
+    sandbox.viewers = 1  # so that changes are applied only when a frame is sent
+    act(worker, sandbox, command)
+    travel_requests.carry_out(worker, sandbox, Approach(0))
+    worker.look_ahead(sandbox, inf)
+
+    # On a busy server the clock moves while the look-ahead is still searching.
+    sandbox.playback.target = sandbox.now + seconds(1)
+    worker.advance(sandbox, inf)
+    while sandbox.playback.approach:
+        worker.look_ahead(sandbox, inf)
+
+    assert sandbox.playback.is_paused

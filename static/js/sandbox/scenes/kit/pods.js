@@ -123,7 +123,7 @@ export function drawPod(canvas, key, box, options = {}) {
       const isTwin = (/** @type {PodRow} */ other) =>
         other !== actual && other.app === row.app && other.node === row.node;
       const needsSuffix =
-        row.node && state !== 'ready' && rowsOf(projection, 'pods').some(([, other]) => isTwin(other));
+        row.node && state === 'starting' && rowsOf(projection, 'pods').some(([, other]) => isTwin(other));
       const names = [`${row.app} ${suffix}`, needsSuffix && suffix ? suffix : row.app];
       const left = hasIcon ? 23 : 7;
       const text = canvas.text(left, height / 2, names, { size: 12, bold: true, width: width - left - 4 });

@@ -142,7 +142,7 @@ export function drawSubject(canvas, { subject, nodes }, box) {
   const { key, pod: row, requests, decision } = subject;
   const outcome = describeOutcome(canvas.input, subject);
   const name = key.slice(key.indexOf('/') + 1);
-  const shortName = name.replace(/-\w{8,10}(?=-\w{5}$)/, ''); // without the hash of its ReplicaSet
+  const shortName = name.replace(/-\w{8,10}(?=-\w{5}$)/, '-…'); // without the hash of its ReplicaSet
   const tolerated = (decision.tolerates ?? []).map((taint) => t('tolerates {taint}', { taint }));
   // A learner who decides needs to see that, too. Otherwise the verdict on the node says it.
   if (isManual(canvas.input) && !tolerated.length && nodes.some((node) => node.row?.taints.length))

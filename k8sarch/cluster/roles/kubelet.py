@@ -26,7 +26,10 @@ STEPS: dict[type, tuple[str, str]] = {  # step of the kubelet → the move, and 
     actions.Pull: ("pull", "The runtime can start only an image that is on the node."),
     actions.Start: ("run", "The container needs nothing but its sandbox and its image."),
     actions.Restart: ("run", "A new container in the old sandbox keeps the pod's address."),
-    actions.Wait: ("wait", "After repeated exits you back off: 10 s, then twice as long each time."),
+    actions.Wait: (
+        "wait",
+        "You back off for 10 s, then twice as long each time. The status says CrashLoopBackOff.",
+    ),
     actions.Stop: ("stop", "The stop signal, SIGTERM, gives the program time to finish its work."),
     actions.RemoveSandbox: (
         "remove",

@@ -18,7 +18,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
         boxes=(
             Box("you", "You", "write once, then leave", kind="you"),
             Box("desired", "Desired", f"spec.replicas: {desired}", "1.1", "object"),
-            Box("observed", "Observed", f"Pod objects: {observed}", "1.1", "object"),
+            Box("observed", "Observed", f"pods that count: {observed}", "1.1", "object"),
             Box(
                 "controller",
                 "ReplicaSet controller",

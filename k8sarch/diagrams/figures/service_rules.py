@@ -28,8 +28,8 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             Box("pod", "web pod B", "chosen at random", "5.2", size=(148, 42), at=(330, 250)),
         ),
         lines=(
-            Line("proxy-1:n", "slice:s", kind="watches"),
-            Line("proxy-2:n", "slice:s", kind="watches"),
+            Line("slice:s", "proxy-1:n", kind="watches"),
+            Line("slice:s", "proxy-2:n", kind="watches"),
             Line("proxy-1:s", "rules-1:n", kind="from-kube-proxy"),
             Line("proxy-2:s", "rules-2:n", kind="from-kube-proxy"),
             Line("packet:n", "rules-1:s", kind="from-you"),

@@ -132,10 +132,23 @@ export function drawRules(canvas, path, box) {
  * @type {(canvas: Canvas, path: PathRow) => PathRow['ready']}
  */
 export const listNewEndpoints = ({ input }, path) =>
-  path.ready.filter(
+  [...path.ready, ...listStartingEndpoints(input.projection, path)].filter(
     ([ip, key, , isInRule]) =>
       !isInRule && !path.rule.some(([other]) => other === ip) && rowOf(input.projection, 'pods', key),
   );
+
+/**
+ * Beside an outdated rule, the pods that are not ready yet. They would be taken for the ones that are gone.
+ *
+ * @type {(projection: Canvas['input']['projection'], path: PathRow) => PathRow['ready']}
+ */
+function listStartingEndpoints(projection, path) {
+  const owner = rowOf(projection, 'pods', path.ready[0]?.[1] ?? '')?.owner;
+  if (!path.is_stale || !path.unready_count || !owner) return [];
+  return rowsOf(projection, 'pods')
+    .filter(([, row]) => row.owner === owner && row.ip && !row.ready && row.deleting === null)
+    .map(([key, row]) => [row.ip, key, row.node, false]);
+}
 
 /**
  * A pod at an endpoint, or the place where it was.
@@ -148,7 +161,8 @@ export const listNewEndpoints = ({ input }, path) =>
 export function drawEndpoint(canvas, path, [ip, key], box) {
   if (rowOf(canvas.input.projection, 'pods', key)) {
     const isInRule = path.rule.some(([other]) => other === ip);
-    const look = isInRule ? { dimmed: ip !== path.ip || path.is_egress } : { detail: t('not in the rule') };
+    const detail = rowOf(canvas.input.projection, 'pods', key)?.ready ? t('not in the rule') : t('not ready');
+    const look = isInRule ? { dimmed: ip !== path.ip || path.is_egress } : { detail };
     drawPod(canvas, key, box, { ...look, ...(key === path.client && { key: `network/${key}` }) });
     return;
   }

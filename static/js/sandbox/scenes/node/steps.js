@@ -94,7 +94,7 @@ export function drawShutdownPanel(canvas, box, { shutdown: row, container, now, 
   const deadline = t('at {time}', { time: formatDuration(row.grace) });
   /** @type {Step[]} */
   const steps = [
-    [row.evicted ? t('evicted') : t('deleted'), '', 'done'],
+    [row.evicted ? t('evicted') : t('marked'), '', 'done'],
     [['SIGTERM', 'TERM'], formatDelay(signalled), stateOf(signalled !== null, !hook && !isManual)],
     [t('exit'), formatDelay(exited), isKilled ? 'skipped' : stateOf(hasEnded, signalled !== null)],
     [['SIGKILL', 'KILL'], isKilled ? formatDelay(exited) : deadline, stateOf(isKilled, false)],

@@ -107,7 +107,11 @@ export function drawOverview(input) {
  */
 function drawLink(canvas, key, path, machine = '') {
   const steps = canvas.input.tables?.steps ?? {};
-  const number = steps.kubectl && steps[key]?.address.startsWith(machine) ? steps[key].number : 0;
+  // A step names one kubelet, but every kubelet with a pod that has changed since has done the same.
+  const pods = machine ? podsOn(canvas.input.projection, machine) : [];
+  const hasActed =
+    steps[key]?.address.startsWith(machine) || pods.some(([, row]) => row.change > steps.kubectl?.change);
+  const number = steps.kubectl && hasActed ? (steps[key]?.number ?? 0) : 0;
   const tone = key === 'kubectl' ? 'you' : canvas.input.viewer.blanks?.includes(key) ? undefined : key;
   drawArrow(canvas, `link/${key}/${path[0]}`, path, { tone, number, numberAt: 0.42 });
 }
@@ -208,7 +212,7 @@ function drawWorker(canvas, name, box, programs, sizes) {
  * @param {PodRow} pod
  */
 function choosePodStyle(pod) {
-  if (!pod.node) return { words: t('no worker'), shape: Clock, tone: 'wait' };
+  if (!pod.node) return { words: t('in etcd, no worker'), shape: Clock, tone: 'wait' };
   if (pod.stopped) return { words: t('stopped'), shape: CircleOff, tone: 'fail' };
   if (pod.phase === 'Pending') return { words: t('not started'), shape: LoaderCircle, tone: 'wait' };
   return { words: t('running'), shape: Cube, tone: 'app1' };
@@ -238,7 +242,8 @@ function drawPods(canvas, node, room) {
     };
     const [left, size] = box.width >= 150 ? [46, 22] : box.width >= 100 ? [27, 15] : [8, 0];
     const [middle, width] = [box.height / 2, box.width - left - 4];
-    const details = isPod && pod.ip ? [`${words}, ${pod.ip}`, pod.ip] : [words];
+    const details =
+      isPod && pod.ip ? [`${words}, ${pod.ip}`, pod.ip] : [words, words.split(', ').at(-1) ?? ''];
     drawCard(canvas, `pods/${key}`, box, options, () => [
       size > 0 && icon(shape, (left - size) / 2, middle - size / 2, size),
       canvas.text(left, middle - 9, [title, pod.app], { size: 14, bold: true, width }),

@@ -72,7 +72,8 @@ export function draw(input) {
     [area.x, rightOf(area)].map((x) => [x, machinesTop - 28]),
     { end: 'none', dashed: true },
   );
-  drawHeading(canvas, 'heading/runs', [area.x, machinesTop - 14], t('What runs on the machines'));
+  const heading = root ? t('Where these pods run') : t('What runs on the machines');
+  drawHeading(canvas, 'heading/runs', [area.x, machinesTop - 14], heading);
   drawMachines(canvas, machines, machinesTop);
   if (root?.kind === 'DaemonSet' && machines.columns === machines.hosts.length)
     drawTargets(canvas, root, bottom);

@@ -62,7 +62,7 @@ def in_round(name: str, number: int) -> Cluster:
         (SCHEDULER, 4, ["reject"], "same", "`export` has to wait: too little room on worker-1", "Pending"),
         (CONTROLLER, 2, ["create", "create"], "wrong", "enough pods", "3 active pods"),
         (CONTROLLER, 4, ["adopt spare", "wait"], "same", "mail-test does not count", "2 active pods"),
-        (CONTROLLER, 4, ["adopt mail-test"], "wrong", "spare matched", "1 that it does not select"),
+        (CONTROLLER, 4, ["adopt mail-test"], "wrong", "spare had the right", "1 that it does not select"),
         (KUBELET, 1, ["sandbox", "run"], "wrong", "Pull the image.", "no container"),
         (KUBELET, 3, ["run"], "wrong", "back off", "running container"),
         (KUBELET, 4, ["remove"], "wrong", "SIGTERM", "code 137"),

@@ -61,7 +61,7 @@ def _render_code(
 def _render_text(
     renderer: RendererHTML, tokens: Sequence[Token], index: int, options: object, env: object
 ) -> str:
-    """Render text in which no line breaks between a number and its unit, or in the name of a machine."""
+    """Render text. Prevent line breaks before a unit and within the name of a machine."""
     html = BEFORE_UNIT.sub("\N{NO-BREAK SPACE}", escapeHtml(tokens[index].content))
     return MACHINE_NAME.sub(WHOLE_WORD, html)
 

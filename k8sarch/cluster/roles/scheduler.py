@@ -150,7 +150,7 @@ def describe_obstacles(outcome: NoFit, workers: list[str]) -> str:
 
 
 def describe_advantages(best: ScoreParts, others: dict[str, ScoreParts]) -> str:
-    """Return a sentence with what contributes most to the lead of the best node over each of the others."""
+    """Return a sentence that names the best node's main advantage over each other node."""
     nodes: dict[str, list[str]] = {}
     for node, parts in others.items():
         pairs = zip(best, parts, strict=True)
@@ -161,7 +161,7 @@ def describe_advantages(best: ScoreParts, others: dict[str, ScoreParts]) -> str:
 
 
 def grade_binding(pod: str, node: str, outcome: Choice | NoFit) -> tuple[str, str]:
-    """Return the grade of a binding, and the reason. That names the pod, because the next one may be due."""
+    """Return the grade of a binding, and the reason. The reason names the pod."""
     for name, plugin, why in summarize_verdicts(outcome.verdicts):
         if name == node:
             return WRONG, f"The filter `{plugin}` rules out {node}: {why}."

@@ -56,7 +56,7 @@ export function drawApiServer(input) {
   const { area } = canvas;
   const isNarrow = input.width < ONE_COLUMN_BELOW;
   const levels = Object.entries(input.tables?.levels ?? {});
-  // The requests that cause a load are not recorded, so any request that could be shown is another one.
+  // The requests of a load are not recorded. Show none, rather than an unrelated one.
   const y =
     input.focus === 'api-server/load' && levels.length
       ? drawLevels(canvas, levels, area.y + 22, isNarrow)

@@ -107,7 +107,7 @@ export function drawOverview(input) {
  */
 function drawLink(canvas, key, path, machine = '') {
   const steps = canvas.input.tables?.steps ?? {};
-  // A step names one kubelet, but every kubelet with a pod that has changed since has done the same.
+  // The step names only one kubelet. Also number those whose pods have changed since the command.
   const pods = machine ? podsOn(canvas.input.projection, machine) : [];
   const hasActed =
     steps[key]?.address.startsWith(machine) || pods.some(([, row]) => row.change > steps.kubectl?.change);

@@ -94,7 +94,7 @@ export function drawControllers(canvas, manager, items, top) {
   const [host] = manager.address.split('/');
   const detail = manager.works ? t('active on {host}', { host }) : t('waits for the Lease');
   drawComponent(canvas, manager.address, managerBox, { detail, aliases: manager.aliases });
-  // With room for one tile only, the controller that creates the pods matters more than that of their owner.
+  // If only one tile fits, show the ReplicaSet controller, because it creates the pods.
   const ranked = columns === 1 && needed.includes('replicaset') ? ['replicaset'] : needed;
   [...new Set([...manager.off, ...ranked])].slice(0, columns).forEach((name, index) => {
     const plan = Object.values(tables?.controllers ?? {})

@@ -75,7 +75,7 @@ export function buildVerdict({ subject }, { name, free }) {
     };
   const best = allScores.reduce((one, other) => (other.total > one.total ? other : one));
   const pointsBehind = best.total - total;
-  // Where the node loses and gains against the best one, the largest loss first.
+  // The differences from the best node for each plugin, with the largest loss first.
   const differences = parts
     .map(([plugin, value], index) => ({ plugin, gain: value - best.parts[index][1] }))
     .filter(({ gain }) => gain && pointsBehind)

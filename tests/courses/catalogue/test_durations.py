@@ -88,6 +88,7 @@ STATEMENTS = (
     f"the Lease lasts {s(LEASE_DURATION)}",
     f"--leader-elect-lease-duration is {s(LEASE_DURATION)}",
     f"--leader-elect-renew-deadline is {s(RENEW_DEADLINE)}",
+    f"--leader-elect-retry-period is {s(RETRY_PERIOD)}",
     f"the leader gives up after {s(RENEW_DEADLINE)} without a renewal",
     f"the retry period is {s(RETRY_PERIOD)}, and the renew deadline is {s(RENEW_DEADLINE)}",
     f"gives up {s(RETRY_PERIOD + RENEW_DEADLINE)} after its last renewal",

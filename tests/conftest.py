@@ -15,6 +15,8 @@ from k8sarch.cli.test import SLOW_FOLDERS
 from k8sarch.sandbox.engine.host.host import Host, host
 from k8sarch.sandbox.engine.jobs.pool import jobs
 from k8sarch.sandbox.limits import GC_THRESHOLDS
+from k8sarch.sandbox.storage.cache import cache
+from k8sarch.sandbox.storage.folders import Folder
 from tests.support import sampling
 from tests.support.lms import Lms
 from tests.support.servers import Server
@@ -128,6 +130,12 @@ def django_db_setup(django_db_setup):
 def wait_for_replays():
     """A request waits for the end of its replay, so its response does not depend on the machine's speed."""
     jobs.wait = partial(jobs.wait, timeout=TIMEOUT)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def empty_cache(tmp_path_factory):
+    """No run of the tests uses what an earlier one has computed."""
+    cache.folder = Folder(str(tmp_path_factory.mktemp("cache")), cache.folder.suffix)
 
 
 @pytest.fixture(autouse=True)

@@ -1,5 +1,6 @@
 """A lesson, and the parts that several kinds of blocks share. `lesson_file.py` reads them."""
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from itertools import compress, takewhile
@@ -35,6 +36,8 @@ FORMS = {
     "experiment": (_("Experiment"), "flask-conical"),
 }
 """The name and the Lucide icon of each form. A lesson has the first form that applies to it."""
+
+INLINE_CODE = re.compile(r"`([^`]+)`")
 
 
 def sort_key(number: str) -> tuple[int, ...]:
@@ -179,6 +182,17 @@ class Task:
     def answer(self) -> tuple[str, ...]:
         """The commands that complete all parts, with "run 30s" where the learner waits."""
         return tuple(line for part in self.judged for line in part.answer)
+
+    @property
+    def offered_commands(self) -> tuple[str, ...]:
+        """What a learner can run with a click: the commands of the answer, and the code in the texts."""
+        texts = (
+            *(f"{part.say} {part.how}" for part in self.parts),
+            *(stop.text for stop in self.stop_texts),
+            *(hint.say for hint in self.hints),
+        )
+        answer = (find_typed_text(line) or line for part in self.judged for line in part.commands)
+        return (*answer, *(code for text in texts for code in INLINE_CODE.findall(text)))
 
 
 @dataclass(frozen=True, slots=True)

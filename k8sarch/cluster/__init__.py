@@ -135,6 +135,7 @@ from .kernel.facts import (
     TerminalWrote,
 )
 from .kernel.journal import Change, Fact, has_fact
+from .kernel.world import WireRecord
 from .kubectl.parser import abbreviate_line
 from .kubelet.admission import pod_requests
 from .kubelet.facts import (
@@ -174,7 +175,7 @@ from .runtime.facts import (
     SandboxRemoved,
 )
 from .scheduler.facts import BindingFailed, PodScheduledTo, PodsPreempted, PodUnschedulable
-from .snapshot import PackedSnapshot, WorldSnapshot
+from .snapshot import CompressingFile, PackedSnapshot, WorldSnapshot
 from .spec import PAST_MAX, WARM_UP_MAX, ClusterSpec, SpecError, parse_spec
 from .tape import Tape, TapeError, parse_tape
 from .terminal.remote_lines import READ_ONLY_COMMANDS, split_session_line
@@ -317,6 +318,8 @@ __all__ = [
     "Unauthorized",
     "UnsupportedMediaType",
     "WorldSnapshot",
+    "WireRecord",
+    "CompressingFile",
     "ZoneStateChanged",
     "changes_nothing",
     "parse_command",

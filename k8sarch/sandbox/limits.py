@@ -154,6 +154,7 @@ TURN_TIMEOUT = 40_000_000  # microseconds that the clock runs after a move, at m
 PAUSED_READ_TIMEOUT = 500_000
 # a fault for many sandboxes happens at a multiple of ten seconds (microseconds)
 FAULT_INSTANT_STEP = 10_000_000
+FIRST_COMMAND_STEP = 30_000_000  # likewise for the experiment on the home page
 
 # Running to the next turning point
 
@@ -161,11 +162,10 @@ FAULT_INSTANT_STEP = 10_000_000
 # before it at less than normal speed. With 0 it jumps there, for people who want to see little motion.
 APPROACH_SECONDS = (4, 2, 0)
 APPROACH_UNWATCHED = 0.1  # real seconds, for a cluster that follows its class while nobody watches it
-# A clock skips what is recorded of the way if the server needs this many times as long for it.
-APPROACH_LATE = 1.5
 SLOW_MOTION_SPAN = 1_000_000  # microseconds before a turning point
 SLOW_SPEED = 2 / 3  # cluster seconds per real second
 SLOWER_SPEED = 1 / 6
+SHOWN_SPEED_MAX = 10  # cluster seconds a second; nobody could follow a message at a higher speed
 # Microseconds that the server looks ahead for the next turning point. It takes about a second of computing.
 LOOK_AHEAD_MAX = 600_000_000
 # The look-ahead records its way (timeline/stretch.py), up to this size, and up to this many units of the cost
@@ -176,13 +176,16 @@ STRETCH_REPLAY_COST_MAX = 150_000
 # SAMPLES_PER_STRETCH times, which is about as often as from a running cluster.
 SAMPLE_SPACING = 4_000_000
 SAMPLES_PER_STRETCH = 12
-SCENES_SAMPLED = 6
+SLOW_MOTION_SAMPLES = 6
 RESTORE_WORK = SNAPSHOT_SPACING // 5  # work that takes as long as replacing a cluster by a snapshot
-# Microseconds; a shared stretch of this length gets a snapshot near its end.
-SHARED_STRETCH_SNAPSHOT_FROM = 20_000_000
 # How far the clock of an incident runs by itself until a part is done. The learner may know a faster repair,
 # and the time counts for a mark.
 INCIDENT_FORECAST_MAX = 60_000_000
+
+# The cache of stretches and of the results of jobs (storage/cache.py)
+
+CACHE_MEMORY_BYTES_MAX = 256 * 1024 * 1024
+CACHE_DISK_BYTES_MAX = 1024 * 1024 * 1024
 
 # Garbage collection
 
@@ -304,7 +307,6 @@ CHECKS_WAITING_MAX = 200  # of visitors, and as many of all others
 CHECKS_PER_NETWORK = 40  # of visitors; a room of them may share one address
 FINISHED_JOB_TTL = 600.0  # real seconds in which a page may ask for the result of a job
 FINISHED_JOBS_MAX = 1000
-JOB_RESULTS_MAX = 1000  # in the cache, most of some kB; more than the sliders of the course have positions
 RUN_FRAMES_MAX = 30  # of the experiment of a slider or a design test
 SLIDER_TIMEOUT = 0.4  # real seconds that a request waits for an experiment before it shows the progress
 JOB_REQUEST_TIMEOUT = 5.0  # real seconds that a request waits for another job before it shows the progress

@@ -11,8 +11,8 @@ from courses.models import LessonProgress, Step
 from k8sarch.cluster import parse_command
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks.experiments import Metric, Recording
-from k8sarch.sandbox.engine.jobs.pool import jobs
 from k8sarch.sandbox.models import SandboxRecord
+from k8sarch.sandbox.storage.cache import cache
 from tests.support import sampling
 from tests.support.sandboxes import wait_for_jobs
 
@@ -106,7 +106,7 @@ async def test_shared_replay_has_the_outage_of_the_test():
     assert address in page and not state["is_done"] and "create quota" not in page
 
     tested = (await learner.get(f"{LESSON.url}design/frames/")).json()
-    jobs.cache.clear()
+    cache.memory.clear()
     while (replayed := await stranger.get(f"{address}frames/")).status_code == 202:
         await wait_for_jobs()
     works = Recording.from_plain(state["best"]["recording"]).series["works"]

@@ -7,8 +7,8 @@ from courses import catalogue
 from courses.catalogue.document import LessonError
 from courses.catalogue.lesson_file import read_block
 from k8sarch.cluster import Cluster
-from k8sarch.sandbox.engine.jobs.pool import jobs
 from k8sarch.sandbox.limits import RUN_FRAMES_MAX
+from k8sarch.sandbox.storage.cache import cache
 from tests.support.sampling import sampled
 
 SLIDERS = {each.name: (lesson, each) for lesson in catalogue.current().lessons for each in lesson.sliders}
@@ -71,17 +71,18 @@ def test_mistake_in_a_slider_is_refused(old, new, error):
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_position_is_played_once_for_everybody():
-    jobs.cache.clear()
+async def test_position_is_played_once_for_everybody(monkeypatch, tmp_path):
+    monkeypatch.setattr(cache.folder, "name", tmp_path)
+    cache.memory.clear()
     client = AsyncClient()
     while "Refresh" in (response := await client.get(f"{ADDRESS}?at=3&at=2")):
         assert "Simulating this cluster" in response.text
-    [run] = jobs.cache.values()
+    [run] = cache.memory.values()
     of_another = await AsyncClient().get(f"{ADDRESS}?at=3&at=2")
     [played] = (await AsyncClient().get(f"{ADDRESS}frames/?at=3&at=2")).json()
 
     assert "This meets the goal." in response.text and "This meets the goal." in of_another.text
-    assert [cached is run for cached in jobs.cache.values()] == [True]
+    assert [cached is run for cached in cache.memory.values()] == [True]
     seconds = [frame["second"] for frame in played["frames"]]
     assert (seconds[0], seconds[-1], len(seconds)) == (0, 90, RUN_FRAMES_MAX)
 

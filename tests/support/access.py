@@ -41,7 +41,7 @@ from courses.models import (
 from k8sarch.cluster import Tape
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.experiments import Recording
-from k8sarch.sandbox.engine.jobs.pool import jobs, make_key
+from k8sarch.sandbox.engine.jobs.pool import keep_result
 from k8sarch.sandbox.engine.jobs.runs import record_run
 from tests.support.authoring import published
 
@@ -197,7 +197,7 @@ def played_slider() -> str:
     slider = lesson.sliders[0]
     spec, experiment = slider.build_run(slider.start, lesson.files)
     arguments = Tape(spec), 0, slider.plan_run(experiment, lesson.scene, lesson.focus)
-    jobs.cache[make_key(record_run, *arguments)] = record_run(*arguments)
+    keep_result(record_run(*arguments), "personal", record_run, *arguments)
     return slider.name
 
 

@@ -6,6 +6,7 @@ from k8sarch.cluster import Cluster, ClusterSpec, Tape, parse_command
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.jobs.trial import templates
 from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.storage.cache import Cache
 
 # Each spec needs a warm-up of its own, so use one of these unless the size of the cluster matters.
 SMALL = ClusterSpec(control_planes=1, workers=2, zones=1)
@@ -15,9 +16,9 @@ SPEC = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)
 Replayed = tuple[Cluster, Projection]
 
 
-def new_worker() -> Worker:
+def new_worker(cache: Cache | None = None) -> Worker:
     """Return a worker without sandboxes. What it clones from a warm cluster is exactly what it would play."""
-    worker = Worker()
+    worker = Worker(cache)
     worker.templates = templates
     return worker
 

@@ -15,7 +15,15 @@ from k8sarch.sandbox.checks.experiments import Experiment, Recording, RunPlan
 from k8sarch.sandbox.engine.actions import copies
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs import runs
-from k8sarch.sandbox.engine.jobs.pool import Job, ServerBusy, jobs, make_key
+from k8sarch.sandbox.engine.jobs.pool import (
+    Job,
+    ServerBusy,
+    Sharing,
+    find_result,
+    identify_call,
+    jobs,
+    keep_result,
+)
 from k8sarch.sandbox.engine.jobs.runs import Run
 
 
@@ -31,15 +39,15 @@ class ExperimentState:
 async def poll_experiment(tape: Tape, until: int, plan: RunPlan, owner: str, network: str) -> ExperimentState:
     """Start an experiment at an instant of a tape unless somebody has, and wait a moment for its end. While
     this person has another replay, or the server is busy, nothing starts: ask again."""
-    key = make_key(runs.record_run, tape, until, plan)
-    if run := jobs.cache.get(key):
+    if run := find_result(runs.record_run, tape, until, plan):
         return ExperimentState(run)
+    sharing: Sharing = "personal" if tape.lines else "public"
     try:
         job: Job[Run] = jobs.start(
-            lambda job: job.compute(runs.record_run, tape, until, plan, cached=True),
+            lambda job: job.compute(runs.record_run, tape, until, plan, cached=sharing),
             owner=owner,
             network=network,
-            job_id=key,
+            job_id=identify_call(runs.record_run, tape, until, plan),
         )
     except ServerBusy:
         return ExperimentState()
@@ -73,9 +81,9 @@ async def start_design_test(
         assessment, run = await job.compute(runs.assess_design, tape, position.at, checkpoint, rules, plan)
         recordings = Recording(), Recording()
         if run is not None:
-            jobs.cache[make_key(runs.record_run, tape, position.at, plan)] = run
+            keep_result(run, "personal", runs.record_run, tape, position.at, plan)
             reference_plan = plan._replace(experiment=reference)
-            other = await job.compute(runs.record_run, Tape(tape.spec), 0, reference_plan, cached=True)
+            other = await job.compute(runs.record_run, Tape(tape.spec), 0, reference_plan, cached="public")
             recordings = run.recording, other.recording
         await sync_to_async(save)(assessment, *recordings)
 

@@ -19,7 +19,7 @@ from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs import incidents, tours
 from k8sarch.sandbox.engine.jobs.incidents import IncidentReport
-from k8sarch.sandbox.engine.jobs.pool import Job, jobs, make_key
+from k8sarch.sandbox.engine.jobs.pool import Job, identify_call, jobs
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.protocol.messages import Verdict
@@ -159,9 +159,9 @@ async def judge_incident(
 
     async def judge(job: Job[None]) -> None:
         baseline = await job.compute(
-            incidents.measure_baseline, Tape(spec, instructor_lines, end=end), cached=True
+            incidents.measure_baseline, Tape(spec, instructor_lines, end=end), cached="public"
         )
-        timeline = await job.compute(incidents.play_answer, incident, spec, answer, files, cached=True)
+        timeline = await job.compute(incidents.play_answer, incident, spec, answer, files, cached="public")
         report = await job.compute(incidents.report_incident, incident, tape, position.at, baseline, timeline)
         await sync_to_async(save)(report)
 
@@ -169,10 +169,10 @@ async def judge_incident(
 
 
 async def record_tour(spec: Mapping[str, Any], setup: Sequence[str], shots: Sequence[tours.Shot]) -> bytes:
-    """Return the recording of a tour as JSON. A process makes it once, for all learners. Raises JobError."""
+    """Return the recording of a tour as JSON. It is made once, for all learners. Raises JobError."""
     shots = [(lines, scene, focus) for lines, scene, focus in shots]  # so that the worker imports no lessons
-    owner = make_key(tours.record_tour, spec, setup, shots).hex
-    return await jobs.run(tours.record_tour, spec, setup, shots, owner=owner, cached=True)
+    owner = identify_call(tours.record_tour, spec, setup, shots).hex
+    return await jobs.run(tours.record_tour, spec, setup, shots, owner=owner, cached="public")
 
 
 async def open_tour_cluster(
@@ -180,7 +180,7 @@ async def open_tour_cluster(
 ) -> UUID:
     """Replace this person's sandbox for a lesson by one that stands at the end of a tour's script. Raises
     JobError."""
-    tape = await jobs.run(tours.build_tape, spec, lines, owner=owner, network=network, cached=True)
+    tape = await jobs.run(tours.build_tape, spec, lines, owner=owner, network=network, cached="public")
 
     @transaction.atomic
     def replace_sandbox() -> tuple[list[UUID], UUID]:

@@ -2,8 +2,17 @@
 it."""
 
 import re
+from functools import lru_cache
 
-from k8sarch.cluster import READ_ONLY_COMMANDS, ByInstructor, changes_nothing, extract_typed_text
+from k8sarch.cluster import (
+    READ_ONLY_COMMANDS,
+    ByInstructor,
+    Script,
+    changes_nothing,
+    extract_typed_text,
+    parse_command,
+)
+from k8sarch.explain.script import PLACEHOLDER
 
 READ_ONLY_PATTERNS = (
     "get",
@@ -40,6 +49,26 @@ READ_ONLY_PATTERNS = (
 IMPERSONAL = re.compile(
     r"(fault|heal|move|kubectl (cordon|delete|drain|scale|uncordon)) [\w ./=-]*", re.ASCII
 )
+DOCUMENTS = re.compile(r' \[\{"')  # the objects of files follow a command as JSON
+
+
+def is_offered(line: str, offered: tuple[str, ...]) -> bool:
+    """Whether a command on a tape is a fault, a repair or a move, or typed as one of the `offered` lines."""
+    line = line.removeprefix(f"{ByInstructor.verb} ")
+    if line.startswith(("fault ", "heal ", "move ")):
+        return True
+    command = parse_command(line) if line.startswith(f"{Script.verb} ") else None
+    if isinstance(command, Script) and command.action:  # the editor has written it
+        return False
+    typed = DOCUMENTS.split(extract_typed_text(line) or line, maxsplit=1)[0]
+    return _compile_lines(offered).fullmatch(typed) is not None
+
+
+@lru_cache(maxsize=256)
+def _compile_lines(lines: tuple[str, ...]) -> re.Pattern[str]:
+    """Return a pattern for these lines, in which a placeholder matches any name."""
+    texts = (PLACEHOLDER.split(line)[::2] for line in lines)
+    return re.compile("|".join(r"[\w.-]{1,253}".join(map(re.escape, text)) for text in texts))
 
 
 def is_impersonal(line: str) -> bool:

@@ -1,19 +1,24 @@
 """What a page shows beyond the projection: timers, scenes and stored objects. These are read from the cluster
 itself, a few times a second."""
 
+import logging
 from dataclasses import dataclass
 
 import orjson
 
-from k8sarch.cluster import Cluster
+from k8sarch.cluster import Cluster, cost
 from k8sarch.explain import SavedObjects
 from k8sarch.explain.scenes import LISTING_SCENES, SCENES, Tables
 from k8sarch.explain.scenes.role import build_role_tables
+from k8sarch.sandbox.limits import ANSWER_COST_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.system import system_tables
 from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.protocol.requests import ShowScene
+from k8sarch.sandbox.watchdog import StepFailed
+
+log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,6 +40,35 @@ class Sample:
     def fits(self, scenes: tuple[ShowScene, ...], hides: bool) -> bool:
         """Whether it has what pages with these scenes show."""
         return hides == self.hides and all(scene in self.scenes for scene in scenes)
+
+
+class Sampler:
+    """Takes samples of these `scenes`. It continues from `timers` that were read in the same history."""
+
+    def __init__(self, scenes: tuple[ShowScene, ...], timers: Timers, *, hides: bool) -> None:
+        self._scenes, self._timers, self._hides = scenes, Timers.copy_of(timers), hides
+
+    def continue_from(self, sample: Sample) -> None:
+        """Go back to an earlier sample."""
+        self._timers.show(sample.timers)
+
+    def take(self, cluster: Cluster, projection: Projection) -> Sample:
+        """Take a sample. A scene that is too large, or has a bug, is left out from here on."""
+        self._timers.look(cluster, projection, self._hides)
+        self._timers.detach()
+        scenes: dict[ShowScene, Tables] = {}
+        try:
+            with cost.budget(ANSWER_COST_MAX):
+                for request in self._scenes:
+                    scenes[request] = scene_tables(cluster, projection, request, self._hides)
+        except cost.TooExpensive:
+            pass
+        except StepFailed:
+            raise
+        except Exception:  # a bug in a scene stops no cluster
+            log.exception("a scene failed")
+        self._scenes = tuple(scenes)
+        return Sample(cluster.now, self._hides, Timers.copy_of(self._timers), scenes, SavedObjects(cluster))
 
 
 def scene_tables(cluster: Cluster, projection: Projection, request: ShowScene, hides: bool) -> Tables:

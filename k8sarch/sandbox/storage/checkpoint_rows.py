@@ -1,6 +1,6 @@
 """Keeps checkpoints in PostgreSQL, where the process that takes a class over finds them.
 
-It has the functions of `checkpoint_files.py`.
+It has the methods of a `Folder` as functions.
 """
 
 from contextlib import suppress

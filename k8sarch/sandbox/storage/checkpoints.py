@@ -15,11 +15,13 @@ from django.conf import settings
 
 from k8sarch.cluster import Tape, release
 from k8sarch.sandbox.limits import CHECKPOINTS_BYTES_MAX
-from k8sarch.sandbox.storage import checkpoint_files, checkpoint_rows
+from k8sarch.sandbox.storage import checkpoint_rows
+from k8sarch.sandbox.storage.folders import Folder
 from k8sarch.sandbox.timeline.checkpoint import RestoredCheckpoint, restore_checkpoint
 
 log = logging.getLogger(__name__)
 SIGNATURE_BYTES = 32
+FILES = Folder("checkpoints", ".checkpoint")
 LAYOUT = b"3"  # of a packed checkpoint
 
 
@@ -50,9 +52,9 @@ def remove(sandbox_ids: list[UUID]) -> None:
     get_backend().remove(sandbox_ids)
 
 
-def get_backend() -> ModuleType:
+def get_backend() -> ModuleType | Folder:
     """Return where checkpoints are kept: in the database if other processes may need them, else in files."""
-    return checkpoint_rows if settings.IS_SHARDED else checkpoint_files
+    return checkpoint_rows if settings.IS_SHARDED else FILES
 
 
 def _sign(packed: bytes) -> bytes:

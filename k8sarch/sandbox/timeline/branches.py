@@ -56,6 +56,7 @@ class Snapshot:
     work: int
     world: World
     pickled: int = 0  # bytes of `world` before it was compressed, without what it shares
+    is_shared: bool = False  # by the sandboxes that play a cached stretch
 
     @property
     def is_large(self) -> bool:
@@ -114,14 +115,13 @@ class Snapshots:
         self._keep(snapshot)
         return snapshot
 
-    def adopt(self, others: "Snapshots", at: int) -> bool:
+    def adopt(self, others: "Snapshots", at: int) -> None:
         """Add the snapshots of the same history that are newer than the last one here, and older than the
-        instant `at`. Returns whether there were any."""
+        instant `at`."""
         last = self.kept[-1].at if self.kept else -1
-        new = [snapshot for snapshot in others.kept if last < snapshot.at < at and snapshot.work > self.taken]
-        for snapshot in new:
-            self._keep(snapshot)
-        return bool(new)
+        for snapshot in others.kept:
+            if last < snapshot.at < at and snapshot.work > self.taken:
+                self._keep(snapshot)
 
     def _keep(self, snapshot: Snapshot) -> None:
         self.taken = snapshot.work
@@ -145,9 +145,8 @@ class Snapshots:
     def find_next_to_pack(self) -> Snapshot | None:
         """Return the oldest snapshot that is worth compressing. The first is not, because new clusters are
         cloned from it; nor is the newest, because it shares most of its memory with the cluster."""
-        return next(
-            (snapshot for snapshot in self.kept[1:-1] if isinstance(snapshot.world, WorldSnapshot)), None
-        )
+        own = (snapshot for snapshot in self.kept[1:-1] if not snapshot.is_shared)
+        return next((snapshot for snapshot in own if isinstance(snapshot.world, WorldSnapshot)), None)
 
     def size(self) -> int:
         """Return the bytes of the snapshots in memory, without what they share with the cluster."""

@@ -1,24 +1,42 @@
-"""Finds the next turning point before the learner gets there, so that the clock can slow down in time.
+"""Finds the next turning point before the learner gets there, and records the way.
 
 A cluster is a pure function of its tape. So a copy that runs ahead shows exactly what will happen, unless
-somebody gives a command. The copy records its way, so that the sandbox need not compute it again.
+somebody gives a command. Only the end tells which part of the way is shown slowly, so that part is run a
+second time, and recorded in detail.
 """
 
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from copy import copy
 from dataclasses import dataclass
 
-from k8sarch.cluster import Change, Cluster, Tape, WorldSnapshot, cost
+from k8sarch.cluster import Change, Cluster, cost
 from k8sarch.sandbox.checks import Evidence
-from k8sarch.sandbox.limits import LOOK_AHEAD_MAX, SHARED_STRETCH_SNAPSHOT_FROM, SLOW_MOTION_SPAN
+from k8sarch.sandbox.limits import (
+    APPROACH_SECONDS,
+    LOOK_AHEAD_MAX,
+    RESTORE_WORK,
+    SAMPLE_SPACING,
+    SAMPLES_PER_STRETCH,
+    SHOWN_SPEED_MAX,
+    SLOW_MOTION_SAMPLES,
+    SLOW_MOTION_SPAN,
+    SNAPSHOT_USUAL_BYTES,
+    STRETCH_BYTES_MAX,
+    STRETCH_REPLAY_COST_MAX,
+)
 from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.projection.samples import Sampler
 from k8sarch.sandbox.projection.turning_points import COMMAND, Named, stops_in, timed_stops
-from k8sarch.sandbox.timeline.branches import Branch, Snapshots
+from k8sarch.sandbox.timeline.branches import Snapshot, Snapshots, estimate_work
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play, play_in_steps
-from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
-from k8sarch.sandbox.timeline.stretch import Sampler, Stretch
+from k8sarch.sandbox.timeline.snapshot_file import restore
+from k8sarch.sandbox.timeline.stretch import Stretch, arrival_of
 from k8sarch.sandbox.timeline.timeline import Timeline
+
+# Microseconds; all of a way up to this length is slow enough to show its messages.
+SLOW_STRETCH_MAX = SHOWN_SPEED_MAX * max(APPROACH_SECONDS) * 1_000_000 + SLOW_MOTION_SPAN
+MESSAGE_BYTES = 400  # in memory, without the documents that it shares
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,26 +48,12 @@ class Forecast:
     expected_by: int
 
 
-@dataclass(frozen=True, slots=True)
-class Spare:
-    """The copy that has found a turning point. The next look-ahead continues with it if it starts from the
-    same `origin`. `changes` are those by which the copy has passed the turning point."""
+class Recorder:
+    """Runs a copy of a cluster up to the next of the turning points `named`.
 
-    origin: tuple[Tape, int, tuple[Named, ...]]
-    cluster: Cluster
-    projection: Projection
-    changes: list[Change]
-
-
-class LookAhead:
-    """A copy of a cluster that runs ahead, up to the next turning point. Clusters with the same history can
-    share it.
-
-    `found` is the instant of the turning point once it is known. Until then, the cluster can run up to
-    `clear_until` without missing it. If none has come when the `forecast` expects it, the instant at which
-    the task is done takes its place. Without either within LOOK_AHEAD_MAX, `is_over` is set.
-
-    With a `sampler`, the way is recorded in `stretch`, unless that becomes too large.
+    The way ends at the instant `command_due` at the latest. If no turning point has come when the `forecast`
+    expects it, it ends where the task is done. With a `sampler`, the way is recorded. Meanwhile the cluster
+    can run up to `clear_until` without passing the end.
     """
 
     def __init__(
@@ -59,153 +63,176 @@ class LookAhead:
         *,
         sampler: Sampler | None = None,
         forecast: Forecast | None = None,
-        spare: Spare | None = None,
+        command_due: int | None = None,
     ) -> None:
-        cluster, snapshots = timeline.cluster, timeline.branch.snapshots
-        self.branch = copy(timeline.branch)  # without the commands that somebody gives from now on
-        self.named = named
-        self.forecast = forecast
-        # Keeps the changes for the forecast, within its limits.
-        self.evidence = Evidence({}, 0, scope=timeline.projection.scope)
-        self.begun = self.clear_until = cluster.now
-        self.after = cluster.world.journal.count
-        rows = timeline.projection.turning_points.rows
-        self.known = set(rows)
-        coming = (row["at"] for row in timed_stops(rows, named).values() if row["at"] > self.begun)
-        self.last = min(coming, default=None)  # a turning point in time
-        self._until = self.last or self.begun + LOOK_AHEAD_MAX
-        if forecast is not None and self.last is None:
-            self._until = min(self._until, forecast.expected_by)
-        self.found: int | None = None
-        self.is_over = False
-        self.is_shared = False
-        self.has_failed = False  # the copy may be in the middle of an event
-        self.copy: tuple[Cluster, Projection] | None = None
-        self._start: tuple[WorldSnapshot, tuple[Change, ...]] | None = None  # until the copy is restored
-        self._finishing: Iterator[None] = iter(())
+        cluster = timeline.cluster
+        self.clear_until = cluster.now
+        self._branch = copy(timeline.branch)  # without the commands that somebody gives from now on
+        self._named, self._sampler, self._forecast = named, sampler, forecast
+        self._command_due = command_due
+        self._evidence = Evidence({}, 0, scope=timeline.projection.scope)  # the changes, for the forecast
+        self._known_rows = set(timeline.projection.turning_points.rows)
+        self._recent = cluster.world.journal.recent()
+        self._start = Snapshots().take(cluster, timeline.projection)
+        self._draft = Stretch(self._start.number, snapshots=Snapshots((self._start,)))
+        self._replay_cost = 0  # units of the cost meter since the last snapshot
 
-        if spare is not None and spare.origin == (timeline.tape, cluster.now, named):
-            self.copy, passed = (spare.cluster, spare.projection), spare.changes
-        else:
-            world, passed = take_snapshot(cluster, timeline.projection), []
-            self._start = world, cluster.world.journal.recent()
-            if snapshots.wants(cluster):
-                snapshots.add(cluster, world)
-        self.stretch = Stretch(cluster, snapshots.best(cluster.now), sampler) if sampler else None
-        self._note(passed)
-        self._candidate = self._find_new_turning_point(self.copy[1]) if self.copy else None
+    def run_in_steps(self) -> Generator[None, None, Stretch]:
+        """Return the stretch, after steps of some milliseconds."""
+        cluster, projection = self._restore(self._start)
+        yield
+        end = yield from self._find_end(cluster, projection)
+        is_jump = self._command_due is not None and (end is None or end > self._command_due)
+        end = self._command_due if is_jump else end
+        is_long = estimate_work(cluster) - self._start.work > RESTORE_WORK
+        if end is None or end > cluster.now or self._sampler is None or not is_long:
+            return Stretch(self._start.number, end, is_jump)
+        self._draft.end, self._draft.is_jump = end, is_jump
+        yield from self._record_slow_part(self._sampler, end)
+        return self._draft
 
-    def run(self, ends: float) -> None:
-        """Continue until the turning point is found, at most up to the deadline `ends`. Restoring the copy
-        takes a whole call. After an exception, `has_failed` stays set."""
-        self.has_failed = True
-        self._run(ends)
-        self.has_failed = False
+    def _restore(self, snapshot: Snapshot) -> tuple[Cluster, Projection]:
+        """Return the cluster of a snapshot on the way, with its recent changes."""
+        cluster, projection = restore(snapshot.world)
+        cluster.world.journal.recall(
+            (*self._recent, *self._draft.between(self._start.number, snapshot.number))
+        )
+        return cluster, projection
 
-    def _run(self, deadline: float) -> None:
-        if self._start is not None:
-            world, recent = self._start
-            cluster, projection = restore(world)
-            cluster.world.journal.recall(recent)
-            self.copy, self._start = (cluster, projection), None
-            return
-        if self._candidate is None and not self.is_over:
-            self._search(deadline)
-        for _ in self._finishing:
-            if time.perf_counter() >= deadline:
-                return
-        self.found = self._candidate
+    def _find_end(self, cluster: Cluster, projection: Projection) -> Generator[None, None, int | None]:
+        """Return the instant of the next turning point or of the forecast. Returns None if there is none
+        within LOOK_AHEAD_MAX, or before the next command is due."""
+        begun, forecast = self._start.at, self._forecast
+        timed_rows = timed_stops(projection.turning_points.rows, self._named).values()
+        timed_stop = min((row["at"] for row in timed_rows if row["at"] > begun), default=None)
+        horizon = timed_stop or begun + LOOK_AHEAD_MAX
+        horizon = min(horizon, self._command_due or horizon)
+        if forecast is not None and timed_stop is None and forecast.expected_by <= horizon:
+            end = yield from self._search(cluster, projection, forecast.expected_by)
+            end = end or forecast.when_done(self._evidence.changes, cluster, projection)
+            if end is not None:
+                return end
+        end = yield from self._search(cluster, projection, horizon)
+        if end is None and timed_stop is None and forecast is not None and self._command_due is None:
+            return forecast.when_done(self._evidence.changes, cluster, projection)
+        return end or timed_stop
 
-    def take_spare(self, timeline: Timeline) -> Spare | None:
-        """Hand the copy over to the first timeline that has arrived at the turning point."""
-        if self.copy is None or self.stretch is None:
-            return None
-        (cluster, projection), self.copy = self.copy, None
-        passed = self.stretch.between(timeline.number, cluster.world.journal.count)
-        return Spare((timeline.tape, timeline.now, self.named), cluster, projection, passed)
-
-    def _search(self, deadline: float) -> None:
-        assert self.copy is not None, "the copy is kept until the search has ended"
-        cluster, projection = self.copy
-        stop_at, has_arrived = None, False
-        while stop_at is None and not has_arrived and time.perf_counter() < deadline:
-            has_arrived = self._step(cluster, projection, self._until)
-            stop_at = self._find_new_turning_point(projection)
-        if stop_at is None and has_arrived:
-            stop_at = self.last
-        # More can happen at the last instant of the copy.
-        self.clear_until = max(self.begun, (cluster.now if stop_at is None else stop_at) - 1)
-        if stop_at is None and has_arrived:
-            stop_at = self._fall_back_to_forecast(cluster, projection)
-        elif stop_at is not None and self.stretch is None:
-            self.copy = None
-        elif (
-            stop_at is not None
-            and self.stretch
-            and self.is_shared
-            and stop_at - self.begun >= SHARED_STRETCH_SNAPSHOT_FROM
-        ):
-            self._finishing = _add_snapshot_in_steps(
-                self.stretch.snapshots, self.branch, stop_at - SLOW_MOTION_SPAN
-            )
-        self._candidate = stop_at
-
-    def _fall_back_to_forecast(self, cluster: Cluster, projection: Projection) -> int | None:
-        """Return the instant of the forecast. If there is none, extend the search or end it."""
-        forecast, last = self.forecast, self.begun + LOOK_AHEAD_MAX
-        stop_at = forecast.when_done(self.evidence.changes, cluster, projection) if forecast else None
-        if stop_at is None and self._until < last:
-            self._until, self.stretch = last, None  # a recording would probably go unused
-        else:
-            self.is_over, self.copy = stop_at is None, None
-        return stop_at
+    def _search(
+        self, cluster: Cluster, projection: Projection, until: int
+    ) -> Generator[None, None, int | None]:
+        """Run and record up to the next turning point, and return its instant. Returns None at the instant
+        `until`."""
+        sample_due, has_arrived = cluster.now, False
+        while not has_arrived:
+            stop = until if self._sampler is None else min(until, sample_due)
+            has_stopped = self._step(cluster, projection, stop)
+            end = self._find_new_turning_point(projection)
+            # More can happen at the last instant of the copy.
+            self.clear_until = max(self._start.at, (end or cluster.now) - 1)
+            if end is not None:
+                return end
+            has_arrived = has_stopped and stop == until
+            if self._sampler is not None and has_stopped:
+                self._take_sample(self._sampler, cluster, projection)
+                # The longer the stretch, the faster it is played, and the fewer samples it needs.
+                sample_due += max(SAMPLE_SPACING, (cluster.now - self._start.at) // SAMPLES_PER_STRETCH)
+            elif self._sampler is not None and self._draft.snapshots.wants(cluster):
+                self._take_snapshot(cluster, projection)
+            yield
+        return None
 
     def _step(self, cluster: Cluster, projection: Projection, until: int) -> bool:
         """Run and record a few events. Returns whether the copy has reached the instant `until`."""
-        stretch, before = self.stretch, cost.meter.spent
-        stop = until if stretch is None else min(until, stretch.sample_due)
-        has_stopped = play(cluster, self.branch, stop, 4 * EVENTS_PER_CHECK)
-        spent, changes = cost.meter.spent - before, cluster.take_changes()
-        for change in changes:
+        draft, spent_before = self._draft, cost.meter.spent
+        has_arrived = play(cluster, self._branch, until, 4 * EVENTS_PER_CHECK)
+        self._replay_cost += cost.meter.spent - spent_before
+        for change in cluster.take_changes():
             projection.fold(change)
-        self._note(changes)
-        if stretch is not None:
-            stretch.cost += spent
-            if stretch.is_too_large:
-                self.stretch = None
-            elif has_stopped and stop < until:
-                stretch.take_sample(cluster, projection)
-            elif stretch.snapshots.wants(cluster):
-                stretch.take_snapshot(cluster, projection)
-        return has_stopped and stop == until
+            if self._forecast is not None:
+                self._evidence.take(change)
+            if self._sampler is not None:
+                draft.changes.append(change)
+                draft.size += change.size
+        # Otherwise it takes too much memory, or catching up in it keeps the server waiting.
+        if self._sampler is not None and (
+            draft.size > STRETCH_BYTES_MAX
+            or draft.snapshots.kept[-1].pickled > 2 * SNAPSHOT_USUAL_BYTES
+            or self._replay_cost > STRETCH_REPLAY_COST_MAX
+        ):
+            self._sampler, self._draft = None, Stretch(draft.after)
+        return has_arrived
 
-    def _note(self, changes: list[Change]) -> None:
-        for change in changes:
-            if change.number > self.after:  # a spare may not have finished the instant of its turning point
-                if self.forecast is not None:
-                    self.evidence.take(change)
-                if self.stretch is not None:
-                    self.stretch.add(change)
+    def _record_slow_part(self, sampler: Sampler, end: int) -> Iterator[None]:
+        """Replace the end of the recording by one with messages and frequent samples, and a snapshot."""
+        draft, begun = self._draft, self._start.at
+        slowly_from = max(begun, end - SLOW_MOTION_SPAN)
+        shown_from = begun if end - begun <= SLOW_STRETCH_MAX else slowly_from
+        draft.samples = [sample for sample in draft.samples if sample.at < shown_from] or draft.samples[:1]
+        sampler.continue_from(draft.samples[-1])
+        cluster, projection = self._restore(draft.snapshots.best(shown_from) or self._start)
+        yield from play_in_steps(cluster, projection, self._branch, shown_from)
+        cluster.world.wire = draft.messages
+        instants = (
+            *_divide(shown_from, slowly_from, SAMPLES_PER_STRETCH),
+            *_divide(slowly_from, end, SLOW_MOTION_SAMPLES),
+        )
+        for instant in instants:
+            yield from play_in_steps(cluster, projection, self._branch, instant)
+            self._take_sample(sampler, cluster, projection)
+        draft.messages.sort(key=arrival_of)
+        draft.size += MESSAGE_BYTES * len(draft.messages)
+        draft.changes = draft.between(draft.after, cluster.world.journal.count)
+        draft.snapshots = Snapshots(
+            tuple(snapshot for snapshot in draft.snapshots.kept[1:] if snapshot.at < end)
+        )
+        self._take_snapshot(cluster, projection)
+
+    def _take_sample(self, sampler: Sampler, cluster: Cluster, projection: Projection) -> None:
+        self._draft.samples.append(sampler.take(cluster, projection))
+        self._draft.size += self._draft.samples[-1].size
+
+    def _take_snapshot(self, cluster: Cluster, projection: Projection) -> None:
+        projection.take_patch()
+        self._draft.size += self._draft.snapshots.take(cluster, projection).pickled
+        self._replay_cost = 0
 
     def _find_new_turning_point(self, projection: Projection) -> int | None:
         """Return the instant of the first turning point since the last call, or None."""
         rows = projection.turning_points.rows
-        new = rows.keys() - self.known
+        new = rows.keys() - self._known_rows
         if not new:
             return None
-        self.known.update(rows)
-        stops = (rows[number] for number in new & stops_in(rows, self.named).keys())
+        self._known_rows.update(rows)
+        stops = (rows[number] for number in new & stops_in(rows, self._named).keys())
         return min(
-            (row["at"] for row in stops if row["at"] > self.begun and row["event"] != COMMAND), default=None
+            (row["at"] for row in stops if row["at"] > self._start.at and row["event"] != COMMAND),
+            default=None,
         )
 
 
-def _add_snapshot_in_steps(snapshots: Snapshots, branch: Branch, at: int) -> Iterator[None]:
-    """Add a snapshot of the instant `at`, in steps. Otherwise each cluster that shares the look-ahead would
-    compute the way from the last snapshot to there."""
-    snapshot = snapshots.best(at)
-    if snapshot is not None:
-        yield
-        cluster, projection = restore(snapshot.world)
-        yield from play_in_steps(cluster, projection, branch, at)
-        snapshots.take(cluster, projection)
+class LookAhead:
+    """A recorder at work. Sandboxes with the same history take turns to run it. `stretch` is its result."""
+
+    def __init__(self, recorder: Recorder) -> None:
+        self.recorder = recorder
+        self.stretch: Stretch | None = None
+        self.has_failed = False  # its copy may be in the middle of an event
+        self._steps = recorder.run_in_steps()
+
+    def run(self, deadline: float) -> None:
+        """Continue until `stretch` is there, at most up to the deadline. After an exception, `has_failed`
+        stays set."""
+        self.has_failed = True
+        while self.stretch is None:
+            try:
+                next(self._steps)
+            except StopIteration as stop:
+                self.stretch = stop.value
+            if time.perf_counter() >= deadline:
+                break
+        self.has_failed = False
+
+
+def _divide(start: int, end: int, count: int) -> list[int]:
+    """Return the ends of `count` equal parts of the time between two instants; none if they are the same."""
+    return sorted({start + (end - start) * part // count for part in range(1, count + 1)} - {start})

@@ -5,65 +5,37 @@ stretch without running its cluster, and take the cluster from a snapshot afterw
 """
 
 from bisect import bisect_right
-from collections.abc import Callable
-from dataclasses import dataclass
-from operator import attrgetter
+from dataclasses import dataclass, field
+from operator import attrgetter, itemgetter
 
-from k8sarch.cluster import Change, Cluster
-from k8sarch.sandbox.limits import (
-    RESTORE_WORK,
-    SAMPLE_SPACING,
-    SAMPLES_PER_STRETCH,
-    SNAPSHOT_USUAL_BYTES,
-    STRETCH_BYTES_MAX,
-    STRETCH_REPLAY_COST_MAX,
-)
-from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.cluster import Change, Cluster, WireRecord
+from k8sarch.sandbox.limits import RESTORE_WORK
 from k8sarch.sandbox.projection.samples import Sample
 from k8sarch.sandbox.timeline.branches import Snapshot, Snapshots, estimate_work
 
 CHANGES_PER_CHECK = 16  # played between two checks of the real clock
 instant_of = attrgetter("at")
-Sampler = Callable[[Cluster, Projection], Sample]
+arrival_of = itemgetter(1)
 
 
+@dataclass(eq=False, slots=True)
 class Stretch:
-    """The changes that follow the present position of `cluster`, with snapshots and samples along the way.
-    `before` is the last snapshot up to there."""
+    """The way from the change number `after` to the instant `end`, where the clock stops next.
 
-    def __init__(self, cluster: Cluster, before: Snapshot | None, sampler: Sampler) -> None:
-        self.begun, self.after = cluster.now, cluster.world.journal.count
-        self.changes: list[Change] = []
-        self.samples: list[Sample] = []
-        self.snapshots = Snapshots((before,) if before else ())
-        self.size = 0  # bytes, roughly
-        self.cost = 0  # units of the cost meter since the last snapshot
-        self._sampler = sampler
-        self.sample_due = self.begun + SAMPLE_SPACING  # the instant of the next sample
+    `end` is None if nothing lies ahead. With `is_jump`, nothing happens there except that a command is due.
+    The last of the `snapshots` is at the end. `messages` are those of the part that is slow enough to show
+    them, in the order of their arrival. If the way is very short or too large, it is not recorded, and all
+    four are empty.
+    """
 
-    @property
-    def is_too_large(self) -> bool:
-        """Whether it takes too much memory, or computing the cluster of an instant in it would keep the
-        server waiting."""
-        kept = self.snapshots.kept
-        is_large = bool(kept) and kept[-1].pickled > 2 * SNAPSHOT_USUAL_BYTES
-        return is_large or self.size > STRETCH_BYTES_MAX or self.cost > STRETCH_REPLAY_COST_MAX
-
-    def add(self, change: Change) -> None:
-        self.changes.append(change)
-        self.size += change.size
-
-    def take_sample(self, cluster: Cluster, projection: Projection) -> None:
-        self.samples.append(self._sampler(cluster, projection))
-        self.size += self.samples[-1].size
-        # The longer the stretch, the faster it is played, and the fewer samples it needs.
-        spacing = max(SAMPLE_SPACING, (cluster.now - self.begun) // SAMPLES_PER_STRETCH)
-        self.sample_due = cluster.now + spacing
-
-    def take_snapshot(self, cluster: Cluster, projection: Projection) -> None:
-        projection.take_patch()
-        self.size += self.snapshots.take(cluster, projection).pickled
-        self.cost = 0
+    after: int
+    end: int | None = None
+    is_jump: bool = False
+    changes: list[Change] = field(default_factory=list)
+    samples: list[Sample] = field(default_factory=list)
+    messages: list[WireRecord] = field(default_factory=list)
+    snapshots: Snapshots = field(default_factory=Snapshots)
+    size: int = 1_000  # bytes, roughly
 
     def between(self, after: int, last: int) -> list[Change]:
         """Return the changes after the number `after`, up to the number `last`."""
@@ -78,29 +50,30 @@ class Stretch:
 
 @dataclass(slots=True)
 class Player:
-    """A position in a stretch: the instant `now`, after the change `number`, and the latest sample. It plays
-    up to the instant `end`. `is_finished`: it waits for the cluster to catch up."""
+    """A position in a stretch: the instant `now`, after the change `number`, and the latest sample.
+    `is_finished`: it waits for the cluster to catch up."""
 
     stretch: Stretch
     now: int
     number: int
     sample: Sample
-    end: int
     is_finished: bool = False
     has_failed: bool = False  # the cluster did not get there
 
-    def play(self, until: int) -> list[Change]:
-        """Move towards the instant `until`, and return the few changes on the way. It never stops between two
-        changes of one instant."""
-        changes, samples = self.stretch.changes, self.stretch.samples
-        first = self.number - self.stretch.after
-        self.now = min(until, self.end)
-        if first + CHANGES_PER_CHECK < len(changes):
-            self.now = min(self.now, changes[first + CHANGES_PER_CHECK].at)
-        passed = changes[first : bisect_right(changes, self.now, key=instant_of)]
+    def play(self, until: int) -> tuple[list[Change], list[WireRecord]]:
+        """Move towards the instant `until`, and return the few changes and the messages on the way. It never
+        stops between two changes of one instant."""
+        changes, samples, messages = self.stretch.changes, self.stretch.samples, self.stretch.messages
+        first_change = self.number - self.stretch.after
+        first_message = bisect_right(messages, self.now, key=arrival_of)
+        self.now = until
+        if first_change + CHANGES_PER_CHECK < len(changes):
+            self.now = min(until, changes[first_change + CHANGES_PER_CHECK].at)
+        self.is_finished = self.now == self.stretch.end
+        passed = changes[first_change : bisect_right(changes, self.now, key=instant_of)]
         self.number += len(passed)
         sampled = bisect_right(samples, self.now, key=instant_of)
         if sampled and samples[sampled - 1].at > self.sample.at:
             self.sample = samples[sampled - 1]
-        self.is_finished = self.now == self.end
-        return passed
+        last_message = None if self.is_finished else bisect_right(messages, self.now, key=arrival_of)
+        return passed, messages[first_message:last_message]

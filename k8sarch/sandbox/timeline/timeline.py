@@ -225,10 +225,16 @@ class Timeline:
         with watchdog.exempt(), cost.unmetered():
             if (snapshot := player.stretch.shortcut(self.computed, player.now)) is not None:
                 self._skip_to(snapshot, player.stretch)
-            while not play(self.computed, self.branch, player.now, EVENTS_PER_CHECK):
+            world, has_arrived = self.computed.world, False
+            wire, world.wire = world.wire, None  # the player has shown these messages
+            while not has_arrived:
+                has_arrived = play(self.computed, self.branch, player.now, EVENTS_PER_CHECK)
                 if time.perf_counter() >= ends:
-                    player.has_failed = False
-                    return
+                    break
+            world.wire = wire
+        if not has_arrived:
+            player.has_failed = False
+            return
         if (count := self.computed.world.journal.count) != player.number:
             raise HistoryDiverged(f"{count} changes up to {self.now}, recorded {player.number}")
         self.computed.take_changes()  # the projection has them

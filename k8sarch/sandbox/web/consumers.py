@@ -511,7 +511,7 @@ class HomeConsumer(SandboxConsumer):
         return record.id, DRIVE
 
     async def before_projection(self, sandbox: Sandbox) -> None:
-        sandbox.turning_points = HOME_TURNING_POINTS
+        sandbox.turning_points, sandbox.offered = HOME_TURNING_POINTS, ()
 
 
 class ComponentConsumer(HomeConsumer):

@@ -28,7 +28,9 @@ def start_import(tape: Tape, until: int, *, name: str, owner: str, network: str)
         return Destination(f"/sandboxes/{record.id}/", describe_import(tape, replay.digest))
 
     async def create_sandbox(job: Job[Destination]) -> Destination:
-        return await sync_to_async(save)(await job.compute(replay_to_checkpoint, tape, until, b""))
+        # All visitors of an embed have the same tape.
+        replay = await job.compute(replay_to_checkpoint, tape, until, b"", cached="personal")
+        return await sync_to_async(save)(replay)
 
     return jobs.start(create_sandbox, owner=owner, network=network)
 

@@ -314,7 +314,7 @@ def _count_missing_events(sandbox: Sandbox, at: int, event: int, stops: tuple[Na
 
 def lead(sandbox: Sandbox, events: int, named: tuple[Named, ...]) -> None:
     """Go to the turning point that is the `events`-th from now, even if nobody watches."""
-    sandbox.turning_points, sandbox.look_ahead = named, None
+    sandbox.turning_points = named
     seconds = APPROACH_SECONDS[0] if sandbox.viewers else APPROACH_UNWATCHED
     sandbox.playback.run_to_next(sandbox.now, seconds, passes=events - 1, is_for_class=True)
 

@@ -26,9 +26,9 @@ can halt it; afterwards it continues as before.
 """
 
 from dataclasses import dataclass, replace
+from uuid import UUID
 
 from k8sarch.sandbox.limits import (
-    APPROACH_LATE,
     BEHIND_MAX,
     PAUSED_READ_TIMEOUT,
     SLOW_MOTION_SPAN,
@@ -37,6 +37,8 @@ from k8sarch.sandbox.limits import (
     TURN_TIMEOUT,
 )
 from k8sarch.sandbox.projection.conditions import Condition, has_printed, has_turn
+from k8sarch.sandbox.timeline.look_ahead import LookAhead
+from k8sarch.sandbox.timeline.stretch import Stretch
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +55,7 @@ class Search:
 class Approach:
     """Run from `begun` to the turning point `to` in `seconds` real seconds, and the last SLOW_MOTION_SPAN
     before it at less than normal speed. Until `to` is known, the clock runs normally, but not past
-    `clear_until`, because the turning point may come right after that instant. With 0 seconds it jumps there.
+    the look-ahead. With 0 seconds it jumps there.
 
     `passes`: how many turning points to pass before the one at which to stop. `is_for_class`: the clock also
     runs if nobody watches."""
@@ -63,11 +65,13 @@ class Approach:
     is_slower: bool = False
     passes: int = 0
     is_for_class: bool = False
-    clear_until: int = 0
-    to: int | None = None
-    last: int | None = None  # the clock stops here if no turning point comes earlier
-    spent: float = 0.0  # real seconds since `to` is known
-    has_played: bool = False  # a recording of the way; see approaches.py
+    look_ahead: LookAhead | None = None  # until it has found the stretch
+    cache_key: UUID | None = None  # of that stretch, if it is for everybody
+    stretch: Stretch | None = None
+
+    @property
+    def to(self) -> int | None:
+        return None if self.stretch is None else self.stretch.end
 
     def speed(self, now: int) -> float:
         if self.to is None or not self.seconds:
@@ -82,18 +86,13 @@ class Approach:
         assert self.to is not None, "the turning point is known"
         return self.to if self.passes else self.to - SLOW_MOTION_SPAN
 
-    def is_late(self, now: int) -> bool:
-        """Whether the server is too slow to get there in time."""
-        return self.to is not None and now < self.slowly_from and self.spent > APPROACH_LATE * self.seconds
-
     def target(self, now: int, real_seconds: float) -> int:
         """Return the instant to reach from `now` within `real_seconds`."""
         if self.to is None:
-            last = self.clear_until
+            last = now if self.look_ahead is None else self.look_ahead.recorder.clear_until
         elif not self.seconds:
             return self.to
         else:
-            self.spent += real_seconds
             last = self.slowly_from if now < self.slowly_from else self.to
         return max(now, min(now + int(real_seconds * 1_000_000 * self.speed(now)), last))
 
@@ -189,7 +188,7 @@ class Playback:
     ) -> None:
         """Go to the next turning point, or to a later one. The worker looks for it and sets `to`."""
         self.play(now)
-        self.approach = Approach(now, seconds, is_slower, passes, is_for_class, now)
+        self.approach = Approach(now, seconds, is_slower, passes, is_for_class)
 
     def arrive(self, now: int) -> None:
         """End the approach at its turning point, or continue if this one is passed."""
@@ -211,9 +210,7 @@ class Playback:
         """A command has changed what will happen."""
         self.is_over = False
         if self.approach is not None:
-            self.approach = replace(
-                self.approach, begun=now, clear_until=now, to=None, spent=0.0, has_played=False
-            )
+            self.approach = replace(self.approach, begun=now, look_ahead=None, cache_key=None, stretch=None)
 
     def let_answer(self, now: int) -> None:
         """If the clock is paused, let a few milliseconds pass in which kubectl can print its output. Without

@@ -24,12 +24,14 @@ from k8sarch.sandbox.engine.core.playback import Playback
 from k8sarch.sandbox.engine.core.tasks import OpenTask
 from k8sarch.sandbox.limits import (
     ARRIVAL_MAX,
+    FIRST_COMMAND_STEP,
     FRAME_PERIOD,
     PRINTED_LENGTH_MAX,
     QUIET_AFTER,
     Budget,
     create_questions_budget,
 )
+from k8sarch.sandbox.projection.commands import is_offered
 from k8sarch.sandbox.projection.disclosure import Disclosure, disclosure_of
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import truncate
@@ -40,7 +42,6 @@ from k8sarch.sandbox.protocol.requests import RequestError, ShowScene
 from k8sarch.sandbox.protocol.rows import TurningPointRow
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.timeline.branches import Branch
-from k8sarch.sandbox.timeline.look_ahead import LookAhead, Spare
 from k8sarch.sandbox.timeline.messages import Ring
 from k8sarch.sandbox.timeline.timeline import Timeline
 from k8sarch.sandbox.watchdog import Place
@@ -93,8 +94,8 @@ class Sandbox:
     playback: Playback
     output: Output = field(default_factory=Output)
     turning_points: tuple[Named, ...] = ()  # where the clock stops; empty: at the usual ones
-    look_ahead: LookAhead | None = None  # of the current approach
-    spare: Spare | None = None  # from the last approach, while the clock stays at its turning point
+    # Only in a lesson and on the home page: the commands that it offers. See `is_shared`.
+    offered: tuple[str, ...] | None = None
     viewers: int = 0
     network: str = ""  # only of a visitor who is in no class
     attempt: int = 1  # counts the restarts; results of an earlier attempt are dropped
@@ -150,6 +151,19 @@ class Sandbox:
     def is_stepped(self) -> bool:
         """Whether it belongs to a lesson whose clock stands between steps."""
         return self.task is not None and self.task.asked.is_stepped
+
+    @property
+    def is_shared(self) -> bool:
+        """Whether others probably have the same history, and it contains nothing of the learner's own."""
+        offered = self.offered
+        return offered is not None and all(is_offered(line, offered) for _at, line in self.tape.lines)
+
+    def choose_command_instant(self) -> int:
+        """Return the instant for a command that is given now. On the home page the clock runs before the
+        first command, so that one waits for a round instant. Otherwise no two visitors would share a tape."""
+        if self.offered is None or self.is_stepped or self.tape.lines or self.is_past:
+            return self.now
+        return (self.now // FIRST_COMMAND_STEP + 1) * FIRST_COMMAND_STEP
 
     def wait_for_first_command(self) -> None:
         """Pause the clock of a lesson that has not begun. A held clock runs instead: the learner could not
@@ -229,12 +243,6 @@ class Sandbox:
         if fault is not None:
             self.fault = fault
             self.playback.reserve(fault.at)
-
-    def drop_copies(self) -> None:
-        """Free what look-aheads have left, except for one that is still needed."""
-        self.spare = None
-        if self.playback.approach is None:
-            self.look_ahead = None
 
     def absorb(self) -> bool:
         """Apply the new changes to the projection and the evidence. Returns whether the condition of a search

@@ -11,12 +11,12 @@ from typing import Any
 from k8sarch.cluster import Change, RequestFailed
 from k8sarch.explain import Scope
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.limits import SHOWN_SPEED_MAX
 from k8sarch.sandbox.protocol.messages import ShownMessage
 from k8sarch.sandbox.protocol.rows import Tables
 
 UnlabelledMessage = tuple[str, str, str, int, int, str, Any]  # has the message in place of its label
 SHOWN_MAX = 12
-SHOWN_SPEED_MAX = 10  # cluster seconds a second; nobody could follow a message at a higher speed
 RAFT_MAX = 3
 WORKSTATION = "workstation/"  # the terminal's kubectl, and programs outside the site
 BETWEEN_WORDS = re.compile(r"(?<=[a-z])(?=[A-Z])")

@@ -24,13 +24,15 @@ from k8sarch.sandbox.timeline.look_ahead import Forecast
 class TaskSpec:
     """What a lesson wants to know about a sandbox: the parts of its task, the measures for each kind of
     question ("number", "shape", "choice"), each with arguments, the causal chain to explain, if any, and the
-    turning points at which the clock stops. `is_stepped`: it stands between the steps of the lesson."""
+    turning points at which the clock stops. `is_stepped`: it stands between the steps of the lesson.
+    `offered`: what the lesson's buttons and texts type into the terminal."""
 
     parts: tuple[Part, ...]
     measures: dict[str, tuple[str, dict[str, Any]]] = field(default_factory=dict)
     explained: Explained | None = None
     turning_points: tuple[Named, ...] = ()
     is_stepped: bool = False
+    offered: tuple[str, ...] | None = None
 
 
 @dataclass(slots=True)
@@ -115,6 +117,8 @@ class OpenTask:
         there."""
         self.evidence.look(cluster, projection)
         self.judge.look(self.evidence)
+        if not self.asked.is_stepped:
+            return None
         due = self.judge.find_due_command(self.evidence)
         return due.at if due is not None and due.at > cluster.now else self._find_stop_deadline()
 

@@ -67,6 +67,7 @@ from k8sarch.sandbox.projection.known import create_projection
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.protocol.messages import BecauseMessage, CausedMessage, ProjectionMessage
 from k8sarch.sandbox.protocol.requests import RequestError
+from k8sarch.sandbox.storage.cache import Cache
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshot
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play, play_in_steps, play_through
 from k8sarch.sandbox.timeline.snapshot_file import World, restore, self_disposing
@@ -86,7 +87,7 @@ class Worker:
     of a cluster, in microseconds.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, cache: Cache | None = None) -> None:
         gc.set_threshold(*GC_THRESHOLDS)
         self.sandboxes: dict[UUID, Sandbox] = {}
         self.cpu = CpuShares()
@@ -99,7 +100,7 @@ class Worker:
         self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
         self.replayed_at: dict[UUID, float] = {}  # real clock at which older history was last replayed
         self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
-        self._look_aheads = approaches.LookAheads()
+        self.stretches = approaches.Stretches(cache)
 
     # Opening and closing
 
@@ -270,7 +271,6 @@ class Worker:
         branch.end = cluster.now
         sandbox.acted_at = time.perf_counter()
         sandbox.absorb()
-        sandbox.look_ahead = sandbox.spare = None
         sandbox.playback.start_again(cluster.now)
         if number in sandbox.output.kubectl and is_read_only(command.line()):  # it still runs
             sandbox.playback.let_answer(cluster.now)
@@ -278,10 +278,11 @@ class Worker:
             sandbox.playback.run_to_turn(cluster.now)
         return number
 
-    def settle(self, sandbox: Sandbox) -> bool:
-        """Process events that are due now, for one slice. Returns whether all of them are processed."""
+    def settle(self, sandbox: Sandbox, until: int = 0) -> bool:
+        """Process events that are due now, or by the instant `until`, for one slice. Returns whether all of
+        them are processed."""
         cluster, deadline = sandbox.cluster, time.perf_counter() + SLICE
-        while cluster.run(cluster.now, events_max=1):
+        while cluster.run(max(cluster.now, until), events_max=1):
             if time.perf_counter() >= deadline:
                 sandbox.absorb()
                 return False
@@ -303,7 +304,7 @@ class Worker:
     def watch_task(self, sandbox: Sandbox, asked: TaskSpec) -> None:
         """Judge a task from now on. The whole tape so far is evidence."""
         sandbox.task = OpenTask(asked, Evidence.opening(sandbox.cluster, sandbox.projection))
-        sandbox.turning_points = asked.turning_points
+        sandbox.turning_points, sandbox.offered = asked.turning_points, asked.offered
         sandbox.wait_for_first_command()
 
     def build_chain_cards(self, sandbox_id: UUID, seed: str) -> list[dict[str, Any]] | None:
@@ -364,7 +365,6 @@ class Worker:
             sandbox.absorb()  # the next changes belong to another history
         sandbox.output.timers.cluster = sandbox.cluster  # so that they notice when it is replaced
         sandbox.playback.jump(sandbox.now)
-        sandbox.drop_copies()
         if sandbox.timeline.depart(branch, at):
             self._finish_seek(sandbox)
 
@@ -700,8 +700,8 @@ class Worker:
             self.run_guarded(sandbox, self.advance, sandbox, deadline)
 
     def wants_snapshot(self, sandbox: Sandbox) -> bool:
-        look_ahead = sandbox.look_ahead
-        if sandbox.playback.approach is not None and (look_ahead is None or look_ahead.stretch is not None):
+        approach = sandbox.playback.approach
+        if approach is not None and (approach.stretch is None or approach.stretch.snapshots.kept):
             return False  # it gets those of the look-ahead
         is_dense = self.moving_count <= SNAPSHOTS_DENSE_UP_TO
         return not self.is_failing_over and sandbox.branch.snapshots.wants(sandbox.cluster, is_dense=is_dense)
@@ -722,15 +722,11 @@ class Worker:
 
     def look_ahead(self, sandbox: Sandbox, deadline: float) -> None:
         """Look for the next turning point until the deadline."""
-        snapshot_count = sandbox.branch.snapshots.taken
-        self._look_aheads.run(sandbox, deadline)
-        if sandbox.branch.snapshots.taken != snapshot_count:
-            self.bound_snapshots()
+        self.stretches.look_ahead(sandbox, deadline)
 
     def _take_snapshot(self, sandbox: Sandbox) -> None:
         sandbox.absorb()
         sandbox.branch.snapshots.take(sandbox.cluster, sandbox.projection)
-        self.bound_snapshots()
 
     def bound_snapshots(self) -> None:
         """Keep the snapshots of all sandboxes within SNAPSHOTS_BYTES_MAX. Unwatched sandboxes lose theirs
@@ -740,7 +736,8 @@ class Worker:
             for sandbox in self.sandboxes.values()
             for branch in sandbox.timeline.branches.values()
         ]
-        total = sum(size for _, size, _ in all_snapshots)
+        distinct = {snapshot for _, _, snapshots in all_snapshots for snapshot in snapshots.kept}
+        total = sum(snapshot.world.size for snapshot in distinct)
         for is_watched, size, snapshots in sorted(all_snapshots, key=lambda entry: (entry[0], -entry[1])):
             if total <= SNAPSHOTS_BYTES_MAX:
                 return
@@ -757,14 +754,12 @@ class Worker:
     def advance(self, sandbox: Sandbox, deadline: float) -> None:
         """Run the clock in the branch that is shown, past or live."""
         timeline, playback = sandbox.timeline, sandbox.playback
-        stretch = approaches.recorded_stretch(sandbox)
-        if stretch is not None and timeline.branch.snapshots.adopt(stretch.snapshots, timeline.now):
-            self.bound_snapshots()
+        stretch = playback.approach.stretch if playback.approach is not None else None
+        if stretch is not None:
+            timeline.branch.snapshots.adopt(stretch.snapshots, timeline.now)
         if timeline.player is not None or approaches.start_playing(sandbox):
             approaches.play(sandbox, deadline)
             return
-        if playback.approach is None:
-            sandbox.drop_copies()
         cluster, branch = timeline.cluster, timeline.branch
         has_condition = playback.search is not None and playback.search.condition is not None
         events = 1 if has_condition or self.is_busy(sandbox) else EVENTS_PER_CHECK  # its events may be long
@@ -785,8 +780,10 @@ class Worker:
         elif has_arrived and playback.search is not None:
             if playback.is_search_granted:
                 playback.finish(cluster.now)
-        elif has_arrived and playback.approach is not None and cluster.now == playback.approach.to:
-            approaches.arrive(sandbox)
+        elif has_arrived and stretch is not None and cluster.now == stretch.end:
+            sandbox.absorb()
+            branch.snapshots.adopt(stretch.snapshots, cluster.now + 1)
+            playback.arrive(cluster.now)
 
 
 def _is_of_visitor(sandbox: Sandbox) -> bool:

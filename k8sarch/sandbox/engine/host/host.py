@@ -68,6 +68,7 @@ from k8sarch.sandbox.protocol.requests import (
     TravelRequest,
 )
 from k8sarch.sandbox.storage import store
+from k8sarch.sandbox.storage.cache import cache
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN, WriterFailed, writing
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import StepFailed
@@ -84,7 +85,7 @@ class Host:
     """Carries out requests for sandboxes, and runs their clocks. It belongs to one event loop."""
 
     def __init__(self) -> None:
-        self.worker = Worker()
+        self.worker = Worker(cache)
         self.connections = Connections(self.leave)
         self.verdicts = Verdicts(self.worker)
         self.views = Views(self.worker)
@@ -169,7 +170,6 @@ class Host:
             sandbox.viewers = len(remaining)
             self.views.close(sandbox, connection)
             if not remaining:
-                sandbox.drop_copies()
                 self.lifecycle.unwatched_since[sandbox_id] = time.monotonic()
         if not remaining:
             self.failover.release_if_moved(sandbox_id, shard)
@@ -214,7 +214,7 @@ class Host:
             fork = travel_requests.make_fork(sandbox) if sandbox.is_past else None
             sandbox.is_saving = True
             try:
-                await self.settle(sandbox)
+                await self.settle(sandbox, 0 if approach is None else sandbox.choose_command_instant())
                 self.worker.change(sandbox, self.worker.step_past_output, sandbox)
                 await self.settle(sandbox)
                 await self._save_command(sandbox, command, fork)
@@ -305,7 +305,7 @@ class Host:
     def _transfer_viewers(self, old: Sandbox, new: Sandbox) -> None:
         """Give a sandbox the viewers of the one that it replaces, with their turning points and task."""
         new.viewers = len(self.connections.get_viewers(new.id))
-        new.turning_points = old.turning_points
+        new.turning_points, new.offered = old.turning_points, old.offered
         if old.task is not None:
             self.worker.watch_task(new, old.task.asked)
 
@@ -371,13 +371,14 @@ class Host:
         if seek is not None:
             await self.connections.broadcast(sandbox_id, {"kind": "seek", "at": seek.at})
 
-    async def settle(self, sandbox: Sandbox) -> None:
-        """Process all events that are due now, with pauses. Otherwise the next command would process them
-        without a pause, and a hundred answers of kubectl can be among them. Raises RequestError."""
+    async def settle(self, sandbox: Sandbox, until: int = 0) -> None:
+        """Process all events that are due now, or by the instant `until`, with pauses. Otherwise the next
+        command would process them without a pause, and a hundred answers of kubectl can be among them. Raises
+        RequestError."""
         was_saving = sandbox.is_saving
         sandbox.is_saving = True  # stops the clock, which would bring more events
         try:
-            while not sandbox.stopped and not self.worker.change(sandbox, self.worker.settle, sandbox):
+            while not sandbox.stopped and not self.worker.change(sandbox, self.worker.settle, sandbox, until):
                 await asyncio.sleep(0)
                 await self.wait_for_turn(sandbox)
         finally:
@@ -526,6 +527,7 @@ class Host:
             collector.freeze()
         else:
             self.collector.collect(self.worker.closed_count, is_idle=False)
+        self.worker.bound_snapshots()
         self._bound_memory()
         await self.connections.close_silent(now)
         await self.admission.call_waiting()

@@ -245,10 +245,6 @@ class Lifecycle:
 
     async def unload_surplus(self) -> None:
         """Close the sandboxes of visitors that are beyond the limits on memory, and tell their pages."""
-        if memory.find_surplus(self._worker.sandboxes.values()):
-            for sandbox in self._worker.sandboxes.values():
-                if sandbox.network:
-                    sandbox.drop_copies()
         for sandbox in memory.find_surplus(self._worker.sandboxes.values()):
             async with self.lock(sandbox.id):
                 if not self._worker.is_open(sandbox):

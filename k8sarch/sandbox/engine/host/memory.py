@@ -45,9 +45,9 @@ def estimate_sandbox_bytes(sandbox: Sandbox) -> int:
         if branch.head is not None and branch.head[0] is not timeline.computed
     ]
     copies = (timeline.seek is not None) + (timeline.comparison is not None)
-    ahead = sandbox.look_ahead
-    copies += (ahead is not None and ahead.copy is not None) + (sandbox.spare is not None)
-    recorded = ahead.stretch.size if ahead is not None and ahead.stretch is not None else 0
+    approach = sandbox.playback.approach
+    copies += approach is not None and approach.look_ahead is not None
+    recorded = approach.stretch.size if approach is not None and approach.stretch is not None else 0
     return (
         (1 + copies) * estimate_cluster_bytes(timeline.computed, timeline.branch) + sum(head_sizes) + recorded
     )

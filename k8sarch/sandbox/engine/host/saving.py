@@ -239,7 +239,6 @@ class Saver:
         except RequestError:  # the tape is enough
             return
         snapshot = sandbox.branch.snapshots.add(sandbox.cluster, checkpoint.world)
-        self.worker.bound_snapshots()
         # A checkpoint beyond the saved position could not be opened.
         await self.save_positions([sandbox], are_used=False)
         write = sync_to_async(self._write_both, thread_sensitive=False, executor=WRITERS)

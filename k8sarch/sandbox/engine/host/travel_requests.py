@@ -47,7 +47,6 @@ def carry_out(worker: Worker, sandbox: Sandbox, request: TravelRequest) -> None:
             message = _("It can run until an instant, the end of a timer, or one of: {names}.")
             raise RequestError(message.format(names=", ".join(CONDITIONS)))
         case Approach(seconds, is_slower):
-            sandbox.look_ahead = None
             playback.run_to_next(now, seconds, is_slower=is_slower)
         case Live():
             go_live(worker, sandbox)

@@ -1,4 +1,4 @@
-"""Runs jobs in worker processes, and owns their order, their progress and the cache of their results.
+"""Runs jobs in worker processes, and owns their order and their progress.
 
 Checks and all other jobs have separate slots, so a learner's check never waits for a replay. Visitors who are
 in no class can use only some slots of each kind, and their networks take turns.
@@ -7,17 +7,18 @@ in no class can use only some slots of each kind, and their networks take turns.
 import asyncio
 import logging
 import multiprocessing
+import pickle
 import signal
 from collections.abc import AsyncIterator, Awaitable, Callable
 from concurrent.futures.process import BrokenProcessPool
 from contextlib import AsyncExitStack, asynccontextmanager
 from ctypes import c_double
 from threading import Thread
-from typing import Any, Generic, NamedTuple, TypeVar, TypeVarTuple, cast
-from uuid import NAMESPACE_OID, UUID, uuid4, uuid5
+from typing import Any, Generic, Literal, NamedTuple, TypeVar, TypeVarTuple, cast
+from uuid import UUID, uuid4
 
 from asgiref.sync import ThreadSensitiveContext
-from cachetools import LRUCache, TTLCache
+from cachetools import TTLCache
 from django.conf import settings
 from django.utils import translation
 from django.utils.translation import gettext as _
@@ -26,6 +27,7 @@ from pebble import ProcessExpired, ProcessPool
 from k8sarch.cluster import CommandError
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.jobs import worker_process
+from k8sarch.sandbox.storage.cache import cache, make_key
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN
 from k8sarch.site.background import spawn
 from k8sarch.site.fair_queue import FairQueue
@@ -34,6 +36,7 @@ log = logging.getLogger(__name__)
 Arguments = TypeVarTuple("Arguments")
 Result = TypeVar("Result")
 Value = TypeVar("Value")
+Sharing = Literal["public", "personal"]  # a personal result has something that a user typed
 
 TRANSLATION_SETTINGS = ("LANGUAGE_CODE", "LANGUAGES", "LOCALE_PATHS")
 OUT_OF_CPU_TIME = -getattr(signal, "SIGPROF", 0)  # the exit code of a worker; Windows has no such signal
@@ -157,21 +160,19 @@ class Job(Generic[Result]):
         return self._percent
 
     async def compute(
-        self, function: Callable[[*Arguments], Value], *arguments: *Arguments, cached: bool = False
+        self, function: Callable[[*Arguments], Value], *arguments: *Arguments, cached: Sharing | None = None
     ) -> Value:
-        """Return `function(*arguments)` from a worker process. If `cached`, arguments with the same `repr`
-        share one result. Raises JobError."""
-        pool = self._pool
-        key = make_key(function, *arguments) if cached else None
-        if key in pool.cache:
-            return pool.cache[key]
-        slots = pool.check_slots if self.is_check else pool.other_slots
+        """Return `function(*arguments)` from a worker process. If it is `cached`, arguments with the same
+        `repr` share one result. Raises JobError."""
+        if cached and (value := find_result(function, *arguments)) is not None:
+            return value
+        slots = self._pool.check_slots if self.is_check else self._pool.other_slots
         async with slots.acquire(self.network):
-            if key in pool.cache:  # another job has computed it meanwhile
-                return pool.cache[key]
+            if cached and (value := find_result(function, *arguments)) is not None:  # of another job
+                return value
             value = await self._call_or_explain(function, arguments)
-        if key is not None:
-            pool.cache[key] = value
+        if cached:
+            keep_result(value, cached, function, *arguments)
         return value
 
     async def _call_or_explain(self, function: Callable[..., Value], arguments: tuple[Any, ...]) -> Value:
@@ -224,7 +225,6 @@ class JobPool:
     def __init__(self) -> None:
         self.running: dict[UUID, Job[Any]] = {}
         self.finished: TTLCache[UUID, Job[Any]] = TTLCache(limits.FINISHED_JOBS_MAX, limits.FINISHED_JOB_TTL)
-        self.cache: LRUCache[UUID | None, Any] = LRUCache(limits.JOB_RESULTS_MAX)
         self.check_slots = Slots()
         self.other_slots = Slots()
         self.idle_workers: list[WorkerProcess] = []
@@ -235,17 +235,16 @@ class JobPool:
         *arguments: *Arguments,
         owner: str,
         network: str = "",
-        cached: bool = False,
+        cached: Sharing | None = None,
     ) -> Result:
         """Start a job that computes `function(*arguments)`, and return its result. Raises JobError."""
-        key = make_key(function, *arguments) if cached else None
-        if key in self.cache:
-            return self.cache[key]
+        if cached and (result := find_result(function, *arguments)) is not None:
+            return result
         job: Job[Any] = self.start(
             lambda job: job.compute(function, *arguments, cached=cached),
             owner=owner,
             network=network,
-            job_id=key,
+            job_id=identify_call(function, *arguments) if cached else None,
         )
         return await self.take_result(job)
 
@@ -328,9 +327,22 @@ class JobPool:
         self.finished[job.id] = job
 
 
-def make_key(function: Callable[..., object], *arguments: object) -> UUID:
+def identify_call(function: Callable[..., object], *arguments: object) -> UUID:
     """Return the key under which the result of this call is cached."""
-    return uuid5(NAMESPACE_OID, repr((function.__module__, function.__qualname__, arguments)))
+    return make_key(function.__module__, function.__qualname__, arguments)
+
+
+def find_result(function: Callable[[*Arguments], Value], *arguments: *Arguments) -> Value | None:
+    """Return the cached result of this call, or None."""
+    return cache.get(identify_call(function, *arguments))
+
+
+def keep_result(
+    result: object, sharing: Sharing, function: Callable[..., object], *arguments: object
+) -> None:
+    """Put the result of this call into the cache."""
+    size = len(pickle.dumps(result))
+    cache.put(identify_call(function, *arguments), result, size, is_personal=sharing == "personal")
 
 
 jobs = JobPool()

@@ -454,8 +454,9 @@ async def test_clusters_with_the_same_history_share_one_look_ahead(outcomes):
 
     await sandboxes.go_to_event([record.id for record in records], at=at, event=3, turning_points=())
     while any(each.playback.approach is not None for each in opened) or host.background_tasks:
-        if all(each.look_ahead is not None for each in opened):
-            found.add(len({id(each.look_ahead) for each in opened}))
+        stretches = [each.playback.approach and each.playback.approach.stretch for each in opened]
+        if all(stretches):
+            found.add(len(set(stretches)))
         await asyncio.sleep(0)
 
     assert min(found) == 2

@@ -14,7 +14,6 @@ from k8sarch.cluster import Tape, cost, parse_command, seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.actions.scheduled_faults import lead
-from k8sarch.sandbox.engine.core import approaches
 from k8sarch.sandbox.engine.core.cpu_shares import CpuShares
 from k8sarch.sandbox.engine.core.frames import build_projection, judge_task, summarize_sandbox
 from k8sarch.sandbox.engine.core.tasks import TaskSpec
@@ -28,7 +27,9 @@ from k8sarch.sandbox.projection.turning_points import TIME, Named
 from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.protocol.requests import Approach, ComponentView, Go, RequestError, ShowScene
 from k8sarch.sandbox.storage import store
-from k8sarch.sandbox.timeline import branches, stretch
+from k8sarch.sandbox.storage.cache import Cache
+from k8sarch.sandbox.storage.folders import Folder
+from k8sarch.sandbox.timeline import branches, look_ahead
 from tests.support.sandboxes import sandbox_of
 from tests.support.workers import SMALL, new_worker
 
@@ -51,14 +52,17 @@ def close_snapshots(monkeypatch):
 class Page:
     """A watched sandbox after a power cut, and the tables that its frames add up to."""
 
-    def __init__(self, named=LATER, *, worker=None, sandbox=None, scenes=("cluster",), **spec) -> None:
+    def __init__(
+        self, named=LATER, *, worker=None, sandbox=None, scenes=("cluster",), offered=None, **spec
+    ) -> None:
         self.worker = worker or new_worker()
         sandbox_id = UUID(int=len(self.worker.sandboxes))
         self.sandbox = sandbox or self.worker.open(sandbox_id, Tape(replace(SMALL, **spec)), 0)
         self.sandbox.viewers = 1
         self.timeline = self.sandbox.timeline
-        self.worker.watch_task(self.sandbox, TaskSpec(PARTS, turning_points=named))
+        self.worker.watch_task(self.sandbox, TaskSpec(PARTS, turning_points=named, offered=offered))
         self.ticks = 0
+        self.messages: list[list] = []
         self.views = Views(self.worker)
         for name in scenes:
             self.open(ShowScene(name))
@@ -92,6 +96,7 @@ class Page:
                 self.tables[table].pop(key, None)
             else:
                 self.tables[table].setdefault(key, {}).update(fields)
+        self.messages += frame.get("messages", []) + frame.get("chatter", [])
         self.views.due()
         self.has_frame = bool(frame)
 
@@ -114,7 +119,9 @@ def as_sent(message):
 def state_of(page: Page):
     sandbox, cluster = page.sandbox, page.sandbox.cluster
     history = cluster.now, cluster.digest, cluster.world.journal.recent()
-    return history, sandbox.projection.tables, sandbox.task.evidence.changes, judge_task(sandbox, always=True)
+    scenes = [build_scene_tables(sandbox, ShowScene(name)) for name in SCENES]
+    verdict = judge_task(sandbox, always=True)
+    return history, sandbox.projection.tables, scenes, sandbox.task.evidence.changes, verdict
 
 
 def assert_same(page: Page, plain: Page) -> None:
@@ -138,11 +145,11 @@ def test_recording_shows_the_same_pictures_as_a_running_cluster(hidden):
     page, plain = Page(scenes=SCENES, hidden=hidden), Page(hidden=hidden)
     sandbox, other, begun = page.sandbox, plain.sandbox, page.sandbox.now
     page.approach()
-    samples, compared = list(sandbox.look_ahead.stretch.samples), []
+    samples, compared = list(sandbox.playback.approach.stretch.samples), []
     page.run_until(lambda: page.timeline.player)
 
     while (player := page.timeline.player) is not None:
-        while samples[0].at <= player.now:
+        while samples and samples[0].at <= player.now:
             sample = samples.pop(0)
             plain.run_plainly(sample.at)
             other.output.timers.look(other.cluster, other.projection, other.hides)
@@ -195,7 +202,7 @@ def test_going_back_from_a_recording_uses_its_snapshots():
     shown, recorded = page.sandbox.now, page.timeline.player.stretch.snapshots
 
     travel_requests.carry_out(page.worker, page.sandbox, Go(shown - seconds(1)))
-    assert page.sandbox.branch.snapshots.best(shown) is recorded.best(shown) is not recorded.kept[0]
+    assert page.sandbox.branch.snapshots.best(shown) is recorded.best(shown) is not None
     while page.timeline.seek is not None:
         page.tick()
 
@@ -244,73 +251,125 @@ def test_periodic_work_does_not_compute_the_cluster():
     )
 
 
-def test_next_look_ahead_continues_with_the_same_copy():
+def test_clock_stops_at_each_turning_point():
     page, plain = Page(named=()), Page(named=())
-    copies, stops = set(), []
+    stops = []
 
     for _ in range(4):
         page.approach(0)
-        copies.add(page.sandbox.look_ahead.copy[0])
         page.arrive()
         stops.append(page.sandbox.now)
         assert_same(page, plain)
 
     points = build_projection(plain.sandbox)["tables"]["turning_points"].values()
     assert stops == sorted({row["at"] for row in points if row["event"] != "command"})
-    assert len(copies) == 1
 
 
-def test_copy_is_not_used_again_after_a_command():
-    page, plain = Page(named=()), Page(named=())
-    page.approach(0)
-    page.arrive()
-    plain.run_plainly(page.sandbox.now)
+def test_recording_shows_the_messages_of_a_running_cluster():
+    named = (Named(TIME, seconds=30),)
+    page, live = Page(named), Page(named)
+    live.sandbox.client_api = IdleClient()  # it needs the cluster
 
-    for each in (page, plain):
-        each.act("fault power_off machine=worker-1")
-    page.approach(0)
+    for each in (page, live):
+        each.sandbox.output.has_chatter = False
+        each.approach()
+        each.run_until(lambda each=each: each.timeline.player or each is live)
+        each.arrive()
 
-    assert page.sandbox.look_ahead.copy[0].command_count == plain.sandbox.cluster.command_count
+    assert len(page.messages) > 20
+    assert sorted(page.messages) == sorted(live.messages)
 
 
-@pytest.mark.parametrize("spent", [0.0, 1000.0], ids=["in time", "late"])
-def test_class_with_one_history_computes_only_the_last_second_for_each_learner(spent):
+class IdleClient:
+    def take(self, fact) -> None:
+        pass
+
+
+def test_class_with_one_history_computes_it_once():
     first = Page()
-    second = Page(worker=first.worker, scenes=["etcd"])
+    second = Page(worker=first.worker)
     for page in (first, second):
         lead(page.sandbox, 1, LATER)
         page.worker.look_ahead(page.sandbox, inf)
-        page.sandbox.playback.approach.spent = spent
-    begun, ahead = second.sandbox.cluster, second.sandbox.look_ahead
 
-    second.run_until(lambda: second.timeline.computed is not begun)
-    assert second.sandbox.now >= ahead.found - seconds(1) and first.sandbox.look_ahead is ahead
-
+    assert first.sandbox.playback.approach.look_ahead is second.sandbox.playback.approach.look_ahead
     plain = Page()
     for page in (first, second):
         page.arrive()
         assert_same(page, plain)
 
 
-def test_late_clock_skips_the_rest_of_the_recording():
-    page = playing(seconds(5))
-    end = page.timeline.player.end
-
-    page.sandbox.playback.approach.spent = 1000.0  # real seconds
-    approaches.play(page.sandbox, inf)
-
-    assert page.sandbox.now == end
-
-
-def test_late_cluster_passes_several_turning_points():
+def test_cluster_passes_several_turning_points():
     page = Page(named=())
     lead(page.sandbox, 4, ())
 
-    while not page.sandbox.playback.is_paused:
-        page.sandbox.playback.approach.spent = 1000.0
-        page.tick()
+    page.arrive()
 
     assert_same(page, Page(named=()))
+
+
+@pytest.fixture
+def start_server(settings, tmp_path):
+    """Return a function that returns a worker with an empty memory, and the files of those before it."""
+    settings.DATA_DIR = tmp_path
+    caches = []
+
+    def start():
+        for earlier in caches:
+            earlier.writer.shutdown()
+        caches.append(Cache(Folder("cache", ".entry")))
+        return new_worker(caches[-1])
+
+    return start
+
+
+def is_cached(page: Page) -> bool:
+    """Ask for the next turning point. Returns whether it is known without a look-ahead."""
+    travel_requests.carry_out(page.worker, page.sandbox, Approach(4))
+    page.worker.look_ahead(page.sandbox, inf)
+    return page.sandbox.playback.approach.stretch is not None
+
+
+@pytest.mark.parametrize("restarts", [False, True], ids=["from memory", "after a restart"])
+def test_shared_and_private_runs_give_the_same_digest_scenes_and_verdicts(start_server, restarts):
+    named = (Named("node_unknown"), *LATER)
+    first = Page(named, worker=start_server(), scenes=SCENES, offered=())
+    for _ in named:
+        assert not is_cached(first)
+        first.arrive()
+    worker = start_server() if restarts else first.worker
+
+    follower, plain = Page(named, worker=worker, scenes=SCENES, offered=()), Page(named)
+    for _ in named:
+        assert is_cached(follower)
+        follower.arrive()
+        assert_same(follower, plain)
+
+    leaver = Page(named, worker=worker, scenes=SCENES, offered=())
+    assert is_cached(leaver)
+    leaver.run_until(lambda: leaver.sandbox.now - leaver.timeline.computed.now > seconds(35))
+    plain = Page(named)
+    plain.run_plainly(leaver.sandbox.now)
+    for page in (leaver, plain):
+        page.act("kubectl scale deployment web --replicas=5 -n shop")
+    leaver.arrive()
+    assert_same(leaver, plain)
+
+
+@pytest.mark.parametrize(
+    ("offered", "is_shared"),
+    [(("kubectl get pods -n shop",), True), ((), False), (None, False)],
+    ids=["offered command", "own command", "no lesson"],
+)
+def test_history_is_cached_only_if_the_lesson_offers_its_commands(start_server, offered, is_shared):
+    worker, named, results = start_server(), (Named(TIME, seconds=1),), []
+    for _ in range(2):
+        page = Page(named, worker=worker, offered=offered)
+        page.act("kubectl get pods -n shop")
+        results.append(is_cached(page))
+        page.arrive()
+
+    assert results == [False, is_shared]
 
 
 def test_failure_in_a_shared_look_ahead_does_not_reach_the_other_sandbox():
@@ -319,14 +378,8 @@ def test_failure_in_a_shared_look_ahead_does_not_reach_the_other_sandbox():
     for page in (first, second):
         lead(page.sandbox, 1, LATER)
         page.worker.look_ahead(page.sandbox, 0.0)
-    first.worker.look_ahead(first.sandbox, 0.0)  # restores the copy
-    world = first.sandbox.look_ahead.copy[0].world
-
-    def fail_halfway(_):
-        world.machine("worker-1").power_off()
-        raise ValueError
-
-    world.schedule(1, world, fail_halfway, None, ())
+    recorder = first.sandbox.playback.approach.look_ahead.recorder
+    recorder._branch.tape = recorder._branch.tape.with_line(first.sandbox.now + 1, "heal nothing")
     first.worker.run_guarded(first.sandbox, first.worker.look_ahead, first.sandbox, inf)
     second.arrive()
 
@@ -360,20 +413,19 @@ def test_clusters_with_different_specs_share_no_look_ahead():
         lead(page.sandbox, 1, LATER)
         page.worker.look_ahead(page.sandbox, inf)
 
-    assert first.sandbox.look_ahead is not second.sandbox.look_ahead
+    assert first.sandbox.playback.approach.look_ahead is not second.sandbox.playback.approach.look_ahead
 
 
 @pytest.mark.parametrize("limit", ["STRETCH_BYTES_MAX", "STRETCH_REPLAY_COST_MAX", "SNAPSHOT_USUAL_BYTES"])
 def test_stretch_beyond_a_limit_is_not_recorded(monkeypatch, limit):
-    monkeypatch.setattr(stretch, limit, 0)
+    monkeypatch.setattr(look_ahead, limit, 0)
     named = (Named("node_unknown"),)
     page = Page(named)
 
     page.approach(0)
-    assert page.sandbox.look_ahead.stretch is None
+    assert not page.sandbox.playback.approach.stretch.changes
     page.arrive()
 
-    assert page.sandbox.spare is None
     assert_same(page, Page(named))
 
 
@@ -382,10 +434,12 @@ def test_search_ends_early_if_the_task_is_done_without_a_turning_point():
     page.worker.watch_task(page.sandbox, TaskSpec(PARTS[:1], turning_points=named))
     begun = page.sandbox.now
 
-    page.approach(0)
-    assert page.sandbox.look_ahead.clear_until < begun + seconds(60)
+    travel_requests.carry_out(page.worker, page.sandbox, Approach(0))
+    page.worker.look_ahead(page.sandbox, inf)
+    recorder = page.sandbox.playback.approach.look_ahead.recorder
     page.arrive()
 
+    assert recorder.clear_until < begun + seconds(61)
     assert judge_task(page.sandbox, always=True)["parts"][0]["at"] == page.sandbox.now
 
 
@@ -422,14 +476,13 @@ async def test_command_in_the_middle_of_a_recording_is_saved_with_its_instant():
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_spare_copy_is_freed_before_a_visitor_loses_the_sandbox(monkeypatch):
-    page = await hosted_page()
-    page.sandbox.turning_points = ()
-    page.approach(0)
-    page.arrive()
-    page.sandbox.network = "10.0.0.0"
-    monkeypatch.setattr(memory, "NETWORK_MEMORY_MAX", memory.estimate_sandbox_bytes(page.sandbox) - 1)
+async def test_visitors_of_the_home_page_cut_the_power_at_the_same_instant():
+    tapes = []
+    for owner, instant in (("a", seconds(33)), ("b", seconds(48))):
+        sandbox = await host.open((await sandbox_of(owner, SMALL)).id)
+        sandbox.offered = ()
+        host.worker.run_until(sandbox, instant)
+        await host.execute(sandbox.id, parse_command(CUT), approach=4)
+        tapes.append(sandbox.tape.lines)
 
-    await host.lifecycle.unload_surplus()
-
-    assert host.worker.is_open(page.sandbox) and page.sandbox.spare is None
+    assert tapes == [((seconds(60), CUT),)] * 2

@@ -7,6 +7,7 @@ from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, 
 
 from k8sarch.sandbox.engine.core.playback import Playback
 from k8sarch.sandbox.limits import BEHIND_MAX, SPEEDS
+from k8sarch.sandbox.timeline.stretch import Stretch
 
 SECOND = 1_000_000
 INSTANTS = st.integers(1, 600).map(lambda seconds: seconds * SECOND)
@@ -74,7 +75,7 @@ class Clock(RuleBasedStateMachine):
     def approach(self, ahead: int | None, is_slower: bool, passes: int, is_for_class: bool) -> None:
         self.playback.run_to_next(self.now, 4, is_slower=is_slower, passes=passes, is_for_class=is_for_class)
         assert self.playback.approach is not None and not self.playback.is_paused
-        self.playback.approach.to = None if ahead is None else self.now + ahead
+        self.playback.approach.stretch = None if ahead is None else Stretch(0, self.now + ahead)
 
     @precondition(lambda self: self.playback.approach is not None)
     @rule()

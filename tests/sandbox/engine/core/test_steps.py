@@ -60,12 +60,12 @@ def test_time_passes_only_until_the_next_command_is_due():
     act(worker, sandbox, CUT)
     due = sandbox.now + seconds(8)
 
-    travel_requests.carry_out(worker, sandbox, Approach(0))
+    travel_requests.carry_out(worker, sandbox, Approach(4))
     while sandbox.playback.approach and sandbox.playback.approach.to is None:
         worker.look_ahead(sandbox, inf)
 
     assert verdict_of(sandbox)["next"] == {"position": 1, "line": REPAIR, "is_typed": False, "at": due}
-    assert (sandbox.playback.search.last, sandbox.playback.search.pauses) == (due, True)
+    assert (sandbox.playback.approach.to, sandbox.playback.approach.seconds) == (due, 0)
 
 
 def test_turning_point_after_the_end_of_its_part_is_expected_until_it_has_come():

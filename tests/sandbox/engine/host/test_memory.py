@@ -1,6 +1,7 @@
 """Limits on the memory and disk space of sandboxes."""
 
 import os
+import weakref
 from uuid import UUID
 
 import pytest
@@ -9,8 +10,8 @@ from k8sarch.cluster import parse_command, seconds
 from k8sarch.sandbox.engine.host import lifecycle, memory
 from k8sarch.sandbox.engine.host.host import Host, host
 from k8sarch.sandbox.limits import UNUSED_GRACE_PERIOD
-from k8sarch.sandbox.storage import checkpoint_files
-from k8sarch.sandbox.timeline.look_ahead import LookAhead
+from k8sarch.sandbox.storage.checkpoints import FILES
+from k8sarch.sandbox.timeline.look_ahead import LookAhead, Recorder
 from k8sarch.site.limits import FULL
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 from tests.support.timeouts import TIMEOUT
@@ -40,12 +41,12 @@ def test_oldest_checkpoint_files_are_removed_above_the_size_limit(settings, tmp_
     settings.DATA_DIR = tmp_path
     names = [UUID(int=number) for number in range(4)]
     for age, name in enumerate(names):
-        checkpoint_files.save(name, bytes(100))
-        os.utime(checkpoint_files.path_of(name), (1_000 - age, 1_000 - age))
+        FILES.save(name, bytes(100))
+        os.utime(FILES.path_of(name), (1_000 - age, 1_000 - age))
 
-    checkpoint_files.remove_surplus(250)
+    FILES.remove_surplus(250)
 
-    assert [checkpoint_files.path_of(name).exists() for name in names] == [True, True, False, False]
+    assert [FILES.path_of(name).exists() for name in names] == [True, True, False, False]
 
 
 @pytest.mark.django_db(transaction=True)
@@ -99,10 +100,10 @@ async def test_page_is_told_why_its_sandbox_was_closed(monkeypatch):
 async def test_copy_that_is_given_up_is_freed_without_a_collection():
     """A page can ask for the next turning point twenty times a second."""
     sandbox = await host.open((await sandbox_of("a")).id)
-    ahead = LookAhead(sandbox.timeline, ())
+    ahead = LookAhead(Recorder(sandbox.timeline, ()))
     ahead.run(0.0)
-    world = ahead.copy[0].world
+    recorder = weakref.ref(ahead.recorder)
 
     del ahead
 
-    assert not world.machines
+    assert recorder() is None

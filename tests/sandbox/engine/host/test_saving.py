@@ -11,7 +11,7 @@ from django.db import DatabaseError
 from k8sarch.cluster import parse_command, seconds
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import BranchRecord
-from k8sarch.sandbox.storage import checkpoint_files, checkpoints
+from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.timeline.checkpoint import take_checkpoint
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
 from tests.support.sandboxes import saved_sandbox, travel_to
@@ -37,7 +37,7 @@ async def test_a_checkpoint_that_does_not_fit_leaves_nothing_and_a_snapshot_stay
         await sync_to_async(checkpoints.write)(sandbox.id, taken.pack())
         kept = file.store(taken.world)
 
-    assert not list(checkpoint_files.folder().glob(f"{sandbox.id.hex}*"))
+    assert not list(checkpoints.FILES.path.glob(f"{sandbox.id.hex}*"))
     assert not isinstance(kept, StoredSnapshot) and kept.restore()[0].digest == sandbox.cluster.digest
 
 

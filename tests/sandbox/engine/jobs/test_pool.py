@@ -36,7 +36,7 @@ async def test_job_runs_in_another_process():
 
 
 async def test_cached_result_is_computed_once():
-    results = [await jobs.run(uuid4, owner=owner, cached=True) for owner in "ab"]
+    results = [await jobs.run(uuid4, owner=owner, cached="personal") for owner in "ab"]
 
     assert results[0] == results[1] != await jobs.run(uuid4, owner="a")
 

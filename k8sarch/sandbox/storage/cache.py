@@ -1,0 +1,101 @@
+"""Keeps what is the same for everybody with the same tape: recorded stretches, and the results of jobs.
+
+A key covers all that its entry was computed from, so nobody gets an entry without having its whole tape.
+Entries are kept in memory, and on the disk if they contain nothing that a user typed. Both places are
+bounded, and drop what was not used for longest. A file is signed with the server's key and its code, because
+unpickling foreign bytes would run them. One with another signature counts as missing.
+"""
+
+import hmac
+import logging
+import os
+import pickle
+import shutil
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from functools import cached_property
+from hashlib import sha256
+from operator import itemgetter
+from pathlib import Path
+from typing import Any
+from uuid import NAMESPACE_OID, UUID, uuid5
+
+import brotli
+from cachetools import LRUCache
+from django.conf import settings
+
+import k8sarch
+from k8sarch.cluster import CompressingFile, release
+from k8sarch.sandbox.limits import CACHE_DISK_BYTES_MAX, CACHE_MEMORY_BYTES_MAX, DISK_RESERVE
+from k8sarch.sandbox.storage.folders import Folder
+
+log = logging.getLogger(__name__)
+SIGNATURE_BYTES = 32
+Entry = tuple[Any, int]  # a value, and its bytes in memory
+
+
+def make_key(*inputs: object) -> UUID:
+    """Return the key of what is computed from `inputs`. Their `repr` must tell different ones apart."""
+    return uuid5(NAMESPACE_OID, repr(inputs))
+
+
+class Cache:
+    """Values by key. Nobody may change a value. Use it from one thread."""
+
+    def __init__(self, folder: Folder) -> None:
+        self.folder = folder
+        self.memory: LRUCache[UUID, Entry] = LRUCache(CACHE_MEMORY_BYTES_MAX, getsizeof=itemgetter(1))
+        self.writer = ThreadPoolExecutor(1, "cache")
+
+    def get(self, key: UUID) -> Any:
+        """Return a value, or None. Reading a long stretch from the disk takes a tenth of a second."""
+        entry = self.memory.get(key) or self._read(key)
+        if entry is None:
+            return None
+        self._remember(key, entry)
+        return entry[0]
+
+    def put(self, key: UUID, value: Any, size: int, *, is_personal: bool) -> None:
+        """Keep a value of about `size` bytes. Unless it `is_personal`, it is written in the background."""
+        self._remember(key, (value, size))
+        if not is_personal:
+            self.writer.submit(self._write, key, (value, size))
+
+    def _remember(self, key: UUID, entry: Entry) -> None:
+        if entry[1] <= self.memory.maxsize:
+            self.memory[key] = entry
+
+    def _read(self, key: UUID) -> Entry | None:
+        content = self.folder.read(key)
+        signature, packed = content[:SIGNATURE_BYTES], content[SIGNATURE_BYTES:]
+        if not packed or not hmac.compare_digest(signature, self._sign(key, packed)):
+            return None
+        with suppress(OSError):
+            os.utime(self.folder.path_of(key))  # the oldest files are removed first
+        return pickle.loads(brotli.decompress(packed))  # noqa: S301 - signed
+
+    def _write(self, key: UUID, entry: Entry) -> None:
+        try:
+            if shutil.disk_usage(settings.DATA_DIR).free < DISK_RESERVE:
+                return
+            file = CompressingFile()
+            pickle.dump(entry, file, pickle.HIGHEST_PROTOCOL)
+            packed = file.finish()
+            self.folder.save(key, self._sign(key, packed) + packed)
+            self.folder.remove_surplus(CACHE_DISK_BYTES_MAX)
+        except Exception:  # nobody waits for the result of this thread
+            log.warning("the entry %s of the cache was not written", key, exc_info=True)
+
+    def _sign(self, key: UUID, packed: bytes) -> bytes:
+        return hmac.digest(settings.SECRET_KEY.encode(), self.code_digest + key.bytes + packed, sha256)
+
+    @cached_property
+    def code_digest(self) -> bytes:
+        """A digest of all code that computes entries. The release covers only the cluster, not its scenes."""
+        digest = sha256(release().encode())
+        for path in sorted(Path(k8sarch.__file__).parent.rglob("*.py")):
+            digest.update(path.read_bytes())
+        return digest.digest()
+
+
+cache = Cache(Folder("cache", ".entry"))

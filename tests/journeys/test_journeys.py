@@ -9,11 +9,15 @@ import pytest
 from courses.rehearsal.browser import Browser
 from courses.rehearsal.stage import Stage
 from k8sarch.cluster import seconds
-from tests.bench.classroom.learners import LESSON_NUMBER, Instructor, Seen
-from tests.bench.classroom.lesson import MACHINE, SLIDER_POSITIONS, LessonLearner
+from tests.bench.classroom.fault import wait_for_fault
+from tests.bench.classroom.figures import Timings
+from tests.bench.classroom.instructor import LESSON_NUMBER, Instructor
+from tests.bench.classroom.learner import Learner
+from tests.bench.classroom.lesson import find_lesson
 from tests.support.servers import Server
 from tests.support.timeouts import TIMEOUT
 
+MACHINE = "worker-2"
 SANDBOX = {"name": "Mine", "control_planes": "1", "workers": "3", "zones": "1", "seed": "1", "shop": "on"}
 
 
@@ -56,13 +60,13 @@ def nodes_of_ready_pods(stage: Stage) -> dict[str, str]:
 
 async def test_learner_follows_a_lesson_and_earns_its_points(site, instructor):
     number, code = await open_class(instructor)
-    seen = Seen()
-    learner = LessonLearner(site.address, 1, seen, hurries=True)
-    learner.slider_positions = SLIDER_POSITIONS[-1:]  # each position is a run of nine minutes
+    learner = Learner(site.address, 1, find_lesson(), Timings())
+    learner.hurries = True
 
-    await learner.attend(code)
+    await learner.join(code)
+    await learner.finish_lesson()
+    await learner.close()
 
-    assert (seen.lessons, seen.slider_moves) == (1, 1)
     # Every step is done. Of four weights, the learner loses the one for the first order of the cards.
     assert await download_points(instructor, number) == {"Learner 1": round(3 + 7 * 3 / 4, 2)}
 
@@ -101,15 +105,16 @@ async def test_visitor_kills_a_node_sees_the_recovery_and_asks_why(site):
 
 async def test_instructor_breaks_all_clusters_and_reads_the_grades(site, instructor):
     number, code = await open_class(instructor)
-    learners = [LessonLearner(site.address, index, Seen(), hurries=True) for index in (1, 2)]
+    learners = [Learner(site.address, index, find_lesson(), Timings()) for index in (1, 2)]
     for learner in learners:
         await learner.join(code)
-    await learners[0].predict()
+    await learners[0].page.advance()
+    await learners[0].answer_question(learners[0].page.step)
 
     await instructor.class_fault(number, MACHINE)
 
     for learner in learners:
-        await learner.until(lambda learner=learner: not learner.machine["power"], "the power cut")
+        await wait_for_fault(learner.page.cluster, [])
         await learner.close()
     console = await instructor.browser.get(f"/teach/classes/{number}/")
     assert "Learner 1" in console.text and "Learner 2" in console.text

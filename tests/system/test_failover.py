@@ -35,7 +35,7 @@ from courses.rehearsal.htmx_sockets import HtmxSocket
 from courses.rehearsal.stage import SocketClosed, Stage
 from k8sarch.sharding.limits import LEASE
 from k8sarch.site.handlers import LMS_PAGES_AT_ONCE
-from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Instructor
+from tests.bench.classroom.instructor import LESSON, LESSON_NUMBER, Instructor
 from tests.bench.classroom.witness import Witness
 from tests.support.lms import Form
 from tests.support.servers import answer_to, fill

@@ -21,9 +21,9 @@ from typing import Any
 from courses.rehearsal.htmx_sockets import HtmxSocket
 from courses.rehearsal.stage import Stage
 from k8sarch.cli.programs import find_postgresql
-from tests.bench.classroom.figures import Row, load, percentile, under
-from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Failures, Instructor
-from tests.bench.classroom.processes_run import cores, used
+from tests.bench.classroom.figures import Row, load, percentile
+from tests.bench.classroom.instructor import LESSON, LESSON_NUMBER, Failures, Instructor
+from tests.bench.classroom.server import cpu_of
 from tests.bench.classroom.witness import Witness
 from tests.support.shared_site import Balancer, SharedSite, SiteServer
 
@@ -36,7 +36,6 @@ BACK_OFF = 10.0
 SETTLE = 3.0  # between two failures, after everybody is back
 SETTLES_WITHIN = 180.0  # otherwise the run ends
 CLICK_EACH = 15.0
-GOES_ON_WITHIN = 15.0
 # as a page does it: static/js/sandbox/connection/heartbeat.js and socket.js
 SILENCE_MAX, FIRST_WAIT, LONGEST_WAIT = 8.0, 0.5, 10.0
 SERVER_FAILURES = {"kill": 8, "terminate": 4, "freeze": 1}  # weights
@@ -98,11 +97,8 @@ class FailoverRun:
         for kind, gaps in self.gaps.items():
             if gaps or done[kind]:
                 self.report(f"-- {kind}: {done[kind]} times, {len(gaps)} lost sockets")
-                late = sum(gap >= GOES_ON_WITHIN for gap in gaps)
                 self.report(str(Row("from the failure to the next picture, p50", percentile(gaps, 0.5), "s")))
-                self.report(
-                    str(under(f"the longest ({late} are late)", max(gaps, default=0), "s", GOES_ON_WITHIN))
-                )
+                self.report(str(Row("the longest", max(gaps, default=0), "s")))
         waits = [wait for learner in self.learners for wait in learner.waits]
         self.report("-- over the whole run")
         for name, spans in (
@@ -129,9 +125,11 @@ class FailoverRun:
     async def report_cores(self) -> None:
         """Report what the site computes while nothing fails. The rest of the cores is left for takeovers."""
         await asyncio.sleep(SETTLE)
-        before = used(self.site)
+        pids = [server.process.pid for server in self.site.servers]
+        before = sum(map(cpu_of, pids))
         await asyncio.sleep(CLICK_EACH)
-        self.report(f"-- {len(self.learners)} learners are at work; {cores(self.site, before, CLICK_EACH)}")
+        share = (sum(map(cpu_of, pids)) - before) / CLICK_EACH
+        self.report(f"-- {len(self.learners)} learners are at work; the servers use {share:.0%} of a core")
 
     async def fill_class(self, code: str, numbers: range) -> None:
         for number in numbers:
@@ -269,11 +267,11 @@ class FailoverRun:
         for row in (
             Row("commands that were sent", sum(each.clicks for each in learners), ""),
             Row("acknowledged", sum(len(each.acknowledged) for each in learners), ""),
-            Row("acknowledged and lost", lost, "", "none", not lost),
+            Row("acknowledged and lost", lost, ""),
             Row("whole pictures that were checked", sum(len(each.seen) for each in learners), ""),
-            Row("shown wrongly", len(wrong), "", "none", not wrong),
-            Row("branches that no learner asked for", forks, "", "none", not forks),
-            Row("predictions that are saved", predictions, "", "all", predictions == len(learners)),
+            Row("shown wrongly", len(wrong), ""),
+            Row("branches that no learner asked for", forks, ""),
+            Row("predictions that are saved", predictions, f"of {len(learners)}"),
         ):
             self.report(str(row))
         for found in wrong[:10]:

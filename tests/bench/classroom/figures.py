@@ -1,36 +1,55 @@
 """The figures of a load run, and how they are printed."""
 
 import os
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
-from math import inf
-from statistics import median
-
-CLICK_P99 = 0.3  # real seconds
+import time
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
 
 
 class BenchError(Exception):
     """The load did not run as described, so its figures would mislead."""
 
 
+@dataclass(slots=True)
+class Timings:
+    """What learners have waited for, in real seconds.
+
+    `clicks` end with the message or the response that shows them, and `openings` of a lesson with its first
+    picture. After "Let time pass", `first_motions` end when the clock has advanced, and `clock_delays` say
+    how much later than planned it has reached the turning point. `messages` counts those from the clusters.
+    """
+
+    clicks: list[float] = field(default_factory=list)
+    openings: list[float] = field(default_factory=list)
+    first_motions: list[float] = field(default_factory=list)
+    clock_delays: list[float] = field(default_factory=list)
+    messages: int = 0
+
+    def clear(self) -> None:
+        for durations in (self.clicks, self.openings, self.first_motions, self.clock_delays):
+            durations.clear()
+        self.messages = 0
+
+
+@contextmanager
+def timed(durations: list[float]) -> Iterator[None]:
+    """Append the real seconds that the block takes, even if it is cancelled."""
+    begun = time.monotonic()
+    try:
+        yield
+    finally:
+        durations.append(time.monotonic() - begun)
+
+
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One figure: how much, of what, and what was promised ("" for nothing); `holds` None without one."""
-
     name: str
     value: float
     unit: str
-    promise: str = ""
-    holds: bool | None = None
 
     def __str__(self) -> str:
-        verdict = {True: "holds", False: "BROKEN", None: ""}[self.holds]
-        return f"{self.name:<58} {self.value:>10.4g} {self.unit:<12} {self.promise:<16} {verdict}".rstrip()
-
-
-def under(name: str, value: float, unit: str, most: float) -> Row:
-    """A figure that must stay under `most`."""
-    return Row(name, value, unit, f"under {most:g}", value < most)
+        return f"{self.name:<62} {round(self.value, 3):>8.4g} {self.unit}".rstrip()
 
 
 def percentile(values: Iterable[float], share: float) -> float:
@@ -39,27 +58,6 @@ def percentile(values: Iterable[float], share: float) -> float:
     return ordered[min(len(ordered) - 1, int(share * len(ordered)))] if ordered else 0.0
 
 
-def taken(pairs: list[tuple[float, float]], since: float = 0.0, until: float = inf) -> list[float]:
-    """The values of the (real time, value) pairs that began in that period."""
-    return [value for begun, value in pairs if since <= begun < until]
-
-
-def comparison(names: Sequence[str], runs: Sequence[Sequence[Sequence[Row]]]) -> Iterator[str]:
-    """Yield a line for each figure of `runs[run][checkout]`: the median of each checkout, and the ratio of
-    the first checkout to each other one. Ratios are taken within a run, because a machine's speed varies."""
-    for index, row in enumerate(runs[0][0]):
-        ours, *others = zip(*([rows[index].value for rows in run] for run in runs), strict=True)
-        line = f"{replace(row, value=median(ours))!s:<82}"
-        for name, theirs in zip(names[1:], others, strict=True):
-            line += f" | {name} {median(theirs):>7.4g}"
-            if all(theirs):
-                ratios = [our / their for our, their in zip(ours, theirs, strict=True)]
-                line += f", ratio {median(ratios):.2f}"
-                if len(runs) > 1:
-                    line += f" ({min(ratios):.2f} to {max(ratios):.2f})"
-        yield line.rstrip()
-
-
 def load() -> str:
     """How busy this machine is, beside this run."""
-    return f"{', '.join(f'{each:.2f}' for each in os.getloadavg())} (1, 5, 15 min) on {os.cpu_count()} cores"
+    return f"{', '.join(f'{load:.2f}' for load in os.getloadavg())} (1, 5, 15 min) on {os.cpu_count()} cores"

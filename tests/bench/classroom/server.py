@@ -1,12 +1,13 @@
-"""The server of a load run: `manage.py up` of a checkout on a free port, and what it uses. Needs Linux."""
+"""The server of a load run: `manage.py up` on a free port, and what it uses. Needs Linux."""
 
 import asyncio
 import os
 import re
 import sys
-from collections.abc import AsyncIterator, Callable, Iterable, Iterator
+from collections.abc import AsyncIterator, Callable, Collection, Iterable, Iterator
 from contextlib import asynccontextmanager, contextmanager, suppress
 from dataclasses import dataclass
+from itertools import cycle
 from pathlib import Path
 
 from tests.bench.classroom.figures import BenchError
@@ -29,14 +30,6 @@ class Served:
     instructor: str
     password: str
 
-    def cpu(self) -> float:
-        """Its CPU seconds so far."""
-        return cpu_of(self.pid)
-
-    def memory(self) -> float:
-        """Its resident memory in MiB."""
-        return memory_of(self.pid)
-
     def errors(self) -> list[str]:
         """The errors that it logged, without their tracebacks and instants."""
         logged = self.log.read_text(errors="replace").splitlines()
@@ -44,21 +37,15 @@ class Served:
 
 
 @asynccontextmanager
-async def serve(checkout: Path, folder: Path, *options: str, **environment: str) -> AsyncIterator[Served]:
-    """Run `up` with these options and its data in `folder`. Raises BenchError if it does not start."""
-    log, python = folder / "log", checkout / ".venv/bin/python"
-    environment |= {"K8SARCH_DATA": str(folder), "K8SARCH_NO_VENV": "1", "K8SARCH_CLUSTERS": str(CLUSTERS)}
+async def serve(folder: Path) -> AsyncIterator[Served]:
+    """Run `up` without its warm-up, with its data in `folder`. Raises BenchError if it does not start."""
+    log = folder / "log"
+    command = [sys.executable, "manage.py", "up", "--port", "0", "--no-warm-up"]
+    environment = {"K8SARCH_DATA": str(folder), "K8SARCH_NO_VENV": "1", "K8SARCH_CLUSTERS": str(CLUSTERS)}
     with log.open("w") as stderr:
         process = await asyncio.create_subprocess_exec(
-            *(
-                python if checkout != ROOT and python.exists() else sys.executable,
-                "manage.py",
-                "up",
-                "--port",
-                "0",
-                *options,
-            ),
-            cwd=checkout,
+            *command,
+            cwd=ROOT,
             env=os.environ | environment,
             stdout=asyncio.subprocess.PIPE,
             stderr=stderr,
@@ -70,7 +57,7 @@ async def serve(checkout: Path, folder: Path, *options: str, **environment: str)
         except asyncio.IncompleteReadError as error:
             output = error.partial.decode()
         if not (ready := READY.search(output)):
-            raise BenchError(f"The server of {checkout} did not start:\n{output}{log.read_text()}")
+            raise BenchError(f"The server did not start:\n{output}{log.read_text()}")
         yield Served(process.pid, log, f"http://{ready[1]}", ready[2], ready[3])
     finally:
         with suppress(ProcessLookupError):
@@ -82,19 +69,34 @@ async def serve(checkout: Path, folder: Path, *options: str, **environment: str)
             await process.wait()
 
 
+def list_family(pid: int) -> list[int]:
+    """A process and all its descendants."""
+    children = []
+    with suppress(OSError):  # it has ended
+        for thread in Path(f"/proc/{pid}/task").iterdir():
+            with suppress(OSError):
+                children += (thread / "children").read_text().split()
+    return [pid, *(member for child in children for member in list_family(int(child)))]
+
+
+def sum_fields(pid: int, file: str, fields: slice) -> int:
+    """Add up numbers from a file in /proc, over a process and its descendants. Their names are skipped."""
+    total = 0
+    for member in list_family(pid):
+        with suppress(OSError):
+            numbers = Path(f"/proc/{member}/{file}").read_text().rpartition(")")[2].split()
+            total += sum(map(int, numbers[fields]))
+    return total
+
+
 def cpu_of(pid: int) -> float:
-    """CPU seconds of a process and its children; 0 if it has ended."""
-    with suppress(OSError):
-        fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-        own = sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")  # with the children that have ended
-        children = Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
-        return own + sum(cpu_of(int(child)) for child in children)
-    return 0.0
+    """The CPU seconds of a process and its descendants, with those that have ended."""
+    return sum_fields(pid, "stat", slice(11, 15)) / os.sysconf("SC_CLK_TCK")
 
 
 def memory_of(pid: int) -> float:
-    """The resident memory of a process in MiB."""
-    return int(Path(f"/proc/{pid}/statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE") / 2**20
+    """The resident memory of a process and its descendants, in MiB."""
+    return sum_fields(pid, "statm", slice(1, 2)) * os.sysconf("SC_PAGE_SIZE") / 2**20
 
 
 async def until_rests(cpu: Callable[[], float]) -> float:
@@ -108,19 +110,23 @@ async def until_rests(cpu: Callable[[], float]) -> float:
 
 
 def pin(pid: int, cores: Iterable[int]) -> None:
-    """Let all threads of a process run only on these cores."""
-    for thread in Path(f"/proc/{pid}/task").iterdir():
-        with suppress(ProcessLookupError):
-            os.sched_setaffinity(int(thread.name), cores)
+    """Let all threads of a process and of its descendants run only on these cores."""
+    for member in list_family(pid):
+        for thread in Path(f"/proc/{member}/task").glob("*"):
+            with suppress(ProcessLookupError):
+                os.sched_setaffinity(int(thread.name), cores)
 
 
 @contextmanager
-def on_one_core(pid: int) -> Iterator[None]:
-    """Pin a server to one core. Inside the block, this process keeps to the other cores, if there are any."""
-    first, *others = cores = sorted(os.sched_getaffinity(0))
-    pin(pid, [first])
-    os.sched_setaffinity(0, others or cores)
+def on_one_core_each(pids: Collection[int]) -> Iterator[None]:
+    """Pin each server with its workers to one core. This process keeps to the others, if there are any."""
+    cores = sorted(os.sched_getaffinity(0))
+    for pid, core in zip(pids, cycle(cores)):
+        pin(pid, [core])
+    os.sched_setaffinity(0, cores[len(pids) :] or cores)
     try:
         yield
     finally:
         os.sched_setaffinity(0, cores)
+        for pid in pids:
+            pin(pid, cores)

@@ -13,7 +13,7 @@ from courses import catalogue
 from courses.rehearsal.person import Failures, Person
 from courses.rehearsal.stage import Stage
 from k8sarch.cluster import parse_spec
-from tests.bench.classroom.learners import LESSON_NUMBER, SOCKET
+from tests.bench.classroom.instructor import LESSON_NUMBER
 from tests.support.audit import Seen, not_from_tape
 from tests.support.services import PostgreSQL
 from tests.support.timeouts import TIMEOUT
@@ -43,7 +43,7 @@ class Witness(Person):
     async def connect(self) -> None:
         """Open the lesson's cluster on a new socket, as a page does when it has lost one."""
         self.stage, self.sent_at = Stage(self.on_message), {}
-        await self.stage.open(self.browser, f"{SOCKET}?beat=1", self.shown)
+        await self.stage.open(self.browser, f"/ws{self.path}?beat=1", self.shown)
 
     async def disconnect(self) -> None:
         """Drop the socket without waiting for a server that may hang."""

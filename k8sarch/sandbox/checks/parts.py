@@ -18,7 +18,7 @@ from k8sarch.explain.script import PLACEHOLDER, Execute, Step, Wait, parse_scrip
 from k8sarch.sandbox.checks import accidents, detours, general, leaders, machines, rounds, status, workloads
 from k8sarch.sandbox.checks.detours import ComparedCommand
 from k8sarch.sandbox.checks.evidence import DONE, MISSED, TO_DO, WORKING, Evidence, PartState, missed
-from k8sarch.sandbox.checks.history import is_own, stored
+from k8sarch.sandbox.checks.history import is_inspection, is_own, stored
 from k8sarch.sandbox.projection.commands import is_read_only
 
 GRACE_PERIOD = seconds(60)  # that a part may take longer than in the lesson's answer
@@ -103,6 +103,12 @@ class Part:
         return CHECKS[self.check] is rounds.round_played
 
     @property
+    def is_about_output(self) -> bool:
+        """Whether its check or its answer reads something in the terminal."""
+        checks = (general.printed, machines.kubectl_answered, machines.kubectl_refused)
+        return CHECKS[self.check] in checks or any(map(is_inspection, self.commands))
+
+    @property
     def takes(self) -> int:
         """The time that passes in the answer, in microseconds."""
         return sum_waits(self.steps)
@@ -184,6 +190,12 @@ class Judge:
     @property
     def is_passed(self) -> bool:
         return len(self.done) == len(self.parts)
+
+    @property
+    def awaits_output(self) -> bool:
+        """Whether a command that only reads may count for a part now."""
+        coming = self.parts[len(self.done) :]
+        return any(part.is_about_output for index, part in enumerate(coming) if index == 0 or part.is_early)
 
     @property
     def wait_max(self) -> int:

@@ -20,7 +20,7 @@ from k8sarch.explain.completion import completions, unchanged_files
 from k8sarch.explain.manifest_fields import suggest_fields
 from k8sarch.explain.manifest_problems import find_problems
 from k8sarch.sandbox.engine.actions import moments as engine_moments
-from k8sarch.sandbox.engine.actions import questions, undo
+from k8sarch.sandbox.engine.actions import questions, reads, undo
 from k8sarch.sandbox.engine.core.cpu_shares import Account
 from k8sarch.sandbox.engine.core.frames import describe_branches, describe_comparison
 from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED
@@ -301,7 +301,8 @@ class SandboxConsumer(PromptConsumer):
         the fork sees who gave it."""
         if self.is_copy:
             command = ByInstructor(command)
-        await host.execute(self.sandbox_id, command, request_id, approach)
+        if not await reads.read_in_lesson(host, self.sandbox_id, command, request_id):
+            await host.execute(self.sandbox_id, command, request_id, approach)
 
     def _build_command(self, request: requests.CommandRequest) -> Command:
         """Return the command of a request. Raises RequestError."""

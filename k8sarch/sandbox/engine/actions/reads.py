@@ -1,23 +1,26 @@
-"""Answers programs outside the site that only read, such as `kubectl get`.
+"""Answers commands that only read, such as `kubectl get`: from programs outside the site, and in lessons.
 
-A copy of the cluster answers, and is then dropped: 10 ms of computing. So reading leaves no trace on the
-tape, and works while the clock is paused or the past is shown. The map shows the request and its response,
-because their messages are taken over from the copy. An answer is ahead of the page by the time that it took,
-usually some milliseconds.
+A copy of the cluster answers, and is then dropped: 40 ms of computing. So reading leaves no trace on the
+tape, and a learner who reads keeps the history that the others have. The map shows the request and its
+response, because their messages are taken over from the copy. An answer is ahead of the page by the time that
+it took, usually some milliseconds.
 """
 
 import time
 from collections.abc import Callable, Generator
 from typing import Any
+from uuid import UUID
 
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ApiCall, Cluster, Fact
+from k8sarch.cluster import ApiCall, Change, Cluster, Command, Fact, Kubectl, TerminalPrinted, TerminalWrote
+from k8sarch.explain.scenes import api_server
 from k8sarch.sandbox.engine.core import collector
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.shown_messages import is_of_person
 from k8sarch.sandbox.engine.host.host import Host
-from k8sarch.sandbox.limits import CLIENT_READ_TIMEOUT, LONG_SLICE, Budget
+from k8sarch.sandbox.limits import CLIENT_READ_TIMEOUT, LONG_SLICE, PAUSED_READ_TIMEOUT, Budget
+from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK
 from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
@@ -30,13 +33,43 @@ async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> F
     await host.wait_for_turn(sandbox)
     if sandbox.stopped:
         raise RequestError(_(sandbox.stopped))
-    return await host.slicer.run(read_in_steps(host, sandbox, call, budget), sandbox.network)
+    steps = _read_in_steps(host, sandbox, call, CLIENT_READ_TIMEOUT, budget)
+    answer = await host.slicer.run(steps, sandbox.network)
+    return None if answer is None else answer.fact
 
 
-def read_in_steps(
-    host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget
-) -> Generator[None, None, Fact | None]:
-    """Let a copy of the cluster answer, in steps of some milliseconds."""
+async def read_in_lesson(host: Host, sandbox_id: UUID, command: Command, request_id: str) -> bool:
+    """Send the output of a command from a copy, if nothing needs that command on the tape. Returns whether
+    it did. A command that waits for something needs the clock, and so the tape. Raises RequestError."""
+    sandbox = host.worker.sandboxes.get(sandbox_id)
+    if sandbox is None or not isinstance(command, Kubectl) or not _may_read_in_copy(sandbox):
+        return False
+    if not host.worker.answer(sandbox, is_read_only, command.line()):
+        return False
+    steps = _read_in_steps(host, sandbox, command, PAUSED_READ_TIMEOUT, sandbox.reasons)
+    answer = await host.slicer.run(steps, sandbox.network)
+    if answer is None or not isinstance(answer.fact, TerminalPrinted) or not host.worker.is_open(sandbox):
+        return False
+    sandbox.add_output(answer.fact, request_id, has_failed=answer.fact.exit_code != 0)
+    await host.publisher.send_result(sandbox)
+    return True
+
+
+def _may_read_in_copy(sandbox: Sandbox) -> bool:
+    """Whether a shared lesson is paused in its present, and neither task nor picture needs the command."""
+    task, playback = sandbox.task, sandbox.playback
+    if task is None or not sandbox.is_shared or sandbox.stopped or sandbox.tape.spec.hidden:
+        return False
+    if not sandbox.timeline.is_live or not playback.is_paused or playback.search is not None:
+        return False
+    shows_requests = any(scene.focus.startswith(api_server.FOCUS) for scene in sandbox.output.scenes)
+    return not shows_requests and not task.judge.awaits_output and sandbox.reasons.has_room(time.monotonic())
+
+
+def _read_in_steps(
+    host: Host, sandbox: Sandbox, command: Command, timeout: int, budget: Budget
+) -> Generator[None, None, Change | None]:
+    """Let a copy of the cluster answer within `timeout` microseconds, in steps of some milliseconds."""
 
     def step(function: Callable[..., Any], *arguments: Any) -> Any:
         begun = time.thread_time()
@@ -52,17 +85,25 @@ def read_in_steps(
     cluster.world.wire = []
     while step(cluster.run, cluster.now, EVENTS_PER_CHECK):  # `execute` would process them without a pause
         yield
-    step(cluster.execute, call)
-    deadline, has_time = cluster.now + CLIENT_READ_TIMEOUT, True
+    number = step(cluster.execute, command)
+    deadline, has_time = cluster.now + timeout, True
     while True:
-        facts = (change.fact for change in cluster.take_changes())
-        answer = next((fact for fact in facts if getattr(fact, "call", 0) == call.call), None)
+        answer = next(
+            (change for change in cluster.take_changes() if _answers(change, command, number)), None
+        )
         if answer is not None or not has_time:
             show(sandbox, cluster)
             cluster.dispose()
             return answer
         yield
         has_time = step(cluster.run, deadline, 4 * EVENTS_PER_CHECK) == 4 * EVENTS_PER_CHECK
+
+
+def _answers(change: Change, command: Command, number: int) -> bool:
+    """Whether a change is the answer to the command, whose own change has that number."""
+    if isinstance(command, ApiCall):
+        return getattr(change.fact, "call", 0) == command.call
+    return isinstance(change.fact, TerminalPrinted | TerminalWrote) and number in change.because
 
 
 def show(sandbox: Sandbox, copy: Cluster) -> None:

@@ -272,7 +272,7 @@ class Sandbox:
             self._note_output(change, change.fact)
 
     def _note_output(self, change: Change, fact: TerminalPrinted | TerminalWrote) -> None:
-        """Send the output of a line in the terminal. Partial outputs within one frame are joined."""
+        """Send the output of a line in the terminal, if it may be shown."""
         request_ids, is_partial = self.output.kubectl, isinstance(fact, TerminalWrote)
         command_number = next((number for number in change.because if number in request_ids), 0)
         if not command_number and not self.disclosure.shows_output(self.tape.spec, fact.line):
@@ -280,7 +280,14 @@ class Sandbox:
         request_id = (
             request_ids.get(command_number, "") if is_partial else request_ids.pop(command_number, "")
         )
-        line = abbreviate_line(fact.line)[0]
+        is_command_row = str(command_number) in self.projection.turning_points.rows
+        has_failed = isinstance(fact, TerminalPrinted) and fact.exit_code != 0 and not is_command_row
+        self.add_output(fact, request_id, has_failed=has_failed)
+
+    def add_output(self, fact: TerminalPrinted | TerminalWrote, request_id: str, *, has_failed: bool) -> None:
+        """Send output with the next frame. Partial outputs within one frame are joined. `has_failed`: the
+        command has changed nothing."""
+        line, is_partial = abbreviate_line(fact.line)[0], isinstance(fact, TerminalWrote)
         for earlier in self.output.notices if is_partial else ():
             if (
                 earlier["kind"] == "printed"
@@ -298,9 +305,7 @@ class Sandbox:
             "print": 0,  # the stream numbers it
         }
         if isinstance(fact, TerminalPrinted):
-            notice["failed"] = (
-                fact.exit_code != 0 and str(command_number) not in self.projection.turning_points.rows
-            )
+            notice["failed"] = has_failed
             if fact.directory is not None:
                 notice["directory"] = fact.directory
         self.output.notices.append(notice)

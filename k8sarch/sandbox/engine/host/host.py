@@ -89,7 +89,7 @@ class Host:
         self.connections = Connections(self.leave)
         self.verdicts = Verdicts(self.worker)
         self.views = Views(self.worker)
-        self._publisher = Publisher(self.worker, self.connections, self.verdicts, self.views)
+        self.publisher = Publisher(self.worker, self.connections, self.verdicts, self.views)
         self.saver = Saver(self.worker)
         self.slicer = Slicer(self.worker)
         self.lifecycle = Lifecycle(self.worker, self.saver, self.connections, self.slicer)
@@ -235,7 +235,7 @@ class Host:
             elif approach is not None and not sandbox.playback.is_held:
                 sandbox.playback.run_to_next(sandbox.now, approach)
             COMMANDS.inc()
-            await self._publisher.send_result(sandbox)
+            await self.publisher.send_result(sandbox)
             return number
 
     async def _save_command(self, sandbox: Sandbox, command: Command, fork: Branch | None) -> None:
@@ -300,7 +300,7 @@ class Host:
         self._transfer_viewers(failed, reopened)
         if reopened.viewers:
             self.lifecycle.unwatched_since.pop(reopened.id, None)
-        await self._publisher.send_everything(reopened.id)
+        await self.publisher.send_everything(reopened.id)
 
     def _transfer_viewers(self, old: Sandbox, new: Sandbox) -> None:
         """Give a sandbox the viewers of the one that it replaces, with their turning points and task."""
@@ -410,7 +410,7 @@ class Host:
             restarted.schedule(sandbox.fault)
             self._transfer_viewers(sandbox, restarted)
             self.saver.opened(restarted)
-        await self._publisher.send_everything(sandbox_id)
+        await self.publisher.send_everything(sandbox_id)
 
     # The clocks
 
@@ -503,11 +503,11 @@ class Host:
                 await self.worker.cpu.pause()
             else:
                 sandbox_id, update = result
-                await self._publisher.send_frame(sandbox_id, update, now)
+                await self.publisher.send_frame(sandbox_id, update, now)
         self._undo_failed_commands()
         ticked.send(self)
         meter.note("tick", time.monotonic() - now)
-        await self._publisher.send_due(now)
+        await self.publisher.send_due(now)
 
     async def _wind_down(self) -> None:
         """Save the clocks, and free memory, when nobody needs them any more."""

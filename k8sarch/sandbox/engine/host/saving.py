@@ -15,6 +15,7 @@ from django.conf import settings
 from django.db import DatabaseError
 
 from k8sarch.sandbox.engine.core import collector
+from k8sarch.sandbox.engine.core.approaches import identify_history
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import (
@@ -31,6 +32,7 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import checkpoints, store
+from k8sarch.sandbox.storage.cache import cache, make_key
 from k8sarch.sandbox.storage.writer import writing
 from k8sarch.sandbox.timeline.branches import estimate_work
 from k8sarch.sandbox.timeline.checkpoint import Checkpoint, take_checkpoint
@@ -207,7 +209,7 @@ class Saver:
         return [
             sandbox
             for sandbox in due
-            if not (sandbox.stopped or sandbox.timeline.player or self.worker.is_resting(sandbox))
+            if not (sandbox.stopped or sandbox.playback.approach or self.worker.is_resting(sandbox))
         ]
 
     async def save_checkpoints(self) -> None:
@@ -232,6 +234,13 @@ class Saver:
             self.worker.run_guarded(sandbox, sandbox.absorb)
         if sandbox.stopped:  # perhaps in the middle of an event
             return
+        key = make_key("checkpoint", identify_history(sandbox.cluster)) if sandbox.is_shared else None
+        if key is not None and (content := cache.get(key)) is not None:  # another learner was here
+            await self.save_positions([sandbox], are_used=False)
+            await sync_to_async(checkpoints.write, thread_sensitive=False, executor=WRITERS)(
+                sandbox.id, content
+            )
+            return
         state = sandbox.cluster, sandbox.projection, sandbox.tape
         try:
             with meter.span("checkpoint"), collector.disabled():
@@ -242,13 +251,16 @@ class Saver:
         # A checkpoint beyond the saved position could not be opened.
         await self.save_positions([sandbox], are_used=False)
         write = sync_to_async(self._write_both, thread_sensitive=False, executor=WRITERS)
-        snapshot.world = await write(sandbox.id, checkpoint)
+        content, snapshot.world = await write(sandbox.id, checkpoint)
+        if key is not None:
+            cache.put(key, content, len(content), is_personal=False)
 
-    def _write_both(self, sandbox_id: UUID, checkpoint: Checkpoint) -> World:
-        """Write a checkpoint, and return its snapshot on the disk."""
+    def _write_both(self, sandbox_id: UUID, checkpoint: Checkpoint) -> tuple[bytes, World]:
+        """Write a checkpoint. Returns its content, and its snapshot on the disk."""
         packed = checkpoint.world.packed()
-        checkpoints.write(sandbox_id, replace(checkpoint, world=packed).pack())
-        return self.snapshot_file.store(packed)
+        content = replace(checkpoint, world=packed).pack()
+        checkpoints.write(sandbox_id, content)
+        return content, self.snapshot_file.store(packed)
 
     async def _pack_snapshots(self) -> None:
         """Move some old snapshots to the disk. They would take most of the memory of a class."""

@@ -1,8 +1,8 @@
 """Answers commands that only read, such as `kubectl get`: from programs outside the site, and in lessons.
 
 A copy of the cluster answers, and is then dropped: 40 ms of computing. So reading leaves no trace on the
-tape, and a learner who reads keeps the history that the others have. The map shows the request and its
-response, because their messages are taken over from the copy. An answer is ahead of the page by the time that
+tape, and a learner who reads keeps the history that the others have. The map shows the request of a program and
+its response, because their messages are taken over from the copy. An answer is ahead of the page by the time that
 it took, usually some milliseconds.
 """
 
@@ -16,12 +16,14 @@ from django.utils.translation import gettext as _
 from k8sarch.cluster import ApiCall, Change, Cluster, Command, Fact, Kubectl, TerminalPrinted, TerminalWrote
 from k8sarch.explain.scenes import api_server
 from k8sarch.sandbox.engine.core import collector
+from k8sarch.sandbox.engine.core.approaches import identify_history
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.shown_messages import is_of_person
 from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.limits import CLIENT_READ_TIMEOUT, LONG_SLICE, PAUSED_READ_TIMEOUT, Budget
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.protocol.requests import RequestError
+from k8sarch.sandbox.storage.cache import cache, make_key
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK
 from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
 
@@ -46,11 +48,14 @@ async def read_in_lesson(host: Host, sandbox_id: UUID, command: Command, request
         return False
     if not host.worker.answer(sandbox, is_read_only, command.line()):
         return False
-    steps = _read_in_steps(host, sandbox, command, PAUSED_READ_TIMEOUT, sandbox.reasons)
-    answer = await host.slicer.run(steps, sandbox.network)
-    if answer is None or not isinstance(answer.fact, TerminalPrinted) or not host.worker.is_open(sandbox):
-        return False
-    sandbox.add_output(answer.fact, request_id, has_failed=answer.fact.exit_code != 0)
+    key = make_key(identify_history(sandbox.cluster), command.line())
+    if (output := cache.get(key)) is None:
+        steps = _read_in_steps(host, sandbox, command, PAUSED_READ_TIMEOUT, sandbox.reasons)
+        answer = await host.slicer.run(steps, sandbox.network)
+        if answer is None or not isinstance(output := answer.fact, TerminalPrinted):
+            return False
+        cache.put(key, output, answer.size, is_personal=True)
+    sandbox.add_output(output, request_id, has_failed=output.exit_code != 0)
     await host.publisher.send_result(sandbox)
     return True
 
@@ -92,7 +97,8 @@ def _read_in_steps(
             (change for change in cluster.take_changes() if _answers(change, command, number)), None
         )
         if answer is not None or not has_time:
-            show(sandbox, cluster)
+            if isinstance(command, ApiCall):
+                show(sandbox, cluster)
             cluster.dispose()
             return answer
         yield

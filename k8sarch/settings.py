@@ -82,8 +82,6 @@ if env.text("K8SARCH_LESSONS"):
     LESSON_CONTENT = env.text("K8SARCH_LESSONS")  # see courses/catalogue
 # The file of the lesson that its author edits (courses/preview.py); "" on an ordinary site.
 PREVIEWED_LESSON = env.text("K8SARCH_PREVIEW")
-# A file for measurements: each second the server writes what its event loop spends its time on.
-METER_FILE = env.text("K8SARCH_METER")
 
 
 # Hosts and proxies

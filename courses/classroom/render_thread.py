@@ -6,17 +6,13 @@ showing stale content.
 """
 
 import asyncio
-import time
 from collections.abc import Callable, Coroutine
 from concurrent.futures import ThreadPoolExecutor
-from functools import wraps
-from inspect import unwrap
 from typing import Any, ParamSpec, TypeVar
 
 from asgiref.sync import sync_to_async
 from channels.generic.websocket import AsyncWebsocketConsumer
 
-from k8sarch.sandbox.meter import meter
 from k8sarch.site.background import spawn
 
 P = ParamSpec("P")
@@ -27,22 +23,7 @@ THREAD = ThreadPoolExecutor(1, "walls")
 
 def in_render_thread(render: Callable[P, R]) -> Callable[P, Coroutine[Any, Any, R]]:
     """Make `render` awaitable, to run in the render thread."""
-    return sync_to_async(metered(render), thread_sensitive=False, executor=THREAD)
-
-
-def metered(render: Callable[P, R]) -> Callable[P, R]:
-    """Add the CPU time of `render` to the meter."""
-    owner = getattr(unwrap(render), "__self__", None)
-
-    @wraps(render)
-    def wrapper(*args: P.args, **kwargs: P.kwargs) -> R:
-        started = time.thread_time()
-        try:
-            return render(*args, **kwargs)
-        finally:
-            meter.note(f"look of {type(owner).__name__}", time.thread_time() - started)
-
-    return wrapper
+    return sync_to_async(render, thread_sensitive=False, executor=THREAD)
 
 
 def start_rendering(

@@ -1,11 +1,8 @@
 """Configures the Django app of the sandboxes."""
 
-from pathlib import Path
-
 from django.apps import AppConfig
-from django.conf import settings
 
-from k8sarch.sandbox.meter import CLUSTERS, WATCHED, meter
+from k8sarch.sandbox.metrics import CLUSTERS, WATCHED
 
 
 class SandboxConfig(AppConfig):
@@ -28,5 +25,3 @@ class SandboxConfig(AppConfig):
         ownership_polled.connect(release_locks, weak=False, dispatch_uid="release_locks")
         CLUSTERS.set_function(lambda: len(host.worker.sandboxes))
         WATCHED.set_function(lambda: len(host.connections.by_sandbox))
-        if settings.METER_FILE:
-            meter.begin(Path(settings.METER_FILE))

@@ -49,8 +49,6 @@ CROWD_SIZE = 10
 QUIET_TURN_MAX = 20
 FAST_FRAME_MAX = 4  # in a crowd, a fast cluster gets a frame at least every fourth tick
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet
-# In a crowd, turns get rarer after a command: the wait is this fraction of the time since the command.
-TURN_DELAY_FRACTION = 1 / 2
 QUIET_CHECK_TURNS = 4  # in a crowd, the timers and the task of a quiet cluster are checked every fourth turn
 
 # Frames
@@ -126,17 +124,11 @@ BRANCHES_MAX = 4  # branches of one sandbox: each keeps a cluster in memory, and
 BRANCH_LETTERS = tuple(ascii_uppercase)
 SNAPSHOTS_MAX = 160  # snapshots of one branch: a little more than a busy hour
 SNAPSHOT_SPACING = 14_000  # work (branches.work_of) between two snapshots: about 0.1 s of computing to replay
-# Small snapshots are this many times as close, so that going back takes less than 0.1 s in all. Each costs
-# about 45 ms of computing, so only while at most SNAPSHOTS_DENSE_UP_TO clusters run.
-DENSE_SNAPSHOT_FACTOR = 2.5
-SNAPSHOTS_DENSE_UP_TO = 10
 # Snapshots up to twice this size have that spacing. It grows with the size, because a snapshot of a cluster
 # with 880 pods takes a third of a second.
 SNAPSHOT_USUAL_BYTES = 512 * 1024
 SNAPSHOT_LARGE_BYTES = 2 * 1024 * 1024  # about 400 pods; copying such a cluster takes 0.2 s
-SNAPSHOTS_BYTES_MAX = 192 * 1024 * 1024  # all snapshots in the memory of this process
-SNAPSHOT_FILE_BYTES_MAX = 2 * 1024 * 1024 * 1024  # those on disk: an hour of 70 busy clusters
-DISK_RESERVE = 1024 * 1024 * 1024  # free bytes that snapshots leave to the database
+SNAPSHOTS_BYTES_MAX = 256 * 1024 * 1024  # all snapshots in the memory of this process
 # snapshots compressed in a second at most; a hundred clusters at x1 take one in that time
 SNAPSHOTS_PACKED_PER_SECOND = 2
 
@@ -186,6 +178,7 @@ INCIDENT_FORECAST_MAX = 60_000_000
 
 CACHE_MEMORY_BYTES_MAX = 256 * 1024 * 1024
 CACHE_DISK_BYTES_MAX = 1024 * 1024 * 1024
+DISK_RESERVE = 1024 * 1024 * 1024  # free bytes that the cache leaves to the database
 
 # Garbage collection
 
@@ -230,11 +223,7 @@ TEMPLATES_CHANGES = 30_000
 # Saving clocks and checkpoints
 
 CLOCK_PERIOD = 1.0  # real seconds between two saves of the clocks
-# Up to CLOCKS_SAVED clocks are saved in every CLOCK_PERIOD. With more, quiet ones wait for up to
-# CLOCKS_WAIT_MAX periods. After a crash, each page reports how far its cluster had run.
-CLOCKS_SAVED = 30
-CLOCKS_WAIT_MAX = 5
-DORMANT_SAVE_PERIOD = 10.0  # real seconds between two saves while all sandboxes are dormant
+DORMANT_SAVE_PERIOD = 10.0  # real seconds between two saves of a dormant sandbox
 CHECKPOINT_PERIOD = 30.0  # real seconds between two checkpoints of a sandbox, at least
 # Work (branches.work_of) between them, which is done again after a crash: a minute of a quiet cluster. A
 # checkpoint is also a snapshot, so with this spacing a crowd needs no others.

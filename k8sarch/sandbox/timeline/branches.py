@@ -13,7 +13,6 @@ from k8sarch.cluster import Cluster, Tape, WorldSnapshot, parse_command
 from k8sarch.sandbox.limits import (
     BRANCH_LETTERS,
     BRANCHES_MAX,
-    DENSE_SNAPSHOT_FACTOR,
     SNAPSHOT_LARGE_BYTES,
     SNAPSHOT_SPACING,
     SNAPSHOT_USUAL_BYTES,
@@ -22,7 +21,7 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import truncate
 from k8sarch.sandbox.timeline import digests
-from k8sarch.sandbox.timeline.snapshot_file import World, take_snapshot
+from k8sarch.sandbox.timeline.snapshots import World, take_snapshot
 
 PACKING_RATIO = 4  # a packed snapshot has about a quarter of the size
 FIRST = "A"
@@ -75,7 +74,6 @@ class Snapshots:
         self.kept = list(snapshots)
         self.taken = -1  # work up to the snapshot that was taken last, which may be deleted again
         self.spacing = SNAPSHOT_SPACING  # work to the next one; more if the last one was large
-        self._is_small = True  # the last one
 
     def up_to(self, cluster: Cluster) -> "Snapshots":
         """Return the snapshots of a branch that forks at the position of `cluster`."""
@@ -87,19 +85,16 @@ class Snapshots:
         index = bisect_right(self.kept, at, key=lambda snapshot: snapshot.at)
         return self.kept[index - 1] if index else None
 
-    def wants(self, cluster: Cluster, *, is_dense: bool = False) -> bool:
+    def wants(self, cluster: Cluster) -> bool:
         """Whether a snapshot here would save replaying: none is near, or there is room between two. Never
-        twice at the same position: if the first one was deleted, memory has no room for it. `is_dense`:
-        the server has time for more snapshots."""
+        twice at the same position: if the first one was deleted, memory has no room for it."""
         work = estimate_work(cluster)
         if work == self.taken:
             return False
         index = bisect_right(self.kept, work, key=lambda snapshot: snapshot.work)
         below = self.kept[index - 1].work if index else 0
         if index == len(self.kept):
-            return work - below >= self.spacing / (
-                DENSE_SNAPSHOT_FACTOR if is_dense and self._is_small else 1
-            )
+            return work - below >= self.spacing
         full = len(self.kept) >= SNAPSHOTS_MAX
         return not full and min(work - below, self.kept[index].work - work) >= self.spacing
 
@@ -126,7 +121,6 @@ class Snapshots:
     def _keep(self, snapshot: Snapshot) -> None:
         self.taken = snapshot.work
         self.spacing = SNAPSHOT_SPACING * max(1, snapshot.world.size // SNAPSHOT_USUAL_BYTES)
-        self._is_small = snapshot.world.size < SNAPSHOT_USUAL_BYTES
         self.kept.insert(
             bisect_right(self.kept, snapshot.position, key=lambda other: other.position), snapshot
         )

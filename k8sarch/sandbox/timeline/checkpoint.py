@@ -11,7 +11,7 @@ import brotli
 from k8sarch.cluster import Change, Cluster, PackedSnapshot, Tape, WorldSnapshot
 from k8sarch.sandbox.limits import CHECKPOINT_ROUTINE_KEPT
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.timeline.snapshot_file import take_snapshot
+from k8sarch.sandbox.timeline.snapshots import take_snapshot
 
 
 class RestoredCheckpoint(NamedTuple):

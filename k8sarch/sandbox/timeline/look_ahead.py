@@ -30,7 +30,7 @@ from k8sarch.sandbox.projection.samples import Sampler
 from k8sarch.sandbox.projection.turning_points import COMMAND, Named, stops_in, timed_stops
 from k8sarch.sandbox.timeline.branches import Snapshot, Snapshots, estimate_work
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play, play_in_steps
-from k8sarch.sandbox.timeline.snapshot_file import restore
+from k8sarch.sandbox.timeline.snapshots import restore
 from k8sarch.sandbox.timeline.stretch import Stretch, arrival_of
 from k8sarch.sandbox.timeline.timeline import Timeline
 

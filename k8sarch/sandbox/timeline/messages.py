@@ -14,7 +14,7 @@ from k8sarch.explain import components
 from k8sarch.sandbox.limits import MESSAGES_KEPT, MESSAGES_REPLAY_WINDOW, MESSAGES_SHOWN
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play
-from k8sarch.sandbox.timeline.snapshot_file import restore
+from k8sarch.sandbox.timeline.snapshots import restore
 
 Message = components.Message
 

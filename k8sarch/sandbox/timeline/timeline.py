@@ -17,7 +17,7 @@ from k8sarch.sandbox.limits import HISTORY_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot, free_letter
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play
-from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
+from k8sarch.sandbox.timeline.snapshots import restore, take_snapshot
 from k8sarch.sandbox.timeline.stretch import Player, Stretch
 from k8sarch.sandbox.watchdog import watchdog
 

@@ -23,7 +23,7 @@ from k8sarch.sandbox.engine.core.frames import take_projection_after_jump
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import GC_THRESHOLDS
-from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile
+from k8sarch.sandbox.timeline.snapshots import SnapshotFile
 
 SPEC = ClusterSpec(control_planes=3, workers=3, zones=3, app="shop")
 BOOT = seconds(30)

@@ -12,7 +12,7 @@ import orjson
 from asgiref.sync import sync_to_async
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import Change, Tape, release
+from k8sarch.cluster import Tape, release
 from k8sarch.explain.scenes import SCENES, Tables
 from k8sarch.sandbox.engine.actions import questions
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
@@ -160,7 +160,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
             return selected
         begun = time.thread_time()
         answer = worker.answer_within_budget(
-            sandbox, worker.explain_state, sandbox, reference, _no_history, charged_from=LONG_SLICE
+            sandbox, worker.explain_state, sandbox, reference, charged_from=LONG_SLICE
         )
         spent += time.thread_time() - begun
         return answer
@@ -196,8 +196,3 @@ async def _collect_scenes(host: Host, sandbox: Sandbox, shown: ShowScene, of: st
             )
         await timer.pause_if_over()
     return scenes
-
-
-def _no_history(_first: int, _last: int) -> list[Change]:
-    """Replay nothing: in a large cluster that takes seconds."""
-    return []

@@ -1,9 +1,9 @@
 """Answers commands that only read, such as `kubectl get`: from programs outside the site, and in lessons.
 
 A copy of the cluster answers, and is then dropped: 40 ms of computing. So reading leaves no trace on the
-tape, and a learner who reads keeps the history that the others have. The map shows the request of a program and
-its response, because their messages are taken over from the copy. An answer is ahead of the page by the time that
-it took, usually some milliseconds.
+tape, and a learner who reads keeps the history that the others have. The map shows the request of a program
+and its response, because their messages are taken over from the copy. An answer is ahead of the page by the
+time that it took, usually some milliseconds.
 """
 
 import time
@@ -25,7 +25,7 @@ from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage.cache import cache, make_key
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK
-from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
+from k8sarch.sandbox.timeline.snapshots import restore, take_snapshot
 
 
 async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> Fact | None:

@@ -115,6 +115,7 @@ class Sandbox:
     last_turn: int = 0  # the number of its last slice, among those of all sandboxes
     waited: float = 0.0  # real seconds since its last turn
     acted_at: float = float("-inf")  # real clock of the last command, or change of its clock
+    replayed_at: float = float("-inf")  # real clock at which older history was last replayed
     opened_at: float = field(default_factory=time.monotonic)
     rests_until: float = 0.0  # real clock; after a long slice other sandboxes come first
     dormant_since: float = float("inf")  # real clock; see dormancy.py

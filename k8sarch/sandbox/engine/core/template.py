@@ -10,7 +10,7 @@ from k8sarch.cluster import Change, Cluster, ClusterSpec, Tape
 from k8sarch.sandbox.projection.known import create_projection
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshots
 from k8sarch.sandbox.timeline.playing import play_in_steps
-from k8sarch.sandbox.timeline.snapshot_file import self_disposing
+from k8sarch.sandbox.timeline.snapshots import self_disposing
 
 
 class Template:

@@ -6,7 +6,6 @@ import time
 from collections import deque
 from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import suppress
-from functools import partial
 from itertools import chain, takewhile
 from math import ceil
 from typing import Any, TypeVar
@@ -53,14 +52,11 @@ from k8sarch.sandbox.limits import (
     REST_FACTOR,
     SLICE,
     SNAPSHOTS_BYTES_MAX,
-    SNAPSHOTS_DENSE_UP_TO,
     TEMPLATES_CHANGES,
     TEMPLATES_KEPT,
     TICK_BUDGET,
-    TURN_DELAY_FRACTION,
     VISITORS_TICK_SHARE,
 )
-from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.known import create_projection
@@ -70,7 +66,7 @@ from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage.cache import Cache
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshot
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play, play_in_steps, play_through
-from k8sarch.sandbox.timeline.snapshot_file import World, restore, self_disposing
+from k8sarch.sandbox.timeline.snapshots import World, restore, self_disposing
 from k8sarch.sandbox.timeline.timeline import Timeline
 from k8sarch.sandbox.watchdog import Place, StepFailed, watchdog
 
@@ -94,13 +90,11 @@ class Worker:
         self.slice_count = 0
         self.tick_count = 0
         self.closed_count = 0  # closed sandboxes that are still in memory
-        self.moving_count = 0  # sandboxes whose clocks may run
         self.is_failing_over = False  # see `Failover.is_under_way`
         self.ticks_per_quiet_turn = 1  # every quiet sandbox has a turn once in so many ticks
         self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
-        self.replayed_at: dict[UUID, float] = {}  # real clock at which older history was last replayed
         self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
-        self.stretches = approaches.Stretches(cache)
+        self._stretches = approaches.Stretches(cache)
 
     # Opening and closing
 
@@ -250,7 +244,6 @@ class Worker:
 
     def close(self, sandbox_id: UUID) -> Sandbox | None:
         """Remove a sandbox from memory and return it."""
-        self.replayed_at.pop(sandbox_id, None)
         if sandbox_id in self.sandboxes:
             self.closed_count += 1
         return self.sandboxes.pop(sandbox_id, None)
@@ -318,25 +311,16 @@ class Worker:
 
     def explain_state(self, sandbox: Sandbox, of: str, history: why.History | None = None) -> BecauseMessage:
         """Explain the state of something at the instant that is shown. Changes that the journal no longer
-        has come from `history`, or are replayed, at most once in HISTORY_REPLAY_PERIOD for each sandbox."""
-        history = history or partial(self._replay_at_once, sandbox)
+        has come from `history`."""
         return why.explain_state(sandbox.cluster, sandbox.projection, of, history, hides=sandbox.hides)
-
-    def _replay_at_once(self, sandbox: Sandbox, first: int, last: int) -> list[Change]:
-        """Return the changes `first` to `last`, or none if the last such question was a moment ago."""
-        if not self.reserve_replay(sandbox):
-            return []
-        return [change for batch in self.replay(sandbox, first, last) for change in batch]
 
     def reserve_replay(self, sandbox: Sandbox) -> bool:
         """Whether history may be replayed for this sandbox now. If so, the next time is HISTORY_REPLAY_PERIOD
         later."""
         now = time.perf_counter()
-        if now - self.replayed_at.get(
-            sandbox.id, -HISTORY_REPLAY_PERIOD
-        ) < HISTORY_REPLAY_PERIOD or self.is_resting(sandbox):
+        if now - sandbox.replayed_at < HISTORY_REPLAY_PERIOD or self.is_resting(sandbox):
             return False
-        self.replayed_at[sandbox.id] = now
+        sandbox.replayed_at = now
         return True
 
     def replay(self, sandbox: Sandbox, first: int, last: int) -> Iterator[list[Change]]:
@@ -430,7 +414,6 @@ class Worker:
                 frame = self.take_update(sandbox, now)
                 if frame is None:
                     dormancy.note_empty_frame(sandbox, now)
-                meter.note("frame", time.perf_counter() - begun)
             since_pause += time.perf_counter() - begun
             if frame is not None:
                 yield sandbox.id, frame
@@ -442,16 +425,15 @@ class Worker:
         """Return the sandboxes that run in this tick: all, or in a crowd those that are in use or behind,
         and a share of the quiet ones. Each gets the time that has passed since its last turn."""
         self.tick_count += 1
-        self.moving_count = sum(sandbox.is_moving for sandbox in self.sandboxes.values())
+        moving_count = sum(sandbox.is_moving for sandbox in self.sandboxes.values())
         if self.is_failing_over:
             self.ticks_per_quiet_turn = QUIET_TURN_MAX
         else:
-            self.ticks_per_quiet_turn = min(QUIET_TURN_MAX, ceil(self.moving_count / CROWD_SIZE)) or 1
+            self.ticks_per_quiet_turn = min(QUIET_TURN_MAX, ceil(moving_count / CROWD_SIZE)) or 1
         turns = []
         for index, sandbox in enumerate(self.sandboxes.values()):
             sandbox.waited += real_seconds
-            age = now - sandbox.acted_at
-            is_in_use = age <= QUIET_AFTER and sandbox.waited >= TURN_DELAY_FRACTION * age
+            is_in_use = now - sandbox.acted_at <= QUIET_AFTER
             is_due = (index + self.tick_count) % self.ticks_per_quiet_turn == 0
             if (
                 is_due
@@ -508,12 +490,8 @@ class Worker:
             sandbox.last_turn = self.slice_count
             with collector.disabled():  # the collector runs between two slices
                 begun = time.perf_counter()
-                cpu_begun = time.thread_time() if meter.is_on else 0.0
                 self.run_slice(sandbox, begun + min(budget - spent, SLICE))
                 duration = time.perf_counter() - begun
-            if meter.is_on:
-                meter.note("slice", duration)
-                meter.note("slice computing", time.thread_time() - cpu_begun)
             spent += duration
             since_pause += duration
             if sandbox.network:
@@ -703,8 +681,7 @@ class Worker:
         approach = sandbox.playback.approach
         if approach is not None and (approach.stretch is None or approach.stretch.snapshots.kept):
             return False  # it gets those of the look-ahead
-        is_dense = self.moving_count <= SNAPSHOTS_DENSE_UP_TO
-        return not self.is_failing_over and sandbox.branch.snapshots.wants(sandbox.cluster, is_dense=is_dense)
+        return not self.is_failing_over and sandbox.branch.snapshots.wants(sandbox.cluster)
 
     def continue_seek(self, sandbox: Sandbox, deadline: float) -> None:
         """Continue the seek of a sandbox until the deadline."""
@@ -722,7 +699,7 @@ class Worker:
 
     def look_ahead(self, sandbox: Sandbox, deadline: float) -> None:
         """Look for the next turning point until the deadline."""
-        self.stretches.look_ahead(sandbox, deadline)
+        self._stretches.look_ahead(sandbox, deadline)
 
     def _take_snapshot(self, sandbox: Sandbox) -> None:
         sandbox.absorb()

@@ -49,7 +49,7 @@ from k8sarch.sandbox.limits import (
     TICK_BUDGET,
     TICK_BUDGET_IN_FAILOVER,
 )
-from k8sarch.sandbox.meter import COMMANDS, LATENESS, meter
+from k8sarch.sandbox.metrics import COMMANDS, LATENESS
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.protocol.messages import ErrorMessage
 from k8sarch.sandbox.protocol.requests import (
@@ -484,7 +484,6 @@ class Host:
             await asyncio.sleep(due - time.monotonic())
             await self.worker.cpu.pause()
             now = time.monotonic()
-            meter.note("late", now - due)
             LATENESS.observe(now - due)
             await self._tick(now, elapsed=now - last_tick)
             last_tick = now
@@ -506,7 +505,6 @@ class Host:
                 await self.publisher.send_frame(sandbox_id, update, now)
         self._undo_failed_commands()
         ticked.send(self)
-        meter.note("tick", time.monotonic() - now)
         await self.publisher.send_due(now)
 
     async def _wind_down(self) -> None:
@@ -521,7 +519,6 @@ class Host:
 
     async def _do_upkeep(self, now: float) -> None:
         """Do what is due once a second: free memory, close silent sockets, admit waiting pages, and save."""
-        meter.flush()
         self.worker.cpu.forget_idle()
         if self.failover.postpones_collection:
             collector.freeze()

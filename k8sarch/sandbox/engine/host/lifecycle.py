@@ -38,7 +38,6 @@ from k8sarch.sandbox.limits import (
     UNUSED_GRACE_PERIOD,
     UNUSED_MAX,
 )
-from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
@@ -153,10 +152,9 @@ class Lifecycle:
         if saved is None:
             raise RequestError(_(GONE_MESSAGE))
         try:
-            with meter.span("open"):
-                sandbox = await self._replay(sandbox_id, saved, network)
-                await self._worker.cpu.turn(sandbox.account)
-                return self._worker.add(sandbox, since)
+            sandbox = await self._replay(sandbox_id, saved, network)
+            await self._worker.cpu.turn(sandbox.account)
+            return self._worker.add(sandbox, since)
         except StepFailed as error:
             if error.place is None or not await sync_to_async(store.undo_command)(error.place):
                 raise RequestError(_(stop_reason_for(error))) from error

@@ -1,4 +1,4 @@
-"""Saves the positions of the sandboxes every few seconds, and checkpoints that make a restart fast."""
+"""Saves the positions of the sandboxes every second, and checkpoints that make a restart fast."""
 
 import asyncio
 import logging
@@ -23,20 +23,17 @@ from k8sarch.sandbox.limits import (
     CHECKPOINT_WORK,
     CHECKPOINTS_PER_SECOND,
     CHECKPOINTS_SOONER_FROM,
-    CLOCKS_SAVED,
-    CLOCKS_WAIT_MAX,
     DORMANT_SAVE_PERIOD,
     LONG_SLICE,
     SNAPSHOTS_PACKED_PER_SECOND,
 )
-from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.storage.cache import cache, make_key
 from k8sarch.sandbox.storage.writer import writing
 from k8sarch.sandbox.timeline.branches import estimate_work
 from k8sarch.sandbox.timeline.checkpoint import Checkpoint, take_checkpoint
-from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, World
+from k8sarch.sandbox.timeline.snapshots import World
 
 log = logging.getLogger(__name__)
 WRITERS = ThreadPoolExecutor(2, "checkpoints")  # each may keep a connection to the database
@@ -76,12 +73,9 @@ class Saver:
 
     def __init__(self, worker: Worker) -> None:
         self.worker = worker
-        self._saves = 0  # since all positions were last saved
         self._saved_at = 0.0  # real clock of the last save
         self._all_saved_at = 0.0  # and of the last one with all positions
-        self._changed_at = 0.0  # and of the last one at which a sandbox had come or gone
-        self._were_steady: dict[UUID, bool] = {}  # for each sandbox that was moving then
-        self.snapshot_file = SnapshotFile(settings.DATA_DIR)
+        self._were_moving: set[UUID] = set()  # at the last save
         self.checkpoints: dict[UUID, CheckpointPosition] = {}  # the last one of each sandbox
         self.task: asyncio.Task[None] | None = None
         # Held while positions are written, and while a new branch is. A position from before the branch would
@@ -136,41 +130,18 @@ class Saver:
         return [sandbox for sandbox in self.worker.sandboxes.values() if sandbox.is_moving]
 
     async def _save_due_positions(self) -> None:
-        """Save the positions. In a crowd, those of quiet sandboxes wait for some seconds: after a crash they
-        are soon computed again, up to what their pages have shown. While all sandboxes are dormant,
-        only the time of their last use changes. All get the same one; see `store.load_latest_sandboxes`."""
-        moving, earlier = self.moving(), self._were_steady
-        self._were_steady = {sandbox.id: sandbox.is_steady for sandbox in moving}
+        """Save the positions that may have changed. Now and then, and when a sandbox is opened, save all of
+        them with the same time of use; see `store.load_latest_sandboxes`."""
+        moving = self.moving()
+        earlier, self._were_moving = self._were_moving, {sandbox.id for sandbox in moving}
         since, self._saved_at = self._saved_at, time.perf_counter()
-        if earlier.keys() != self._were_steady.keys():
-            self._changed_at = self._saved_at
-        changed_at = max([self._changed_at, *(sandbox.dormant_since for sandbox in moving)])
-        if (
-            self._all_saved_at >= max(changed_at, self._saved_at - DORMANT_SAVE_PERIOD)
-            and not self.is_disk_refusing
-        ):
-            return
-        self._saves += 1
-        no_longer_moving = [
-            self.worker.sandboxes.get(id_) for id_ in earlier.keys() - self._were_steady.keys()
-        ]
-        urgent = [sandbox for sandbox in no_longer_moving if sandbox is not None and not sandbox.stopped]
-        if (
-            self._saves * CLOCKS_SAVED >= len(moving)
-            or self._saves >= CLOCKS_WAIT_MAX
-            or self.is_disk_refusing
-        ):
+        is_due = self._saved_at - self._all_saved_at >= DORMANT_SAVE_PERIOD or self.is_disk_refusing
+        if is_due or self._were_moving - earlier:
             await self.save_positions(moving)
-            self._saves, self._all_saved_at = 0, self._saved_at
-        else:
-            urgent += [
-                sandbox
-                for sandbox in moving
-                if sandbox.acted_at > since or not (sandbox.is_steady and earlier.get(sandbox.id))
-            ]
-        await self.save_positions(
-            [sandbox for sandbox in urgent if self.worker.is_open(sandbox)], are_used=False
-        )
+            self._all_saved_at, moving = self._saved_at, []
+        left = filter(None, map(self.worker.sandboxes.get, earlier - self._were_moving))
+        changed = [sandbox for sandbox in (*moving, *left) if sandbox.dormant_since > since]
+        await self.save_positions([sandbox for sandbox in changed if not sandbox.stopped], are_used=False)
 
     async def save_clocks(self) -> None:
         """Save the position of every sandbox that somebody watches."""
@@ -243,7 +214,7 @@ class Saver:
             return
         state = sandbox.cluster, sandbox.projection, sandbox.tape
         try:
-            with meter.span("checkpoint"), collector.disabled():
+            with collector.disabled():
                 checkpoint = self.worker.answer(sandbox, take_checkpoint, *state, charged_from=LONG_SLICE)
         except RequestError:  # the tape is enough
             return
@@ -256,20 +227,19 @@ class Saver:
             cache.put(key, content, len(content), is_personal=False)
 
     def _write_both(self, sandbox_id: UUID, checkpoint: Checkpoint) -> tuple[bytes, World]:
-        """Write a checkpoint. Returns its content, and its snapshot on the disk."""
+        """Write a checkpoint. Returns its content, and its snapshot in packed form."""
         packed = checkpoint.world.packed()
         content = replace(checkpoint, world=packed).pack()
         checkpoints.write(sandbox_id, content)
-        return content, self.snapshot_file.store(packed)
+        return content, packed
 
     async def _pack_snapshots(self) -> None:
-        """Move some old snapshots to the disk. They would take most of the memory of a class."""
+        """Compress some old snapshots. They would take most of the memory of a class."""
         for _snapshot in range(SNAPSHOTS_PACKED_PER_SECOND):
             snapshot = self.worker.find_snapshot_to_pack()
             if snapshot is None or self.worker.is_failing_over:
                 return
-            move = sync_to_async(self.snapshot_file.store, thread_sensitive=False)
-            snapshot.world = await move(snapshot.world)
+            snapshot.world = await sync_to_async(snapshot.world.packed, thread_sensitive=False)()
 
 
 def take_position(sandbox: Sandbox) -> store.SandboxPosition:

@@ -14,7 +14,7 @@ from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Digest
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play
-from k8sarch.sandbox.timeline.snapshot_file import restore
+from k8sarch.sandbox.timeline.snapshots import restore
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
 
 

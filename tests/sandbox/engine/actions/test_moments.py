@@ -254,7 +254,7 @@ async def test_moment_without_a_selection_replays_no_history(all_answers):
 
     await engine_moments.save_moment(host, moment.sandbox, "a", None)
 
-    assert moment.sandbox not in host.worker.replayed_at
+    assert host.worker.sandboxes[moment.sandbox].replayed_at < 0
 
 
 async def test_moment_times_out_waiting_for_other_moments(monkeypatch):

@@ -9,7 +9,7 @@ from k8sarch.sandbox.limits import WARM_UP
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.protocol.requests import Caused, RequestError, Why
 from tests.support.protocol import parse_content
-from tests.support.workers import SMALL, new_worker
+from tests.support.workers import new_worker
 
 
 @pytest.fixture(scope="module")
@@ -108,23 +108,3 @@ def test_unknown_reference_is_reported_as_missing(lost, of):
 
     assert worker.list_consequences(sandbox, of)["missing"]
     assert worker.explain_state(sandbox, of)["missing"]
-
-
-def test_replay_of_dropped_changes_is_rate_limited(monkeypatch):
-    # longer than any replay
-    monkeypatch.setattr("k8sarch.sandbox.engine.core.worker.HISTORY_REPLAY_PERIOD", 3600)
-    worker = new_worker()
-    sandbox = worker.open(UUID(int=8), Tape(SMALL), WARM_UP)
-    line = "fault power_off machine=worker-2"
-    worker.execute(sandbox, parse_command(line))
-    worker.run_until(sandbox, sandbox.cluster.now + seconds(60))
-    whole = worker.explain_state(sandbox, "nodes/worker-2")
-    kept = sandbox.cluster.world.journal.kept
-    for number in [number for number in kept if number < whole["links"][0]["number"]]:
-        del kept[number]
-
-    again = worker.explain_state(sandbox, "nodes/worker-2")
-    assert [link["number"] for link in again["links"]] == [link["number"] for link in whole["links"]]
-    assert again["links"][-1]["message"] == "You cut the power of worker-2"
-    soon = worker.explain_state(sandbox, "nodes/worker-2")
-    assert len(soon["links"]) < len(whole["links"]) and "no longer kept" in soon["missing"]

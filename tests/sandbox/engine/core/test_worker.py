@@ -472,23 +472,6 @@ def test_idle_sandboxes_take_turns_but_an_active_one_runs_every_tick():
     assert {round(each.waited, 2) for each in sandboxes} == {0.3}  # granted when it is run
 
 
-def test_turns_become_rarer_after_a_command_under_load(monkeypatch):
-    monkeypatch.setattr(worker_module, "CROWD_SIZE", 1)
-    worker = new_worker()
-    sandboxes = [worker.open(UUID(int=number), Tape(TINY), 0) for number in range(10)]
-    for sandbox in sandboxes:
-        sandbox.viewers = 1
-    act(worker, sandboxes[0], "fault isolate machine=worker-1")
-
-    ticks = []
-    for tick in range(1, 41):
-        if sandboxes[0] in worker.choose_sandboxes_to_run(0.05, sandboxes[0].acted_at + tick * 0.0499):
-            sandboxes[0].waited = 0.0
-            ticks.append(tick)
-
-    assert ticks == [1, 2, 4, 8, 10, 20, 30, 40]
-
-
 def test_failover_throttles_idle_sandboxes_and_suspends_snapshots():
     worker, sandbox = opened()
     sandbox.viewers, worker.is_failing_over = 1, True

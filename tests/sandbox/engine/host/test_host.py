@@ -7,7 +7,7 @@ from uuid import uuid4
 import pytest
 from asgiref.sync import sync_to_async
 
-from k8sarch.cluster import Tape, WorldSnapshot, parse_command, parse_spec
+from k8sarch.cluster import PackedSnapshot, Tape, WorldSnapshot, parse_command, parse_spec
 from k8sarch.sandbox.engine.actions import questions
 from k8sarch.sandbox.engine.core import worker
 from k8sarch.sandbox.engine.host import saving, slicer
@@ -18,8 +18,6 @@ from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.protocol.requests import Go, RequestError
 from k8sarch.sandbox.storage import checkpoints, store
-from k8sarch.sandbox.timeline import snapshot_file
-from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
 from k8sarch.sandbox.web.consumers import GONE
 from tests.support.refusals import allow_rows, refuse_rows
 from tests.support.sandboxes import Viewer, cookie_of, everybody, sandbox_of
@@ -395,9 +393,7 @@ async def test_replay_for_why_yields_to_other_tasks_and_is_rate_limited(monkeypa
     assert second["links"][-1]["glyph"] != "you"  # a moment later: not again
 
 
-async def test_saver_moves_old_snapshots_to_disk(monkeypatch, tmp_path):
-    monkeypatch.setattr(snapshot_file, "DISK_RESERVE", 0)
-    monkeypatch.setattr(host.saver, "snapshot_file", SnapshotFile(tmp_path))
+async def test_saver_packs_old_snapshots():
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
     for _ in range(4):
@@ -408,7 +404,7 @@ async def test_saver_moves_old_snapshots_to_disk(monkeypatch, tmp_path):
     while host.worker.find_snapshot_to_pack() is not None:
         await host.saver.save(host.lifecycle.unload_idle)  # as it is done each second
 
-    assert all(isinstance(step.world, StoredSnapshot) for step in between)
+    assert all(isinstance(step.world, PackedSnapshot) for step in between)
     assert isinstance(first.world, WorldSnapshot) and isinstance(newest.world, WorldSnapshot)
 
 
@@ -458,7 +454,7 @@ async def test_checkpoint_restores_the_sandbox_and_serves_as_a_snapshot():
     host.worker.close(record.id)
     again = await host.open(record.id)
 
-    assert isinstance(sandbox.branch.snapshots.kept[-1].world, StoredSnapshot)
+    assert isinstance(sandbox.branch.snapshots.kept[-1].world, PackedSnapshot)
     assert again.branch.snapshots.kept[-1].at == again.cluster.now == sandbox.cluster.now
     assert again.projection.tables["nodes"]["worker-2"]["ready"] == "Unknown"
     assert saving.work_since(host.saver.checkpoints[record.id], again) < saving.CHECKPOINT_WORK
@@ -487,22 +483,19 @@ async def test_stopped_sandbox_gets_no_checkpoint():
     assert not await sync_to_async(checkpoints.get_backend().read)(sandbox.id)
 
 
-async def test_positions_are_saved_less_often_under_load(monkeypatch):
-    monkeypatch.setattr(saving, "CLOCKS_SAVED", 1)
-    crowd = host.worker
-    for record in [await sandbox_of(owner) for owner in "abcde"]:
-        crowd.open(record.id, Tape(parse_spec(record.spec)), 0).viewers = 1
-    fast, left, *_ = crowd.sandboxes.values()
-    saver, saved = saving.Saver(crowd), []
-    crowd.is_failing_over = True  # no checkpoints
+async def test_position_of_a_sandbox_that_was_left_is_saved_once_more():
+    for record in [await sandbox_of(owner) for owner in "ab"]:
+        host.worker.open(record.id, Tape(parse_spec(record.spec)), 0).viewers = 1
+    left = next(iter(host.worker.sandboxes.values()))
+    saved = []
 
-    for _ in range(4):
+    for _ in range(3):
         await SandboxRecord.objects.aupdate(position=0)
-        await saver.save(host.lifecycle.unload_idle)
+        await host.saver.save(host.lifecycle.unload_idle)
         saved.append(await SandboxRecord.objects.filter(position__gt=0).acount())
-        fast.playback.speed, left.viewers = 60, 0
+        left.viewers = 0
 
-    assert saved == [5, 2, 1, 4]  # all are new; the fast one and the one that was left; the fast one; all
+    assert saved == [2, 2, 1]
 
 
 async def test_pause_at_a_turning_point_survives_reopening():

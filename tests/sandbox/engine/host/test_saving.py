@@ -13,7 +13,6 @@ from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import BranchRecord
 from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.timeline.checkpoint import take_checkpoint
-from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
 from tests.support.sandboxes import saved_sandbox, travel_to
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -29,16 +28,14 @@ def files_up_to(size: int) -> Iterator[None]:
         resource.setrlimit(resource.RLIMIT_FSIZE, before)
 
 
-async def test_a_checkpoint_that_does_not_fit_leaves_nothing_and_a_snapshot_stays_in_memory(tmp_path):
+async def test_a_checkpoint_that_does_not_fit_leaves_nothing():
     sandbox = await host.open((await saved_sandbox()).id)
-    taken, file = take_checkpoint(sandbox.cluster, sandbox.projection, sandbox.tape), SnapshotFile(tmp_path)
+    taken = take_checkpoint(sandbox.cluster, sandbox.projection, sandbox.tape)
 
     with files_up_to(1000):
         await sync_to_async(checkpoints.write)(sandbox.id, taken.pack())
-        kept = file.store(taken.world)
 
     assert not list(checkpoints.FILES.path.glob(f"{sandbox.id.hex}*"))
-    assert not isinstance(kept, StoredSnapshot) and kept.restore()[0].digest == sandbox.cluster.digest
 
 
 async def test_the_end_of_a_branch_is_saved_when_there_is_room_again():

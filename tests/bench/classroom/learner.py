@@ -58,7 +58,7 @@ class Learner(Person):
             await self.open_page(response)
 
     async def go_to(self, lesson: Lesson) -> None:
-        await self.page.close()
+        await asyncio.shield(self.page.close())  # closing a socket would swallow a cancellation
         self.lesson = lesson
         with timed(self.timings.openings):
             await self.open_page(await self.browser.get(lesson.url))

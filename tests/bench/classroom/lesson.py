@@ -8,7 +8,7 @@ from courses.catalogue.lesson import Lesson
 from tests.bench.classroom.figures import Row, Timings, percentile
 from tests.bench.classroom.instructor import LESSON_NUMBER
 from tests.bench.classroom.server import on_one_core_each
-from tests.bench.classroom.site import Site
+from tests.bench.classroom.site import SETTLES, Site
 
 PERIOD = 1.0  # real seconds from one action to the next, and from one learner to the next
 TURNING_POINTS = 3  # to which the class goes together
@@ -55,7 +55,7 @@ async def measure_first_motion(site: Site, count: int) -> list[Row]:
             await learner.join(code)
             while not learner.page.cluster.points:
                 await learner.do_next_action()
-        await site.wait_until_idle()
+        await asyncio.sleep(SETTLES)
         with on_one_core_each(site.pids.values()):
             for _ in range(TURNING_POINTS):
                 await asyncio.gather(*(learner.do_next_action() for learner in learners))

@@ -11,7 +11,7 @@ from courses.catalogue.lesson import Lesson
 from tests.bench.classroom.figures import Row, Timings, percentile
 from tests.bench.classroom.learner import Learner
 from tests.bench.classroom.server import on_one_core_each
-from tests.bench.classroom.site import Site
+from tests.bench.classroom.site import SETTLES, Site
 
 CLASS_SIZE = 40
 LEAVES_EVERY = 5  # one of so many learners leaves the steps
@@ -39,7 +39,7 @@ class MainPathLoad:
             for learner in learners:
                 learner.leaves = some_leave and learner.number % LEAVES_EVERY == LEAVES_EVERY - 1
             await self.bring_to_places(learners, [actions for _, actions in places])
-            await self.site.wait_until_idle()
+            await asyncio.sleep(SETTLES)
             self.report(f"all learners are at their places; measuring for {self.seconds:g} s")
             with on_one_core_each(self.site.pids.values()):
                 return await self.measure_work(learners)

@@ -16,7 +16,7 @@ ROOT = Path(__file__).resolve().parents[3]
 STOP_TIMEOUT = 20  # real seconds for its end
 CLUSTERS = 5_000  # so many that the processor is the limit
 RESTS, RESTS_FOR = 0.03, 3.0  # a server rests if it uses less than this share of a core for so many seconds
-RESTS_WITHIN = 600.0  # real seconds
+RESTS_WITHIN = 60.0  # real seconds
 READY = re.compile(r"Ready\..*?(127\.0\.0\.1:\d+).*sign in as (\S+), password (\S+)", re.DOTALL)
 
 

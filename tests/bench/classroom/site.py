@@ -11,6 +11,8 @@ from tests.bench.classroom.instructor import Instructor
 from tests.bench.classroom.learner import Learner
 from tests.bench.classroom.server import cpu_of, memory_of, until_rests
 
+SETTLES = 5.0  # real seconds after learners have arrived; with many open pages, a server is never idle
+
 
 @dataclass(frozen=True, slots=True)
 class Site:

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass, field
+from itertools import cycle
 
 from courses.catalogue.lesson import Lesson
 from tests.bench.classroom.figures import Timings
@@ -51,13 +52,12 @@ class Site:
             yield learners
 
     async def fill_caches(self, lessons: Sequence[Lesson]) -> None:
-        """On each server, let a first learner follow those lessons that nobody has done yet."""
+        """Let a first learner for each server follow those lessons that nobody has done yet."""
         new_lessons = [lesson for lesson in lessons if lesson.number not in self.actions for _ in self.pids]
+        codes = [(await self.instructor.new_class("First learners"))[1] for _ in self.pids]
         async with self.create_learners(new_lessons, Timings()) as learners, asyncio.TaskGroup() as tasks:
-            for learner in learners:
+            for learner, code in zip(learners, cycle(codes)):
                 learner.curiosity = 0
-                number, code = await self.instructor.new_class(f"First learner {learner.number}")
-                await self.instructor.choose(number, learner.lesson.number)
                 await learner.join(code)
                 tasks.create_task(learner.finish_lesson())
         self.actions.update({learner.lesson.number: learner.actions for learner in learners})

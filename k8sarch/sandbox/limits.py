@@ -160,6 +160,7 @@ SLOWER_SPEED = 1 / 6
 SHOWN_SPEED_MAX = 10  # cluster seconds a second; nobody could follow a message at a higher speed
 # Microseconds that the server looks ahead for the next turning point. It takes about a second of computing.
 LOOK_AHEAD_MAX = 600_000_000
+FIRST_FORECAST_AFTER = 5_000_000  # microseconds after which it first checks whether a part of a task is done
 # The look-ahead records its way (timeline/stretch.py), up to this size, and up to this many units of the cost
 # meter between two snapshots.
 STRETCH_BYTES_MAX = 12 * 1024 * 1024

@@ -14,6 +14,7 @@ from k8sarch.cluster import Change, Cluster, cost
 from k8sarch.sandbox.checks import Evidence
 from k8sarch.sandbox.limits import (
     APPROACH_SECONDS,
+    FIRST_FORECAST_AFTER,
     LOOK_AHEAD_MAX,
     RESTORE_WORK,
     SAMPLE_SPACING,
@@ -75,6 +76,7 @@ class Recorder:
         self._recent = cluster.world.journal.recent()
         self._start = Snapshots().take(cluster, timeline.projection)
         self._draft = Stretch(self._start.number, snapshots=Snapshots((self._start,)))
+        self._clock_limit = cluster.now + LOOK_AHEAD_MAX
         self._replay_cost = 0  # units of the cost meter since the last snapshot
 
     def run_in_steps(self) -> Generator[None, None, Stretch]:
@@ -107,15 +109,20 @@ class Recorder:
         timed_stop = min((row["at"] for row in timed_rows if row["at"] > begun), default=None)
         horizon = timed_stop or begun + LOOK_AHEAD_MAX
         horizon = min(horizon, self._command_due or horizon)
-        if forecast is not None and timed_stop is None and forecast.expected_by <= horizon:
-            end = yield from self._search(cluster, projection, forecast.expected_by)
-            end = end or forecast.when_done(self._evidence.changes, cluster, projection)
-            if end is not None:
-                return end
-        end = yield from self._search(cluster, projection, horizon)
-        if end is None and timed_stop is None and forecast is not None and self._command_due is None:
-            return forecast.when_done(self._evidence.changes, cluster, projection)
-        return end or timed_stop
+        if forecast is None or timed_stop is not None:
+            return (yield from self._search(cluster, projection, horizon)) or timed_stop
+        # The clock must not pass the end of a part that is done at once, or no two learners would stop there.
+        self._clock_limit = begun
+        if end := (yield from self._search(cluster, projection, min(begun + FIRST_FORECAST_AFTER, horizon))):
+            return end
+        self._clock_limit = forecast.when_done(self._evidence.changes, cluster, projection) or horizon
+        for until in (forecast.expected_by, begun + LOOK_AHEAD_MAX):
+            end = yield from self._search(cluster, projection, min(until, horizon))
+            if end is None and until <= horizon:
+                end = forecast.when_done(self._evidence.changes, cluster, projection)
+            if end is not None or until >= horizon:
+                break
+        return end
 
     def _search(
         self, cluster: Cluster, projection: Projection, until: int
@@ -128,7 +135,7 @@ class Recorder:
             has_stopped = self._step(cluster, projection, stop)
             end = self._find_new_turning_point(projection)
             # More can happen at the last instant of the copy.
-            self.clear_until = max(self._start.at, (end or cluster.now) - 1)
+            self.clear_until = max(self._start.at, min((end or cluster.now) - 1, self._clock_limit))
             if end is not None:
                 return end
             has_arrived = has_stopped and stop == until

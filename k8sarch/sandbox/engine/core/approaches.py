@@ -100,7 +100,7 @@ def _follow(sandbox: Sandbox, approach: Approach, stretch: Stretch) -> None:
     playback, approach.look_ahead = sandbox.playback, None
     # A forecast comes last, so the clock may have passed it.
     if stretch.end is not None and stretch.end >= sandbox.now:
-        approach.stretch = stretch
+        approach.stretch, playback.target = stretch, min(playback.target, stretch.end)
         approach.seconds = 0 if stretch.is_jump else approach.seconds
         return
     sandbox.absorb()  # the part may have been done since the last frame

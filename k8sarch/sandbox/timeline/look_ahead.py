@@ -122,6 +122,7 @@ class Recorder:
                 end = forecast.when_done(self._evidence.changes, cluster, projection)
             if end is not None or until >= horizon:
                 break
+            self._stop_recording()  # probably nothing comes
         return end
 
     def _search(
@@ -166,8 +167,11 @@ class Recorder:
             or draft.snapshots.kept[-1].pickled > 2 * SNAPSHOT_USUAL_BYTES
             or self._replay_cost > STRETCH_REPLAY_COST_MAX
         ):
-            self._sampler, self._draft = None, Stretch(draft.after)
+            self._stop_recording()
         return has_arrived
+
+    def _stop_recording(self) -> None:
+        self._sampler, self._draft = None, Stretch(self._start.number)
 
     def _record_slow_part(self, sampler: Sampler, end: int) -> Iterator[None]:
         """Replace the end of the recording by one with messages and frequent samples, and a snapshot."""

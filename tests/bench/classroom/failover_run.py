@@ -57,6 +57,7 @@ class FailoverRun:
         self.count, self.failures, self.report = learners, failures, report
         self.rng = random.Random(15)
         self.learners: list[Witness] = []
+        self.instructors: list[Instructor] = []
         self.away: set[Witness] = set()
         self.gaps: dict[str, list[float]] = {kind: [] for kind in ("none", *FAILURES)}
         self.side_gaps: list[float] = []  # how long each console or class bar was disconnected
@@ -93,6 +94,8 @@ class FailoverRun:
                 for task in self.tasks:
                     task.cancel()
                 await asyncio.gather(*self.tasks, return_exceptions=True)
+                for person in (*self.instructors, *self.learners):
+                    await person.browser.close()
         self.report(f"load of this machine after: {load()}")
         for kind, gaps in self.gaps.items():
             if gaps or done[kind]:
@@ -115,6 +118,7 @@ class FailoverRun:
         classes = []
         for first in range(0, self.count, CLASS_SIZE):
             instructor, demo = Instructor(self.balancer.address), self.site.demo
+            self.instructors.append(instructor)
             await instructor.sign_in(demo["instructor"], demo["password"])
             class_id, code = await instructor.new_class(f"Class {first // CLASS_SIZE + 1}")
             await instructor.choose(class_id, LESSON_NUMBER)

@@ -4,14 +4,12 @@ Figures are measured in a warm process, whose collector is set as the server set
 """
 
 import gc
-import tempfile
 import time
 import tracemalloc
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import partial
 from heapq import heappop, heappush
-from pathlib import Path
 from statistics import median
 from uuid import uuid4
 
@@ -23,7 +21,6 @@ from k8sarch.sandbox.engine.core.frames import take_projection_after_jump
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import GC_THRESHOLDS
-from k8sarch.sandbox.timeline.snapshots import SnapshotFile
 
 SPEC = ClusterSpec(control_planes=3, workers=3, zones=3, app="shop")
 BOOT = seconds(30)
@@ -145,7 +142,6 @@ def measure_going_back() -> Iterator[Figure]:
 
 
 def run_busy_history(worker: Worker, sandbox: Sandbox) -> None:
-    file = SnapshotFile(Path(tempfile.gettempdir()))
     for line in BUSY_HISTORY:
         worker.execute(sandbox, parse_command(line))
         until = sandbox.cluster.now + COMMAND_PERIOD
@@ -154,7 +150,7 @@ def run_busy_history(worker: Worker, sandbox: Sandbox) -> None:
             worker.run_slice(sandbox, time.perf_counter() + 1)
         sandbox.absorb()
         while (snapshot := worker.find_snapshot_to_pack()) is not None:  # as the host does
-            snapshot.world = file.store(snapshot.world)
+            snapshot.world = snapshot.world.packed()
 
 
 def seek(worker: Worker, sandbox: Sandbox, at: int) -> None:

@@ -12,6 +12,7 @@ from k8sarch.sandbox.protocol.requests import Approach
 from tests.support.workers import SMALL, act, opened
 
 CUT = "fault power_off machine=worker-2"
+READ = "kubectl get pods -n shop"
 REPAIR = "heal power_off machine=worker-2"
 
 
@@ -79,21 +80,21 @@ def test_turning_point_after_the_end_of_its_part_is_expected_until_it_has_come()
     assert "expects_stop" not in verdict_of(sandbox)
 
 
-def test_clock_that_has_passed_the_end_of_a_part_does_not_wait_for_it():
-    command = "kubectl get pods -n shop"
-    worker, sandbox = open_task(
-        Part("kubectl_answered", {}, answer=(command, "run 2s")),
-        Part("power_cut", {"machine": "worker-2"}, answer=(CUT,), is_guided=True),
-    )
-    sandbox.viewers = 1  # so that changes are applied only when a frame is sent
-    act(worker, sandbox, command)
-    travel_requests.carry_out(worker, sandbox, Approach(0))
-    worker.look_ahead(sandbox, inf)
+def test_clock_stops_at_the_end_of_a_part_however_long_the_look_ahead_takes():
+    stops = []
+    for steps_per_tick in (1, 10_000):
+        worker, sandbox = open_task(
+            Part("kubectl_answered", {}, answer=(READ, "run 2s")),
+            Part("power_cut", {"machine": "worker-2"}, answer=(CUT,), is_guided=True),
+        )
+        act(worker, sandbox, READ)
+        travel_requests.carry_out(worker, sandbox, Approach(4))
+        while approach := sandbox.playback.approach:
+            sandbox.playback.grant(sandbox.now, 1.0, is_moving=True)
+            for _ in range(steps_per_tick):
+                if approach.to is None:
+                    worker.look_ahead(sandbox, 0.0)
+            worker.advance(sandbox, inf)
+        stops.append(sandbox.now)
 
-    # On a busy server the clock moves while the look-ahead is still searching.
-    sandbox.playback.target = sandbox.now + seconds(1)
-    worker.advance(sandbox, inf)
-    while sandbox.playback.approach:
-        worker.look_ahead(sandbox, inf)
-
-    assert sandbox.playback.is_paused
+    assert stops == [verdict_of(sandbox)["parts"][0]["at"]] * 2

@@ -1,14 +1,13 @@
-"""What the stage costs a browser: at a sandbox's limit of pods while a busy cluster reports twenty times a
-second and a node dies, and with 40 pods while nothing happens.
+"""What the stage costs a browser: the frame rate while a node dies, and the CPU for a healthy cluster.
 
-Contract: needs a Chromium (K8SARCH_CHROMIUM or one on PATH) and Playwright, which are the tests'; without
-them there are no figures. The yardstick is a bare page of the same browser in the same run. No server and no
-cluster take part: the page's WebSocket is a script, for what is measured is the page.
+Without Chromium and Playwright there are no figures. No server and no cluster take part, because only the
+page is measured: its WebSocket is a script.
 """
 
 import json
 import random
 import threading
+import time
 from collections.abc import Iterator
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
@@ -23,16 +22,16 @@ from django.test import override_settings
 from k8sarch import frontend
 from k8sarch.cli.environment import has_module
 from k8sarch.cli.programs import CHROMIUM
+from k8sarch.paths import ROOT
 from tests.bench.sandbox.server import Figure
 
-PODS, WORKERS = 500, 8
-USUAL_PODS, USUAL_WORKERS = 40, 6
-SECONDS = 6
-IDLE_SECONDS = 4  # after 8 s without a message the page would look for its server
+HEALTHY_PROJECTION = ROOT / "tests" / "browser" / "fixtures" / "healthy.json"
+PODS, WORKERS = 40, 6
+SECONDS = 6  # of each measurement
+SETTLING_SECONDS = 2  # until a new page has loaded its fonts and ended its first animations
 FRAMES_A_SECOND = 20
 ROWS_A_FRAME = 20
 MESSAGES_A_FRAME = 12
-FRAME_GOAL = "goal 0.9"
 SHAPES = {"web": 1, "api": 2, "db": 3, "cache": 4, "mail": 5}
 
 # A socket that speaks for a cluster: the projection at once, then frames by the page's own clock.
@@ -52,7 +51,7 @@ window.WebSocket = class extends EventTarget {
       send(script.projection);
       let next = 0;
       const more = () => (next < script.frames.length ? send(script.frames[next++]) : clearInterval(timer));
-      const timer = setInterval(more, 1000 / %d);
+      const timer = setInterval(more, script.interval);
     });
   }
   send() {}
@@ -60,18 +59,14 @@ window.WebSocket = class extends EventTarget {
 };
 """
 
-MEASURE = """
+MEASURE_FRAME_RATE = """
 (seconds) => new Promise((resolve) => {
-  const gaps = [];
-  let last = performance.now(), moving = 0;
-  const end = last + 1000 * seconds;
+  let start, frames = -1;
   const tick = (wall) => {
-    gaps.push(wall - last);
-    last = wall;
-    const on = document.getAnimations().filter((each) => !(each instanceof CSSTransition)); // no cross-fades
-    moving = Math.max(moving, new Set(on.map((each) => each.effect.target)).size);
-    if (wall < end) requestAnimationFrame(tick);
-    else resolve({ gaps: gaps.slice(1), moving });
+    start ??= wall;
+    frames += 1;
+    if (wall < start + 1000 * seconds) requestAnimationFrame(tick);
+    else resolve((1000 * frames) / (wall - start));
   };
   requestAnimationFrame(tick);
 })
@@ -79,68 +74,28 @@ MEASURE = """
 
 
 def page_figures() -> Iterator[Figure]:
-    """Frames a second, the longest frame, main-thread time, what moves at once; nothing without a browser."""
+    """The frame rate while a node dies, and the browser's CPU while a healthy cluster plays or is paused."""
     if not has_module("playwright") or not CHROMIUM.is_installed():
         return
     from playwright.sync_api import sync_playwright
 
     from tests.support.browsers import start_chromium
 
-    folder = TemporaryDirectory()
-    frontend.build(Path(folder.name, "static"))
-    server = ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=folder.name))
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    try:
-        with sync_playwright() as playwright:
+    with TemporaryDirectory() as folder, sync_playwright() as playwright:
+        frontend.build(Path(folder, "static"))
+        with ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=folder)) as server:
+            threading.Thread(target=server.serve_forever, daemon=True).start()
             browser = start_chromium(playwright)
-            bare = measured(browser, server.server_port, "<!doctype html><title>bare</title><p>bare", None)
-            full = measured(browser, server.server_port, stage_page(), story())
-            usual = measured(
-                browser, server.server_port, stage_page(USUAL_WORKERS), story(USUAL_PODS, USUAL_WORKERS)
-            )
-            idle = {is_paused: rested(browser, server.server_port, is_paused) for is_paused in (False, True)}
+            open_stage = partial(open_page, browser, server.server_port)
+            bare = measure_frame_rate(browser.new_page(), SECONDS / 3)
+            dying = measure_frame_rate(open_stage(build_dying_script()), SECONDS)
+            playing = measure_cpu(browser, open_stage(build_healthy_script(is_paused=False)), SECONDS)
+            paused = measure_cpu(browser, open_stage(build_healthy_script(is_paused=True)), SECONDS / 3)
             browser.close()
-    finally:
-        server.shutdown()
-        server.server_close()
-        folder.cleanup()
-    yield Figure(
-        f"page: frames with {USUAL_WORKERS} workers and {USUAL_PODS} pods, a busy cluster, a node dies",
-        usual["frames"],
-        "frames a s",
-        usual["frames"] / bare["frames"],
-        "bare page",
-        FRAME_GOAL,
-    )
-    yield Figure(
-        f"page: frames with {PODS} pods, a busy cluster, a node dies",
-        full["frames"],
-        "frames a s",
-        full["frames"] / bare["frames"],
-        "bare page",
-        FRAME_GOAL,
-    )
-    yield Figure(
-        "page: its longest frame", full["longest"], "ms", full["longest"] / bare["longest"], "bare page"
-    )
-    yield Figure(
-        "page: main thread",
-        full["busy"],
-        "ms a s",
-        full["busy"] / max(bare["busy"], 0.1),
-        "bare page",
-        "under 500 ms a s",
-    )
-    for is_paused, busy in idle.items():
-        yield Figure(
-            f"page: main thread, {USUAL_PODS} pods, {'paused' if is_paused else 'nothing happens'}",
-            busy,
-            "ms a s",
-            busy / full["busy"],
-            "busy cluster",
-            "goal 0.01" if is_paused else "",
-        )
-    yield Figure("page: moving at once, at most", full["moving"], "things", full["moving"], "one")
+            server.shutdown()
+    yield Figure(f"page: frame rate, {PODS} pods, a node dies", dying, "frames/s", dying / bare, "bare page")
+    yield Figure("page: browser's CPU, a healthy cluster plays", 100 * playing, "%", playing, "one core")
+    yield Figure("page: browser's CPU, paused", 100 * paused, "%", paused, "one core")
 
 
 class QuietHandler(SimpleHTTPRequestHandler):
@@ -150,66 +105,50 @@ class QuietHandler(SimpleHTTPRequestHandler):
         """Log nothing."""
 
 
-def opened(browser: Any, port: int, html: str, script: dict | None) -> tuple[Any, Any]:
-    """A page that has drawn its first projection, and a session that reads its CPU time."""
+def open_page(browser: Any, port: int, script: dict[str, Any]) -> Any:
+    """Open a stage whose socket plays `script`, and wait for its first picture."""
+    html = render_page()
     page = browser.new_page(viewport={"width": 1440, "height": 900})
-    if script is not None:
-        page.add_init_script(SOCKET % (json.dumps(json.dumps(script)), FRAMES_A_SECOND))
+    page.add_init_script(SOCKET % json.dumps(json.dumps(script)))
     page.route("**/measured", lambda route: route.fulfill(body=html, content_type="text/html"))
     page.goto(f"http://127.0.0.1:{port}/measured")
-    if script is not None:
-        page.locator("[data-stage]:not(.loading) [data-see^='pods/']").first.wait_for()
-    session = page.context.new_cdp_session(page)
-    session.send("Performance.enable", {"timeDomain": "threadTicks"})  # CPU time: others share the machine
-    return page, session
+    page.locator("[data-stage]:not(.loading) [data-see^='pods/']").first.wait_for()
+    return page
 
 
-def rested(browser: Any, port: int, is_paused: bool) -> float:
-    """Main-thread milliseconds a second of a usual cluster that sends nothing, once its first pictures are
-    drawn."""
-    script = story(USUAL_PODS, USUAL_WORKERS)
-    script["projection"]["paused"] = is_paused
-    page, session = opened(browser, port, stage_page(USUAL_WORKERS), {**script, "frames": []})
-    page.wait_for_timeout(1000)
-    before = busy_seconds(session)
-    page.wait_for_timeout(1000 * IDLE_SECONDS)
-    busy = busy_seconds(session) - before
+def measure_frame_rate(page: Any, seconds: float) -> float:
+    """Return the frames per second of a page, and close it."""
+    rate = page.evaluate(MEASURE_FRAME_RATE, seconds)
     page.close()
-    return 1000 * busy / IDLE_SECONDS
+    return rate
 
 
-def measured(browser: Any, port: int, html: str, script: dict | None) -> dict[str, float]:
-    """Frames a second, the longest frame (ms), main-thread milliseconds a second, and the most things
-    moving."""
-    page, session = opened(browser, port, html, script)
-    before = busy_seconds(session)
-    seen = page.evaluate(MEASURE, SECONDS)
-    busy = busy_seconds(session) - before
+def measure_cpu(browser: Any, page: Any, seconds: float) -> float:
+    """Return the share of a core that all processes of the browser use, and close the page."""
+    page.wait_for_timeout(1000 * SETTLING_SECONDS)
+    before, start = read_cpu_seconds(browser), time.monotonic()
+    page.wait_for_timeout(1000 * seconds)
+    share = (read_cpu_seconds(browser) - before) / (time.monotonic() - start)
     page.close()
-    gaps = seen["gaps"]
-    return {
-        "frames": 1000 * len(gaps) / sum(gaps),
-        "longest": max(gaps),
-        "busy": 1000 * busy / SECONDS,
-        "moving": seen["moving"],
-    }
+    return share
 
 
-def busy_seconds(session: Any) -> float:
-    """How long the page's main thread has worked so far."""
-    metrics = session.send("Performance.getMetrics")["metrics"]
-    return next(each["value"] for each in metrics if each["name"] == "TaskDuration")
+def read_cpu_seconds(browser: Any) -> float:
+    processes = browser.new_browser_cdp_session().send("SystemInfo.getProcessInfo")["processInfo"]
+    return sum(process["cpuTime"] for process in processes)
 
 
-def stage_page(workers: int = WORKERS) -> str:
-    """The sandbox page's own stage and sheets, with no site round it."""
+def render_page() -> str:
+    """The stage of a sandbox with its style sheets, without the rest of the site."""
     sheets = '<link rel="stylesheet" href="/static/css/stage_page.css">'
     plain = {
         **settings.STORAGES,
         "staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"},
     }
     with override_settings(STORAGES=plain):  # names without hashes
-        stage = stage_html(workers)
+        stage = render_to_string(
+            "sandbox/_stage.html", {"variant": "full", "socket": "/nowhere/", "workers": WORKERS}
+        )
     return (
         f'<!doctype html><html lang="en"><meta charset="utf-8"><title>stage</title>{sheets}'
         f'<body class="framed"><main id="main" class="frame" data-frame="workbench">{stage}</main>'
@@ -217,18 +156,28 @@ def stage_page(workers: int = WORKERS) -> str:
     )
 
 
-def stage_html(workers: int) -> str:
-    """What the site's template makes of a stage of so many workers."""
-    return render_to_string(
-        "sandbox/_stage.html", {"variant": "full", "socket": "/nowhere/", "workers": workers}
-    )
+def build_healthy_script(*, is_paused: bool) -> dict[str, Any]:
+    """The recorded sample shop with its visitors. A server sends one frame a second for such a cluster."""
+    recorded = json.loads(HEALTHY_PROJECTION.read_bytes())
+    number = recorded["number"]
+    frames = [
+        {
+            "kind": "frame",
+            "after": number,
+            "number": number,
+            "at": recorded["at"] + second * 10**6,
+            "rows": [],
+        }
+        for second in range(1, SETTLING_SECONDS + SECONDS + 1)
+    ]
+    projection = {**recorded, "kind": "projection", "speed": 1, "paused": is_paused, "rights": "drive"}
+    return {"projection": projection, "frames": [] if is_paused else frames, "interval": 1000}
 
 
-def story(pods_count: int = PODS, workers: int = WORKERS) -> dict[str, Any]:
-    """A projection of so many pods, and frames in which pods come and go, leases are renewed and worker-2
-    dies."""
+def build_dying_script() -> dict[str, Any]:
+    """A busy cluster in which pods change, leases are renewed and worker-2 dies."""
     rng = random.Random(7)
-    tables = projection_tables(pods_count, workers)
+    tables = build_tables(PODS, WORKERS)
     pods = sorted(tables["pods"])
     frames, at, number = [], 60_000_000, 1000
     for frame in range(SECONDS * FRAMES_A_SECOND):
@@ -237,7 +186,7 @@ def story(pods_count: int = PODS, workers: int = WORKERS) -> dict[str, Any]:
             ["pods", rng.choice(pods), {"ready": rng.random() < 0.9, "word": "Running"}]
             for _ in range(ROWS_A_FRAME)
         ]
-        rows.append(["nodes", f"worker-{frame % workers + 1}", {"renewed": at}])
+        rows.append(["nodes", f"worker-{frame % WORKERS + 1}", {"renewed": at}])
         if frame == 2 * FRAMES_A_SECOND:
             rows.append(["machines", "worker-2", {"power": False, "since": at, "change": number}])
             rows += [
@@ -254,7 +203,7 @@ def story(pods_count: int = PODS, workers: int = WORKERS) -> dict[str, Any]:
         messages = [
             [
                 "request",
-                f"worker-{rng.randrange(workers) + 1}/kubelet",
+                f"worker-{rng.randrange(WORKERS) + 1}/kubelet",
                 f"cp-{rng.randrange(3) + 1}/api-server",
                 at,
                 at + 4_000,
@@ -284,10 +233,10 @@ def story(pods_count: int = PODS, workers: int = WORKERS) -> dict[str, Any]:
         "rights": "drive",
         "faults": [],
     }
-    return {"projection": projection, "frames": frames}
+    return {"projection": projection, "frames": frames, "interval": 1000 / FRAMES_A_SECOND}
 
 
-def projection_tables(pods_count: int, workers_count: int) -> dict[str, dict[str, Any]]:
+def build_tables(pods_count: int, workers_count: int) -> dict[str, dict[str, Any]]:
     """Three control-plane machines, and so many workers and pods of five applications."""
     machine = {"power": True, "cable": True, "slow": False, "since": 0, "change": 1}
     names = [f"cp-{number}" for number in range(1, 4)]

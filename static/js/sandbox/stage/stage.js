@@ -101,9 +101,7 @@ export function drawStage(page, now, { width, height }) {
   const scroller = part('scroller');
   const picture = part('picture');
   scroller.style.bottom = `${height - visibleHeight}px`;
-  picture.setAttribute('width', String(width));
-  picture.setAttribute('height', String(Math.max(drawing.height, visibleHeight)));
-  picture.setAttribute('viewBox', `0 0 ${width} ${picture.getAttribute('height')}`); // to scale it on paper
+  resizePicture(page, { width, height: Math.max(drawing.height, visibleHeight) });
   const hasSubjectChanged = picture.dataset.subject !== subject;
   const named = `${namedReferences} ${height}`;
   const hasNamedChanged = picture.dataset.named !== named;
@@ -117,6 +115,20 @@ export function drawStage(page, now, { width, height }) {
   );
   if (isNewCaption || hasSubjectChanged || hasNamedChanged)
     bringIntoView(scroller, boxAround(drawing, namedReferences) ?? boxAround(drawing, [focus]));
+}
+
+/**
+ * @param {Page} page
+ * @param {Size} size
+ */
+function resizePicture({ part }, { width, height }) {
+  const picture = part('picture');
+  const viewBox = `0 0 ${width} ${height}`; // to scale it on paper
+  // Even with the same values, the browser would lay out and paint every shape again.
+  if (picture.getAttribute('viewBox') === viewBox) return;
+  picture.setAttribute('viewBox', viewBox);
+  picture.setAttribute('width', String(width));
+  picture.setAttribute('height', String(height));
 }
 
 /** @param {Page} page */

@@ -137,3 +137,24 @@ def test_paused_page_draws_no_frames(site, new_page):
 
     stage.until("() => restingFrames >= 60")
     assert page.evaluate("document.getAnimations().length") == 0, "something is still animated"
+
+
+def test_quiet_cluster_moves_its_dots_without_laying_out_the_picture(site, new_page):
+    page = new_page(reduced_motion="no-preference")
+    stage = open_new(page, site)
+    expect(stage.root.locator(".flow-dot").first).to_be_attached()
+    picture = stage.root.locator("[data-part='picture']")
+    picture.evaluate(
+        """picture => {
+          globalThis.wasResizedInVain = false;
+          new MutationObserver(([{ oldValue }]) => {
+            wasResizedInVain ||= oldValue === picture.getAttribute('viewBox');
+          }).observe(picture, { attributeFilter: ['viewBox'], attributeOldValue: true });
+        }"""
+    )
+    stage.wait_for_time(stage.now + 1)
+
+    assert not page.evaluate("wasResizedInVain")
+    stage.until(
+        "() => !document.querySelector('[data-part=picture]').getAnimations({ subtree: true }).length"
+    )

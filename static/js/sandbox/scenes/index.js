@@ -47,7 +47,7 @@ import { t } from '../i18n.js';
  * @property {boolean} [isRecording] Whether the user cannot change the focus.
  * @property {boolean} [mayAct] Whether machines have a power button.
  * @property {boolean} [showsSystem] Whether the system pods are asked for.
- * @property {boolean} [isMoving] Whether the clock runs and the user allows motion.
+ * @property {boolean} [isMoving] Whether a recording shows the dots of its arrows. See also stage/flows.js.
  */
 
 /**
@@ -60,12 +60,22 @@ import { t } from '../i18n.js';
  */
 
 /**
+ * An arrow along which dots travel.
+ *
+ * @typedef {object} Flow
+ * @property {Point[]} points
+ * @property {string} tone
+ * @property {Box[]} covers The shapes that may lie on top of it.
+ */
+
+/**
  * @typedef {object} Drawing
  * @property {Tree[]} trees
  * @property {number} height
  * @property {Record<string, Box>} places Where each thing is, by its reference.
  * @property {(Box & {text: string})[]} texts
  * @property {Box[]} occupied What a caption must not cover.
+ * @property {Flow[]} flows
  * @property {Record<string, Point[]>} routes The paths of messages, by "sender>receiver".
  * @property {string[]} description The same content in sentences, for screen readers.
  */

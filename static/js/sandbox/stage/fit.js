@@ -4,7 +4,7 @@ import { matchesReference } from '../scenes/kit/references.js';
 import { tag } from './tag.js';
 
 /** @import { Drawing, Input, Scene } from '../scenes/index.js' */
-/** @import { Box } from '../scenes/kit/boxes.js' */
+/** @import { Box, Point } from '../scenes/kit/boxes.js' */
 
 const SCALE_MIN = 11 / 12; // the smallest text of a scene has 12 px
 
@@ -58,6 +58,8 @@ function scaleDrawing(drawing, scale) {
     width: box.width * scale,
     height: box.height * scale,
   });
+  /** @type {(points: Point[]) => Point[]} */
+  const scalePath = (points) => points.map(([x, y]) => [x * scale, y * scale]);
   return {
     ...drawing,
     trees: [tag('g', { key: 'scaled', transform: `scale(${scale})` }, drawing.trees)],
@@ -65,7 +67,12 @@ function scaleDrawing(drawing, scale) {
     places: mapValues(drawing.places, scaleBox),
     texts: drawing.texts.map(scaleBox),
     occupied: drawing.occupied.map(scaleBox),
-    routes: mapValues(drawing.routes, (points) => points.map(([x, y]) => [x * scale, y * scale])),
+    flows: drawing.flows.map(({ points, tone, covers }) => ({
+      points: scalePath(points),
+      tone,
+      covers: covers.map(scaleBox),
+    })),
+    routes: mapValues(drawing.routes, scalePath),
   };
 }
 

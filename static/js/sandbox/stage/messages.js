@@ -1,14 +1,12 @@
 /**
- * Animates the messages of a frame along the routes of the scene. They are not part of the projection. With
- * reduced motion, only the numbered arrows of the scene show them.
+ * Animates the messages of a frame along the routes of the scene, above the picture like the dots of flows.js.
+ * They are not part of the projection. With reduced motion, only the numbered arrows of the scene show them.
  */
 import { pointAlong } from '../scenes/kit/boxes.js';
-import { widthOf } from '../scenes/kit/canvas.js';
 import { COMPONENTS } from '../scenes/kit/icons.js';
 import { anyMachine, routeBetween } from '../scenes/kit/routes.js';
 import { prefersReducedMotion } from './motion.js';
-import { render } from './svg.js';
-import { classes, tag, truncate } from './tag.js';
+import { truncate } from './tag.js';
 
 /** @import { FrameMessage } from '../connection/protocol.js' */
 /** @import { Point } from '../scenes/kit/boxes.js' */
@@ -54,29 +52,18 @@ function animateMessage(layer, [kind, from, to, , , outcome, label], points) {
     isRouteLabelled || (kind === 'response' && outcome === 'done')
       ? ''
       : truncate(label.split('/')[0], LABEL_MAX, 12, true);
-  const width = widthOf(text, { size: 12, bold: true }) + 16;
-  const group = document.createElementNS('http://www.w3.org/2000/svg', 'g');
-  group.setAttribute('class', classes('flight', `tone-${tone}`));
-  group.setAttribute('data-message', kind);
-  if (text) group.setAttribute('data-route', route);
-  layer.append(group);
-  render(
-    group,
-    text
-      ? [
-          tag('rect', { x: -width / 2, y: -10, width, height: 20, rx: 10 }),
-          tag('text', { y: 4, 'font-size': 12, 'text-anchor': 'middle', class: 'bold in-inverse' }, text),
-        ]
-      : [tag('circle', { r: 5 })],
-  );
+  const flight = layer.appendChild(document.createElement('span'));
+  flight.className = `flight tone-${tone}`;
+  flight.textContent = text;
+  if (text) flight.dataset.route = route;
   const routeFraction = outcome === 'lost' ? 0.85 : 1;
   const keyframes = Array.from({ length: KEYFRAMES + 1 }, (_, index) => {
     const [x, y] = pointAlong(points, (routeFraction * index) / KEYFRAMES);
-    return { transform: `translate(${x}px,${y}px)`, opacity: index % KEYFRAMES ? 1 : 0 };
+    return { transform: `translate(${x}px,${y}px) translate(-50%,-50%)`, opacity: index % KEYFRAMES ? 1 : 0 };
   });
-  const animation = group.animate(keyframes, {
+  const animation = flight.animate(keyframes, {
     duration: text ? 1.5 * TRAVEL_TIME : TRAVEL_TIME,
     easing: 'ease-in-out',
   });
-  animation.onfinish = animation.oncancel = () => group.remove();
+  animation.onfinish = animation.oncancel = () => flight.remove();
 }

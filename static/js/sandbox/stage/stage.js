@@ -8,6 +8,7 @@ import { rowOf, withSystemRows } from '../state/projection.js';
 import { findCurrentTurningPoint, listSubjects } from '../state/turning_points.js';
 import { placeCaption, showCaption } from './caption.js';
 import { boxAround, findEdgeBetweenLines, fitScene } from './fit.js';
+import { animateFlows } from './flows.js';
 import { prefersReducedMotion } from './motion.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
@@ -109,6 +110,7 @@ export function drawStage(page, now, { width, height }) {
   Object.assign(picture.dataset, { scene: name, subject, named });
   page.drawing = drawing;
   render(part('things'), drawing.trees);
+  animateFlows(part('flows'), playback.playhead.paused || prefersReducedMotion() ? [] : drawing.flows);
   render(
     part('description'),
     drawing.description.map((sentence) => tag('li', null, sentence)),
@@ -129,6 +131,7 @@ function resizePicture({ part }, { width, height }) {
   picture.setAttribute('viewBox', viewBox);
   picture.setAttribute('width', String(width));
   picture.setAttribute('height', String(height));
+  Object.assign(part('overlay').style, { width: `${width}px`, height: `${height}px` });
 }
 
 /** @param {Page} page */
@@ -149,6 +152,7 @@ async function loadRole(page) {
  */
 export function clearStage(page) {
   render(page.part('things'), []);
+  animateFlows(page.part('flows'), []);
   showCaption(page, null);
 }
 
@@ -208,7 +212,6 @@ const describeViewer = (page, namedReferences) => ({
   isAsked: Boolean(page.selection.picks?.scene && page.selection.picks.among.length),
   mayAct: page.mayChange && page.hasProjection,
   showsSystem: page.scene.system || page.scene.isSystemFixed,
-  isMoving: !page.playback.playhead.paused && !prefersReducedMotion(),
 });
 
 /**

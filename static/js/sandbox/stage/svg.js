@@ -224,7 +224,7 @@ function setAttribute(element, name, value) {
  * @param {unknown} other
  * @returns {boolean}
  */
-function isDeepEqual(one, other) {
+export function isDeepEqual(one, other) {
   if (one === other) return true;
   if (!isObject(one) || !isObject(other)) return false;
   const names = Object.keys(one);

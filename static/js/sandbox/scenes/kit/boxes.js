@@ -122,6 +122,13 @@ export function curve(from, to) {
   });
 }
 
+/** @type {(points: Point[]) => number[]} */
+const measureSegments = (points) =>
+  points.slice(1).map(([x, y], index) => Math.hypot(x - points[index][0], y - points[index][1]));
+
+/** @type {(points: Point[]) => number} */
+export const lengthOf = (points) => measureSegments(points).reduce((sum, length) => sum + length, 0);
+
 /**
  * The point at a fraction of a path's length.
  *
@@ -130,9 +137,7 @@ export function curve(from, to) {
  * @returns {Point}
  */
 export function pointAlong(points, fraction) {
-  const lengths = points
-    .slice(1)
-    .map(([x, y], index) => Math.hypot(x - points[index][0], y - points[index][1]));
+  const lengths = measureSegments(points);
   let rest = fraction * lengths.reduce((sum, length) => sum + length, 0);
   for (const [index, length] of lengths.entries()) {
     if (length && rest <= length)

@@ -5,11 +5,11 @@
  * element: if it has moved, it is animated to its new position. Styles are in css/scenes/shapes.css.
  */
 import { classes, joinLabel, pickLabel, tag, textWidth } from '../../stage/tag.js';
-import { edgesOf } from './boxes.js';
+import { computeBoundingBox, edgesOf, overlaps } from './boxes.js';
 import { matchesReference } from './references.js';
 
 /** @import { Attributes, Content, Tree } from '../../stage/tag.js' */
-/** @import { Drawing, Input } from '../index.js' */
+/** @import { Drawing, Flow, Input } from '../index.js' */
 /** @import { Box, Point } from './boxes.js' */
 
 /** @typedef {string | string[]} Wordings A text, or alternative texts with the longest first. */
@@ -106,6 +106,10 @@ export class Canvas {
   texts = [];
   /** @type {Box[]} */
   occupied = [];
+  /** @type {Box[]} */
+  #foreground = [];
+  /** @type {Omit<Flow, 'covers'>[]} */
+  flows = [];
   /** @type {Drawing['routes']} */
   routes = {};
   /** @type {string[]} */
@@ -154,6 +158,7 @@ export class Canvas {
     this.#origin = [0, 0];
     for (const name of references) this.places[name] ??= box;
     this.occupied.push(...(layer === 'front' ? [box] : edgesOf(box)));
+    if (layer === 'front') this.#foreground.push(box);
     const attributes = {
       key,
       at: [Math.round(box.x), Math.round(box.y)],
@@ -288,12 +293,17 @@ export class Canvas {
    */
   finish(bottom) {
     const { layers, places, texts, routes, description } = this;
+    const flows = this.flows.map((flow) => {
+      const bounds = computeBoundingBox(flow.points.map(([x, y]) => ({ x, y, width: 0, height: 0 })));
+      return { ...flow, covers: this.#foreground.filter((box) => overlaps(box, bounds)) };
+    });
     return {
       trees: [...layers.back, ...layers.lines, ...layers.front],
       height: Math.ceil(bottom + this.area.x / 2),
       places,
       texts,
       occupied: [...this.occupied, ...texts],
+      flows,
       routes,
       description,
     };

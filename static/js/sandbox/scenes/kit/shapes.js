@@ -202,6 +202,7 @@ export function drawArrow(canvas, key, points, options = {}) {
         }),
     ),
   );
+  if (options.flows) canvas.flows.push({ points, tone: tone ?? 'plain' });
   if (tone)
     for (let step = 0; step <= 10; step += 1) {
       const [x, y] = pointAlong(points, step / 10);

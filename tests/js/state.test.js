@@ -5,6 +5,7 @@ import { formatInstant, setClockStart } from '../../static/js/sandbox/stage/tag.
 import { Playback } from '../../static/js/sandbox/state/playback.js';
 import {
   AHEAD_MAX,
+  countsWholeSeconds,
   instantAt,
   startPlayhead,
   updatePlayhead,
@@ -127,6 +128,16 @@ test('no sentence is shown once the clock has found no further turning point', (
 
   assert.equal(pointIf(false).message, 'Ready.');
   assert.equal(pointIf(true), null);
+});
+
+test('the clock counts whole seconds only while the Cluster scene plays at normal speed', () => {
+  const playing = { paused: false, speed: 1 };
+
+  assert.ok(countsWholeSeconds(playing, 'cluster'));
+  assert.ok(!countsWholeSeconds(playing, 'etcd'));
+  assert.ok(!countsWholeSeconds({ ...playing, paused: true }, 'cluster'));
+  for (const speed of [0.5, 10]) assert.ok(!countsWholeSeconds({ ...playing, speed }, 'cluster'));
+  assert.equal(formatInstant(39_900_000, 0), '39 s');
 });
 
 test('instants are cluster time, except on the clock of a lesson', () => {

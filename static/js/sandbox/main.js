@@ -24,14 +24,21 @@ import { prefersReducedMotion } from './stage/motion.js';
 import { clearStage, drawStage } from './stage/stage.js';
 import { setClockStart, setLetterWidths } from './stage/tag.js';
 import { Page } from './state/page.js';
-import { instantAt } from './state/playhead.js';
+import { countsWholeSeconds, instantAt } from './state/playhead.js';
 
 /** @import { Effects } from './connection/receive.js' */
 /** @import { Connect } from './connection/socket.js' */
 /** @import { Size } from './stage/stage.js' */
 
-/** Milliseconds between two drawings. */
-const REDRAW_INTERVAL = { shortest: 40, busy: 100, realTime: 200, disconnected: 250, reducedMotion: 1000 };
+/** Milliseconds between two drawings. `wholeSeconds` gives one between two frames of a quiet cluster. */
+const REDRAW_INTERVAL = {
+  shortest: 40,
+  busy: 100,
+  realTime: 200,
+  disconnected: 250,
+  wholeSeconds: 550,
+  reducedMotion: 1000,
+};
 const MEASURED_PARTS = ['viewport', 'timers', 'timeline']; // their size decides what is drawn
 const MANY_PODS = 30;
 
@@ -142,7 +149,7 @@ function startDrawing(page) {
     dueAt = Infinity;
     drawnAt = wall;
     drawPage(page, wall, sizes);
-    if (!playback.playhead.paused) scheduleDrawing(wall + intervalAtSpeed(playback.playhead.speed));
+    if (!playback.playhead.paused) scheduleDrawing(wall + chooseInterval(page));
     if (!connection.isOpen) scheduleDrawing(wall + REDRAW_INTERVAL.disconnected);
     for (const expiry of [connection.caughtUp.until, page.toastUntil, playback.confirmUntil])
       if (expiry) scheduleDrawing(expiry + 1);
@@ -163,10 +170,15 @@ function startDrawing(page) {
   page.redraw();
 }
 
-/** @param {number} speed Of the running clock. */
-function intervalAtSpeed(speed) {
+/**
+ * The time between two drawings while the clock runs.
+ *
+ * @param {Page} page
+ */
+function chooseInterval({ playback: { playhead }, scene }) {
   if (prefersReducedMotion()) return REDRAW_INTERVAL.reducedMotion;
-  return speed > 1 ? REDRAW_INTERVAL.busy : REDRAW_INTERVAL.realTime;
+  if (countsWholeSeconds(playhead, scene.name)) return REDRAW_INTERVAL.wholeSeconds;
+  return playhead.speed > 1 ? REDRAW_INTERVAL.busy : REDRAW_INTERVAL.realTime;
 }
 
 /**

@@ -2,6 +2,7 @@
 import { ChevronUp, Maximize2, Pause, Play, SkipForward, SquareTerminal } from 'lucide';
 import { inlineIcon } from '../scenes/kit/icons.js';
 import { formatInstant, tag } from '../stage/tag.js';
+import { countsWholeSeconds } from '../state/playhead.js';
 import { formatNumber, t } from '../i18n.js';
 
 /** @import { IconNode } from 'lucide' */
@@ -58,7 +59,7 @@ export const drawTools = (page, now, status) => [
         'data-branch-shown': page.branches.current,
         'aria-label': t('Cluster time'),
       },
-      formatInstant(now),
+      formatInstant(now, countsWholeSeconds(page.playback.playhead, page.scene.name) ? 0 : 1),
     ),
     tag(
       'span',

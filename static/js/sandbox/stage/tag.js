@@ -174,11 +174,14 @@ export const isBeforeClockStart = (at) => clockStart !== null && at < clockStart
 
 /**
  * An instant in microseconds: "0:41.2" on the clock of a lesson, and "71.2 s" of cluster time elsewhere.
+ * Without digits, it has the seconds that have ended.
  *
  * @param {number} at
  */
 export const formatInstant = (at, digits = 1) =>
-  clockStart === null ? inSeconds(at, digits) : formatClock(at - clockStart, digits);
+  clockStart === null
+    ? inSeconds(digits ? at : at - (at % 1e6), digits)
+    : formatClock(at - clockStart, digits);
 
 /**
  * A number of seconds in words: "5 min 56 s".

@@ -61,3 +61,12 @@ export function instantAt(head, wall) {
   const passed = Math.min(Math.max(wall - head.wall, 0), aheadMax(head.speed));
   return Math.max(head.floor, head.at + Math.round(passed * 1000 * head.speed));
 }
+
+/**
+ * Whether whole seconds are exact enough, so that the page can be drawn less often. The Cluster scene, which
+ * stays open longest, has no faster timers. The others do, such as the election timeout of etcd.
+ *
+ * @param {Playhead} head
+ * @param {string} scene Its name.
+ */
+export const countsWholeSeconds = ({ paused, speed }, scene) => !paused && speed === 1 && scene === 'cluster';

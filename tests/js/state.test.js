@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
 import { formatInstant, setClockStart } from '../../static/js/sandbox/stage/tag.js';
+import { chooseInterval } from '../../static/js/sandbox/state/pacing.js';
 import { Playback } from '../../static/js/sandbox/state/playback.js';
 import {
   AHEAD_MAX,
@@ -138,6 +139,17 @@ test('the clock counts whole seconds only while the Cluster scene plays at norma
   assert.ok(!countsWholeSeconds({ ...playing, paused: true }, 'cluster'));
   for (const speed of [0.5, 10]) assert.ok(!countsWholeSeconds({ ...playing, speed }, 'cluster'));
   assert.equal(formatInstant(39_900_000, 0), '39 s');
+});
+
+test('with many pods, frames and the clock wait longer for a drawing than the user', () => {
+  const listIntervals = (podCount) => {
+    const projection = { tables: { pods: { ...Array(podCount).fill({}) } } };
+    const page = { projection, playback: { playhead: { speed: 10 } }, scene: { name: 'cluster' } };
+    return ['user', 'frame', 'clock'].map((cause) => chooseInterval(page, cause));
+  };
+
+  assert.deepEqual(listIntervals(7), [40, 40, 100]);
+  assert.deepEqual(listIntervals(40), [100, 200, 200]);
 });
 
 test('instants are cluster time, except on the clock of a lesson', () => {

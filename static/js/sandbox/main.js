@@ -23,24 +23,17 @@ import { animateMessages } from './stage/messages.js';
 import { prefersReducedMotion } from './stage/motion.js';
 import { clearStage, drawStage } from './stage/stage.js';
 import { setClockStart, setLetterWidths } from './stage/tag.js';
+import { chooseInterval } from './state/pacing.js';
 import { Page } from './state/page.js';
-import { countsWholeSeconds, instantAt } from './state/playhead.js';
+import { instantAt } from './state/playhead.js';
 
 /** @import { Effects } from './connection/receive.js' */
 /** @import { Connect } from './connection/socket.js' */
 /** @import { Size } from './stage/stage.js' */
 
-/** Milliseconds between two drawings. `wholeSeconds` gives one between two frames of a quiet cluster. */
-const REDRAW_INTERVAL = {
-  shortest: 40,
-  busy: 100,
-  realTime: 200,
-  disconnected: 250,
-  wholeSeconds: 550,
-  reducedMotion: 1000,
-};
+/** Milliseconds between two drawings. state/pacing.js has the usual ones. */
+const REDRAW_INTERVAL = { disconnected: 250, reducedMotion: 1000 };
 const MEASURED_PARTS = ['viewport', 'timers', 'timeline']; // their size decides what is drawn
-const MANY_PODS = 30;
 
 /** @param {HTMLElement} root */
 function createStage(root) {
@@ -149,17 +142,15 @@ function startDrawing(page) {
     dueAt = Infinity;
     drawnAt = wall;
     drawPage(page, wall, sizes);
-    if (!playback.playhead.paused) scheduleDrawing(wall + chooseInterval(page));
+    if (!playback.playhead.paused)
+      page.redraw(prefersReducedMotion() ? wall + REDRAW_INTERVAL.reducedMotion : 0, 'clock');
     if (!connection.isOpen) scheduleDrawing(wall + REDRAW_INTERVAL.disconnected);
     for (const expiry of [connection.caughtUp.until, page.toastUntil, playback.confirmUntil])
       if (expiry) scheduleDrawing(expiry + 1);
   }
 
-  page.redraw = (wall = 0) => {
-    const isCrowded = Object.keys(page.projection.tables.pods ?? {}).length > MANY_PODS;
-    const interval = isCrowded ? REDRAW_INTERVAL.busy : REDRAW_INTERVAL.shortest;
-    scheduleDrawing(Math.max(wall, drawnAt + interval));
-  };
+  page.redraw = (wall = 0, cause = 'user') =>
+    scheduleDrawing(Math.max(wall, drawnAt + chooseInterval(page, cause)));
   root.addEventListener('toggle', () => page.redraw(), { capture: true });
   new ResizeObserver(() => page.redraw()).observe(root);
   setLetterWidths(measureLetters(root));
@@ -168,17 +159,6 @@ function startDrawing(page) {
     page.redraw();
   });
   page.redraw();
-}
-
-/**
- * The time between two drawings while the clock runs.
- *
- * @param {Page} page
- */
-function chooseInterval({ playback: { playhead }, scene }) {
-  if (prefersReducedMotion()) return REDRAW_INTERVAL.reducedMotion;
-  if (countsWholeSeconds(playhead, scene.name)) return REDRAW_INTERVAL.wholeSeconds;
-  return playhead.speed > 1 ? REDRAW_INTERVAL.busy : REDRAW_INTERVAL.realTime;
 }
 
 /**

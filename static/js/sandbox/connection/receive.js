@@ -38,7 +38,7 @@ const SECOND = 1e6; // microseconds
  * @param {Effects} effects
  */
 export function receive(page, message, effects) {
-  page.redraw();
+  page.redraw(0, message.kind === 'frame' || message.kind === 'scene' ? 'frame' : 'user');
   switch (message.kind) {
     case 'projection':
       return receiveProjection(page, message);

@@ -12,6 +12,7 @@ import { Selection } from './selection.js';
 import { Terminal } from './terminal.js';
 import { Timeline } from './timeline.js';
 
+/** @import { Cause } from './pacing.js' */
 /** @import { Fault, MachineRow, Request, TimerRow } from '../connection/protocol.js' */
 /** @import { Drawing } from '../scenes/index.js' */
 /** @import { Projection } from './projection.js' */
@@ -69,7 +70,7 @@ export class Page {
   /**
    * Draw the page with the next frame, or at the time `wall` (`performance.now()`). main.js sets this.
    *
-   * @type {(wall?: number) => void}
+   * @type {(wall?: number, cause?: Cause) => void}
    */
   redraw = () => {};
 

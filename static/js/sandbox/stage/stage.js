@@ -8,6 +8,7 @@ import { rowOf, withSystemRows } from '../state/projection.js';
 import { findCurrentTurningPoint, listSubjects } from '../state/turning_points.js';
 import { placeCaption, showCaption } from './caption.js';
 import { boxAround, findEdgeBetweenLines, fitScene } from './fit.js';
+import { animateFlows } from './flows.js';
 import { prefersReducedMotion } from './motion.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
@@ -101,9 +102,7 @@ export function drawStage(page, now, { width, height }) {
   const scroller = part('scroller');
   const picture = part('picture');
   scroller.style.bottom = `${height - visibleHeight}px`;
-  picture.setAttribute('width', String(width));
-  picture.setAttribute('height', String(Math.max(drawing.height, visibleHeight)));
-  picture.setAttribute('viewBox', `0 0 ${width} ${picture.getAttribute('height')}`); // to scale it on paper
+  resizePicture(page, { width, height: Math.max(drawing.height, visibleHeight) });
   const hasSubjectChanged = picture.dataset.subject !== subject;
   const named = `${namedReferences} ${height}`;
   const hasNamedChanged = picture.dataset.named !== named;
@@ -111,12 +110,28 @@ export function drawStage(page, now, { width, height }) {
   Object.assign(picture.dataset, { scene: name, subject, named });
   page.drawing = drawing;
   render(part('things'), drawing.trees);
+  animateFlows(part('flows'), playback.playhead.paused || prefersReducedMotion() ? [] : drawing.flows);
   render(
     part('description'),
     drawing.description.map((sentence) => tag('li', null, sentence)),
   );
   if (isNewCaption || hasSubjectChanged || hasNamedChanged)
     bringIntoView(scroller, boxAround(drawing, namedReferences) ?? boxAround(drawing, [focus]));
+}
+
+/**
+ * @param {Page} page
+ * @param {Size} size
+ */
+function resizePicture({ part }, { width, height }) {
+  const picture = part('picture');
+  const viewBox = `0 0 ${width} ${height}`; // to scale it on paper
+  // Even with the same values, the browser would lay out and paint every shape again.
+  if (picture.getAttribute('viewBox') === viewBox) return;
+  picture.setAttribute('viewBox', viewBox);
+  picture.setAttribute('width', String(width));
+  picture.setAttribute('height', String(height));
+  Object.assign(part('overlay').style, { width: `${width}px`, height: `${height}px` });
 }
 
 /** @param {Page} page */
@@ -137,6 +152,7 @@ async function loadRole(page) {
  */
 export function clearStage(page) {
   render(page.part('things'), []);
+  animateFlows(page.part('flows'), []);
   showCaption(page, null);
 }
 
@@ -196,7 +212,6 @@ const describeViewer = (page, namedReferences) => ({
   isAsked: Boolean(page.selection.picks?.scene && page.selection.picks.among.length),
   mayAct: page.mayChange && page.hasProjection,
   showsSystem: page.scene.system || page.scene.isSystemFixed,
-  isMoving: !page.playback.playhead.paused && !prefersReducedMotion(),
 });
 
 /**

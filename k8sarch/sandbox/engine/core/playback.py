@@ -86,15 +86,16 @@ class Approach:
         assert self.to is not None, "the turning point is known"
         return self.to if self.passes else self.to - SLOW_MOTION_SPAN
 
-    def target(self, now: int, real_seconds: float) -> int:
-        """Return the instant to reach from `now` within `real_seconds`."""
+    def target(self, now: int, granted: int, real_seconds: float) -> int:
+        """Return the instant to reach from `now` within `real_seconds`. A clock that has not reached the
+        instant `granted` yet makes up for that."""
         if self.to is None:
             last = now if self.look_ahead is None else self.look_ahead.recorder.clear_until
         elif not self.seconds:
             return self.to
         else:
             last = self.slowly_from if now < self.slowly_from else self.to
-        return max(now, min(now + int(real_seconds * 1_000_000 * self.speed(now)), last))
+        return max(now, min(max(now, granted) + int(real_seconds * 1_000_000 * self.speed(now)), last))
 
 
 @dataclass(slots=True)
@@ -145,7 +146,7 @@ class Playback:
         elif self.stands or not is_moving:
             self.target = now
         elif self.approach is not None:
-            self.target = self.approach.target(now, real_seconds)
+            self.target = self.approach.target(now, self.target, real_seconds)
         else:
             latest = now + int(max(BEHIND_MAX, real_seconds) * 1_000_000 * self.speed)
             self.target = min(self.target + int(real_seconds * 1_000_000 * self.speed), latest)

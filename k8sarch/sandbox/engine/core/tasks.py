@@ -120,7 +120,10 @@ class OpenTask:
         if not self.asked.is_stepped:
             return None
         due = self.judge.find_due_command(self.evidence)
-        return due.at if due is not None and due.at > cluster.now else self._find_stop_deadline()
+        if due is not None and due.at > cluster.now:
+            return due.at
+        # After another command than the one that is due, time passes only until the part says so.
+        return self._find_stop_deadline() or (due and self.due(cluster, projection))
 
     def forecast(self, cluster: Cluster) -> Forecast:
         """Return what judges a future of the present history. It does not change this task."""

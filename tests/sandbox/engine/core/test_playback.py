@@ -159,3 +159,14 @@ def test_leaving_the_past_restores_the_previous_pause_state(ran: bool):
     playback.leave_past()
 
     assert playback.is_paused is not ran
+
+
+def test_approach_makes_up_for_a_tick_in_which_its_sandbox_did_not_run():
+    playback = Playback(0)
+    playback.run_to_next(0, 4)
+    playback.approach.stretch = Stretch(0, end=41_000_000)
+
+    for _ in range(2):
+        playback.grant(0, 1.0, is_moving=True)
+
+    assert playback.target == 20_000_000

@@ -4,6 +4,7 @@ from math import inf
 
 from k8sarch.cluster import seconds
 from k8sarch.sandbox.checks import Part
+from k8sarch.sandbox.checks.parts import GRACE_PERIOD
 from k8sarch.sandbox.engine.core.frames import judge_task
 from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.host import travel_requests
@@ -98,3 +99,17 @@ def test_clock_stops_at_the_end_of_a_part_however_long_the_look_ahead_takes():
         stops.append(sandbox.now)
 
     assert stops == [verdict_of(sandbox)["parts"][0]["at"]] * 2
+
+
+def test_after_a_detour_time_passes_only_until_the_part_is_overdue():
+    worker, sandbox = open_task(
+        Part("power_cut", {"machine": "worker-2"}, answer=(CUT,), is_guided=True),
+        stops=(Named("node_unknown"),),
+    )
+    act(worker, sandbox, "kubectl create configmap mine")
+
+    travel_requests.carry_out(worker, sandbox, Approach(4))
+    while sandbox.playback.approach.to is None:
+        worker.look_ahead(sandbox, inf)
+
+    assert sandbox.playback.approach.to == sandbox.now + GRACE_PERIOD

@@ -150,7 +150,8 @@ def new_host():
     """Leave a new host for the next test, which has another event loop. Only process-wide caches are kept."""
     yield
     for sandbox in host.worker.sandboxes.values():
-        sandbox.timeline.dispose()
+        for cluster in sandbox.timeline.clusters():
+            cluster.dispose()
     fresh = Host()
     fresh.worker.templates, fresh.collector = host.worker.templates, host.collector
     host._wrapped = fresh

@@ -1,7 +1,8 @@
 """A lesson, and the parts that several kinds of blocks share. `lesson_file.py` reads them."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import compress, takewhile
 from typing import Annotated, Any, ClassVar
@@ -18,7 +19,8 @@ from courses.catalogue.figure import Figure
 from courses.catalogue.questions import Predict, Quiz
 from courses.catalogue.sliders import Slider
 from courses.catalogue.variant import Variant
-from k8sarch.explain.script import PLACEHOLDER, find_typed_text
+from k8sarch.cluster import CommandError
+from k8sarch.explain.script import PLACEHOLDER, attach_documents, find_typed_text
 from k8sarch.sandbox.checks import Incident, Named
 from k8sarch.sandbox.checks import Part as JudgedPart
 
@@ -183,16 +185,20 @@ class Task:
         """The commands that complete all parts, with "run 30s" where the learner waits."""
         return tuple(line for part in self.judged for line in part.answer)
 
-    @property
-    def offered_commands(self) -> tuple[str, ...]:
-        """What a learner can run with a click: the commands of the answer, and the code in the texts."""
+    def list_offered_commands(self, files: Mapping[str, str]) -> tuple[str, ...]:
+        """Return what a learner can run with a click: the commands of the answer, and the code in the texts.
+        A command that names one of the `files` is also listed as a tape has it, with their objects."""
         texts = (
             *(f"{part.say} {part.how}" for part in self.parts),
             *(stop.text for stop in self.stop_texts),
             *(hint.say for hint in self.hints),
         )
-        answer = (find_typed_text(line) or line for part in self.judged for line in part.commands)
-        return (*answer, *(code for text in texts for code in INLINE_CODE.findall(text)))
+        lines = [find_typed_text(line) or line for part in self.judged for line in part.commands]
+        lines += [code for text in texts for code in INLINE_CODE.findall(text)]
+        for line in tuple(lines):
+            with suppress(CommandError):  # a lesson can be about a file with a mistake
+                lines.append(attach_documents(line, files))
+        return tuple(dict.fromkeys(lines))
 
 
 @dataclass(frozen=True, slots=True)

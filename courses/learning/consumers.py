@@ -278,7 +278,7 @@ def questions_of(lesson: Lesson) -> TaskSpec | None:
         explained=lesson.explain.asked if lesson.explain else None,
         turning_points=lesson.task.turning_points,
         is_stepped=lesson.variant is None,
-        offered=lesson.task.offered_commands if lesson.variant is None else None,
+        offered=lesson.task.list_offered_commands(lesson.files) if lesson.variant is None else None,
     )
 
 

@@ -301,12 +301,14 @@ def collect_static_files() -> None:
 def prepare_release(data_dir: Path) -> None:
     """Determine the release of the simulation. The file that speeds up the next start is optional."""
     from k8sarch.cluster import load_release
+    from k8sarch.sandbox.storage.cache import cache
 
     path = data_dir / "release-stamp"
     old_stamp = b""
     with suppress(OSError):
         old_stamp = path.read_bytes()
     new_stamp = load_release(old_stamp)
+    _ = cache.code_digest  # now, before an upgrade can change the files of the running code
     if new_stamp != old_stamp:
         with suppress(OSError):
             path.write_bytes(new_stamp)

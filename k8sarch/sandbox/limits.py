@@ -123,7 +123,7 @@ GRAPH_MORE_LINES_MAX = 10  # arrows from further owners; Graphviz needs minutes 
 BRANCHES_MAX = 4  # branches of one sandbox: each keeps a cluster in memory, and four fit below a timeline
 BRANCH_LETTERS = tuple(ascii_uppercase)
 SNAPSHOTS_MAX = 160  # snapshots of one branch: a little more than a busy hour
-SNAPSHOT_SPACING = 14_000  # work (branches.work_of) between two snapshots: about 0.1 s of computing to replay
+SNAPSHOT_SPACING = 14_000  # work (estimate_work) between two snapshots: about 0.1 s of computing to replay
 # Snapshots up to twice this size have that spacing. It grows with the size, because a snapshot of a cluster
 # with 880 pods takes a third of a second.
 SNAPSHOT_USUAL_BYTES = 512 * 1024
@@ -226,7 +226,7 @@ TEMPLATES_CHANGES = 30_000
 CLOCK_PERIOD = 1.0  # real seconds between two saves of the clocks
 DORMANT_SAVE_PERIOD = 10.0  # real seconds between two saves of a dormant sandbox
 CHECKPOINT_PERIOD = 30.0  # real seconds between two checkpoints of a sandbox, at least
-# Work (branches.work_of) between them, which is done again after a crash: a minute of a quiet cluster. A
+# Work (estimate_work) between them, which is done again after a crash: a minute of a quiet cluster. A
 # checkpoint is also a snapshot, so with this spacing a crowd needs no others.
 CHECKPOINT_WORK = SNAPSHOT_SPACING * 3 // 4
 # With more sandboxes than this, each gets its checkpoints sooner, because a failover replays all of them.

@@ -32,7 +32,10 @@ from k8sarch.sandbox.checks.incidents import baseline_length
 from k8sarch.sandbox.engine.core.frames import judge_task
 from k8sarch.sandbox.engine.core.tasks import OpenTask
 from k8sarch.sandbox.engine.jobs.trial import Trial
+from k8sarch.sandbox.projection.commands import is_offered
 from k8sarch.sandbox.projection.pod_names import short_name
+from k8sarch.sandbox.protocol.commands import build_command
+from k8sarch.sandbox.protocol.requests import RunLine
 from tests.support.sampling import sampled
 
 LESSONS = catalogue.current().lessons
@@ -421,7 +424,7 @@ def test_chain_never_uses_a_missing_change(lesson):
 
     for name in asked.links:
         gone = chain[name].change.number
-        rest = Evidence(before=evidence.before, arrival=evidence.arrival)
+        rest = Evidence(evidence.arrival)
         rest.begin_again(change for change in evidence.changes if change.number != gone)
         found = next(
             filter(
@@ -628,3 +631,16 @@ def test_baseline_of_an_incident_covers_the_time_that_the_learner_took(taken, le
     incident = replace(catalogue.current().numbered("8.7").task.incident, within=300)
 
     assert baseline_length(incident, seconds(taken)) == seconds(length)
+
+
+def test_commands_of_the_main_button_keep_a_learner_with_the_others():
+    lessons = [lesson for lesson in catalogue.current().lessons if lesson.task and not lesson.variant]
+    personal = []
+    for lesson in lessons:
+        offered = lesson.task.list_offered_commands(lesson.files)
+        for line in (line for part in lesson.task.parts for line in part.typed):
+            command = build_command(RunLine(line), lesson.files)
+            if not is_offered(command.line(), offered):
+                personal.append((lesson.number, line))
+
+    assert personal == []

@@ -156,4 +156,5 @@ class Target:
                 self.step("a question", explain, sandbox, *question)
 
     def close(self) -> None:
-        self.sandbox.timeline.dispose()
+        for cluster in self.sandbox.timeline.clusters():
+            cluster.dispose()

@@ -16,11 +16,11 @@ from k8sarch.sandbox.checks.evidence import Evidence
 from k8sarch.sandbox.checks.history import is_colleagues, is_inspection, is_own
 from k8sarch.sandbox.checks.rounds import is_move
 from k8sarch.sandbox.checks.status import quote_as_code
-from k8sarch.sandbox.projection.commands import DOCUMENTS
 
 COMPARED_MAX = 300  # characters of a command
 COMMANDS_MAX = 200  # the latest ones are compared
 FROM_EDITOR = frozenset({"kubectl", "apply", "-f", "-"})
+DOCUMENTS = re.compile(r" \[\{\"")  # the objects of files follow a command as JSON
 SYNONYMS = {"--namespace": "-n", "--filename": "-f"} | {
     name: resource.plural for resource in RESOURCES for name in (resource.singular, *resource.short)
 }

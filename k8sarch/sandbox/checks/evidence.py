@@ -1,7 +1,6 @@
-"""What checks know: the tables when the task was opened, the tables now, and the changes in between."""
+"""What checks know: the tables now, and the changes that have led there."""
 
 from collections.abc import Iterable, Sequence
-from copy import deepcopy
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from typing import Any, Final, TypeVar
@@ -91,7 +90,6 @@ class Begun:
 class Evidence:
     """What a check may look at. The learner's time begins at `arrival` (microseconds)."""
 
-    before: Tables
     arrival: int
     changes: list[Change] = field(default_factory=list)
     # class of a fact, or the resource of a stored object → its changes
@@ -108,19 +106,7 @@ class Evidence:
     @classmethod
     def opening(cls, cluster: Cluster, projection: Projection) -> "Evidence":
         """Start collecting evidence. Decisions that are still in the journal count, too."""
-        tables = projection.tables
-        compared_tables: Tables = {
-            "pods": tables["pods"],
-            "nodes": tables["nodes"],
-            "components": tables["components"],
-            "workloads": tables["workloads"],
-            "services": tables["services"],
-        }
-        evidence = cls(
-            deepcopy(compared_tables),
-            cluster.spec.arrival,
-            scope=projection.scope,
-        )
+        evidence = cls(cluster.spec.arrival, scope=projection.scope)
         evidence.begin_again(cluster.world.journal.recent())
         evidence.look(cluster, projection)
         return evidence

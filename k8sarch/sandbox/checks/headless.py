@@ -47,7 +47,7 @@ class HeadlessCluster:
     ) -> None:
         self.cluster = cluster
         self.projection = projection
-        self.evidence = Evidence({}, cluster.spec.arrival, scope=scope)
+        self.evidence = Evidence(cluster.spec.arrival, scope=scope)
         self.evidence.begin_again(changes)
         self.runner = Runner(cluster, self._observe)
         self._forbidden: list[Part] = []  # what the history must never show

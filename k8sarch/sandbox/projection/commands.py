@@ -49,7 +49,6 @@ READ_ONLY_PATTERNS = (
 IMPERSONAL = re.compile(
     r"(fault|heal|move|kubectl (cordon|delete|drain|scale|uncordon)) [\w ./=-]*", re.ASCII
 )
-DOCUMENTS = re.compile(r' \[\{"')  # the objects of files follow a command as JSON
 
 
 def is_offered(line: str, offered: tuple[str, ...]) -> bool:
@@ -60,8 +59,7 @@ def is_offered(line: str, offered: tuple[str, ...]) -> bool:
     command = parse_command(line) if line.startswith(f"{Script.verb} ") else None
     if isinstance(command, Script) and command.action:  # the editor has written it
         return False
-    typed = DOCUMENTS.split(extract_typed_text(line) or line, maxsplit=1)[0]
-    return _compile_lines(offered).fullmatch(typed) is not None
+    return _compile_lines(offered).fullmatch(extract_typed_text(line) or line) is not None
 
 
 @lru_cache(maxsize=256)

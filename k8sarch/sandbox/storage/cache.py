@@ -1,7 +1,7 @@
 """Keeps what is the same for everybody with the same tape: recorded stretches, and the results of jobs.
 
 A key covers all that its entry was computed from, so nobody gets an entry without having its whole tape.
-Entries are kept in memory, and on the disk if they contain nothing that a user typed. Both places are
+Entries are kept in memory, and on the disk unless they are personal. Both places are
 bounded, and drop what was not used for longest. A file is signed with the server's key and its code, because
 unpickling foreign bytes would run them. One with another signature counts as missing.
 """
@@ -17,6 +17,7 @@ from functools import cached_property
 from hashlib import sha256
 from operator import itemgetter
 from pathlib import Path
+from threading import Semaphore
 from typing import Any
 from uuid import NAMESPACE_OID, UUID, uuid5
 
@@ -31,6 +32,8 @@ from k8sarch.sandbox.storage.folders import Folder
 
 log = logging.getLogger(__name__)
 SIGNATURE_BYTES = 32
+FILE_BYTES_MIN = 256 * 1024  # so much counts for a smaller file, which bounds their number
+WRITES_WAITING_MAX = 32
 Entry = tuple[Any, int]  # a value, and its bytes in memory
 
 
@@ -46,6 +49,7 @@ class Cache:
         self.folder = folder
         self.memory: LRUCache[UUID, Entry] = LRUCache(CACHE_MEMORY_BYTES_MAX, getsizeof=itemgetter(1))
         self.writer = ThreadPoolExecutor(1, "cache")
+        self._write_slots = Semaphore(WRITES_WAITING_MAX)
 
     def get(self, key: UUID) -> Any:
         """Return a value, or None. Reading a long stretch from the disk takes a tenth of a second."""
@@ -58,8 +62,9 @@ class Cache:
     def put(self, key: UUID, value: Any, size: int, *, is_personal: bool) -> None:
         """Keep a value of about `size` bytes. Unless it `is_personal`, it is written in the background."""
         self._remember(key, (value, size))
-        if not is_personal:
-            self.writer.submit(self._write, key, (value, size))
+        if not is_personal and self._write_slots.acquire(blocking=False):
+            written = self.writer.submit(self._write, key, (value, size))
+            written.add_done_callback(lambda _written: self._write_slots.release())
 
     def _remember(self, key: UUID, entry: Entry) -> None:
         if entry[1] <= self.memory.maxsize:
@@ -82,7 +87,7 @@ class Cache:
             pickle.dump(entry, file, pickle.HIGHEST_PROTOCOL)
             packed = file.finish()
             self.folder.save(key, self._sign(key, packed) + packed)
-            self.folder.remove_surplus(CACHE_DISK_BYTES_MAX)
+            self.folder.remove_surplus(CACHE_DISK_BYTES_MAX, FILE_BYTES_MIN)
         except Exception:  # nobody waits for the result of this thread
             log.warning("the entry %s of the cache was not written", key, exc_info=True)
 

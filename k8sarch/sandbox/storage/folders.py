@@ -40,13 +40,13 @@ class Folder:
         for key in keys:
             self.path_of(key).unlink(missing_ok=True)
 
-    def remove_surplus(self, bytes_max: int) -> None:
-        """Remove the oldest files until the others have at most `bytes_max` together."""
+    def remove_surplus(self, bytes_max: int, size_min: int = 0) -> None:
+        """Remove the oldest files until the rest has at most `bytes_max`. Each counts `size_min` at least."""
         files = []
         for path in self.path.glob(f"*{self.suffix}"):
             with suppress(FileNotFoundError):  # it was removed in the meantime
                 status = path.stat()
-                files.append((status.st_mtime_ns, status.st_size, path))
+                files.append((status.st_mtime_ns, max(status.st_size, size_min), path))
         total = sum(size for _, size, _ in files)
         for _, size, path in sorted(files):
             if total <= bytes_max:

@@ -37,6 +37,7 @@ from k8sarch.sandbox.timeline.timeline import Timeline
 
 # Microseconds; all of a way up to this length is slow enough to show its messages.
 SLOW_STRETCH_MAX = SHOWN_SPEED_MAX * max(APPROACH_SECONDS) * 1_000_000 + SLOW_MOTION_SPAN
+SHARED_BYTES = 2 * 1024 * 1024  # the objects that the snapshots of a stretch share
 MESSAGE_BYTES = 400  # in memory, without the documents that it shares
 
 
@@ -71,7 +72,7 @@ class Recorder:
         self._branch = copy(timeline.branch)  # without the commands that somebody gives from now on
         self._named, self._sampler, self._forecast = named, sampler, forecast
         self._command_due = command_due
-        self._evidence = Evidence({}, 0, scope=timeline.projection.scope)  # the changes, for the forecast
+        self._evidence = Evidence(0, scope=timeline.projection.scope)  # the changes, for the forecast
         self._known_rows = set(timeline.projection.turning_points.rows)
         self._recent = cluster.world.journal.recent()
         self._start = Snapshots().take(cluster, timeline.projection)
@@ -191,7 +192,7 @@ class Recorder:
             yield from play_in_steps(cluster, projection, self._branch, instant)
             self._take_sample(sampler, cluster, projection)
         draft.messages.sort(key=arrival_of)
-        draft.size += MESSAGE_BYTES * len(draft.messages)
+        draft.size += SHARED_BYTES + MESSAGE_BYTES * len(draft.messages)
         draft.changes = draft.between(draft.after, cluster.world.journal.count)
         draft.snapshots = Snapshots(
             tuple(snapshot for snapshot in draft.snapshots.kept[1:] if snapshot.at < end)

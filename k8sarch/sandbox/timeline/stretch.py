@@ -24,8 +24,8 @@ class Stretch:
 
     `end` is None if nothing lies ahead. With `is_jump`, nothing happens there except that a command is due.
     The last of the `snapshots` is at the end. `messages` are those of the part that is slow enough to show
-    them, in the order of their arrival. If the way is very short or too large, it is not recorded, and all
-    four are empty.
+    them, in the order of their arrival. If the way is very short or too large, it is not recorded, and only
+    its end is known.
     """
 
     after: int

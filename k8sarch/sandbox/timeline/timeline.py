@@ -184,7 +184,7 @@ class Timeline:
         self.has_jumped = True
 
     def reach_end(self) -> None:
-        """Make the cluster live, at the end of its branch. Raises OtherHistory."""
+        """Make the cluster live, at the end of its branch. Raises HistoryDiverged."""
         branch, cluster = self.branch, self.cluster
         if branch.digest and branch.end == cluster.now and branch.digest != cluster.digest:
             raise HistoryDiverged(
@@ -214,8 +214,8 @@ class Timeline:
 
     def catch_up(self, ends: float) -> None:
         """Stop the player, and bring the cluster to its position, until the deadline `ends`. The player is
-        removed when the cluster is there. Raises OtherHistory, also after an earlier call has failed, so that
-        the next tick stops the sandbox."""
+        removed when the cluster is there. Raises HistoryDiverged, also after an earlier call has failed,
+        so that the next tick stops the sandbox."""
         player = self.player
         assert player is not None, "the cluster is behind only while there is a player"
         if player.has_failed:
@@ -273,11 +273,6 @@ class Timeline:
             if branch.head is not None and not any(branch is other for other in used):
                 (cluster, _projection), branch.head = branch.head, None
                 self.free(cluster)
-
-    def dispose(self) -> None:
-        """Free the memory of the whole timeline."""
-        for cluster in self.clusters():
-            cluster.dispose()
 
     def clusters(self) -> list[Cluster]:
         """Return all its clusters, the one that is shown first."""
@@ -343,7 +338,7 @@ class Timeline:
 
     def follow(self, ends: float, create_start: StartFactory) -> None:
         """Bring the compared branch nearer to the instant that is shown, until the deadline `ends`.
-        Raises OtherHistory."""
+        Raises HistoryDiverged."""
         assert self.comparison is not None, "no branch is compared"
         branch, now = self.comparison.branch, self.cluster.now
         snapshot = branch.snapshots.best(now)

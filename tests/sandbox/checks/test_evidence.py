@@ -8,7 +8,7 @@ from k8sarch.sandbox.checks.evidence import CHANGES_KEPT, CHANGES_SIZE_MAX, Evid
 
 def test_flood_of_failed_requests_evicts_no_other_evidence():
     failed = RequestFailed(**dict.fromkeys(RequestFailed.__dataclass_fields__, ""))
-    evidence = Evidence({}, 0)
+    evidence = Evidence(0)
 
     evidence.take(Change(1, 1, (), MachineWentDown("worker-2")))
     for number in range(2, CHANGES_KEPT + 50):
@@ -22,7 +22,7 @@ def test_flood_of_failed_requests_evicts_no_other_evidence():
 
 def test_large_changes_do_not_evict_changes_of_another_kind():
     failed = RequestFailed(**dict.fromkeys(RequestFailed.__dataclass_fields__, ""))
-    evidence = Evidence({}, 0)
+    evidence = Evidence(0)
 
     evidence.take(Change(1, 1, (), MachineWentDown("worker-2"), 100))
     for number in range(2, 60):

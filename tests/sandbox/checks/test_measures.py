@@ -8,7 +8,7 @@ from k8sarch.sandbox.checks.measures import nobody_noticed_the_outage
 
 
 def test_checks_report_the_actual_outage_duration():
-    evidence = Evidence({}, 0, now={"components": {"cp-1/api-server": {}}})
+    evidence = Evidence(0, now={"components": {"cp-1/api-server": {}}})
     evidence.take(Change(1, 100_000_000, (), ProcessStopped("cp-1", "api-server")))
     evidence.at = 135_000_000
 

@@ -44,7 +44,7 @@ def reword(change: Change) -> Change:
 
 def judge(cluster: Cluster, changes: list[Change]) -> dict:
     """Return the turning points, the states of PARTS and the cards of CHAINS in this history."""
-    projection, evidence = create_projection(cluster), Evidence({}, cluster.spec.arrival)
+    projection, evidence = create_projection(cluster), Evidence(cluster.spec.arrival)
     for change in changes:
         projection.fold(change)
         evidence.take(change)

@@ -159,7 +159,7 @@ class Clock:
         look-ahead ends before the clock starts, however slow the machine is."""
         travel_requests.carry_out(self.worker, self.sandbox, Approach(real_seconds))
         while looks_first and (approach := self.sandbox.playback.approach) and approach.to is None:
-            self.worker.look_ahead(self.sandbox, float("inf"))
+            self.worker.stretches.look_ahead(self.sandbox, float("inf"))
         ticks = 0
         while not self.sandbox.playback.is_paused:
             self.worker.tick(0.05)

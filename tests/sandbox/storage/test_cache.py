@@ -77,7 +77,7 @@ def test_memory_is_bounded(monkeypatch):
 
 def test_file_that_was_not_used_for_longest_is_removed(monkeypatch):
     fill(KEY, OTHER_KEY)
-    monkeypatch.setattr(cache_module, "CACHE_DISK_BYTES_MAX", 2 * len(FOLDER.read(KEY)))
+    monkeypatch.setattr(cache_module, "CACHE_DISK_BYTES_MAX", 2 * cache_module.FILE_BYTES_MIN)
     for age, key in enumerate((OTHER_KEY, KEY)):
         os.utime(FOLDER.path_of(key), (1_000 - age, 1_000 - age))
 

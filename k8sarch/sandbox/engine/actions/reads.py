@@ -42,12 +42,13 @@ async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> F
 
 async def read_in_lesson(host: Host, sandbox_id: UUID, command: Command, request_id: str) -> bool:
     """Send the output of a command from a copy, if nothing needs that command on the tape. Returns whether
-    it did. A command that waits for something needs the clock, and so the tape. Raises RequestError."""
+    it did. That is not so if the copy has no output within PAUSED_READ_TIMEOUT. Raises RequestError."""
     sandbox = host.worker.sandboxes.get(sandbox_id)
     if sandbox is None or not isinstance(command, Kubectl) or not _may_read_in_copy(sandbox):
         return False
     if not host.worker.answer(sandbox, is_read_only, command.line()):
         return False
+    await host.wait_for_turn(sandbox)
     key = make_key(identify_history(sandbox.cluster), command.line())
     if (output := cache.get(key)) is None:
         steps = _read_in_steps(host, sandbox, command, PAUSED_READ_TIMEOUT, sandbox.reasons)

@@ -45,8 +45,10 @@ class Stretches:
         ahead.run(deadline)
         if ahead.stretch is None:
             return
-        if approach.cache_key is not None and self._running.pop(approach.cache_key, None) is not None:
-            self._share(approach.cache_key, ahead.stretch)
+        if self._cache and approach.cache_key and self._running.pop(approach.cache_key, None):
+            for snapshot in ahead.stretch.snapshots.kept:
+                snapshot.is_shared = True
+            self._cache.put(approach.cache_key, ahead.stretch, ahead.stretch.size, is_personal=False)
         _follow(sandbox, approach, ahead.stretch)
 
     def _begin(self, sandbox: Sandbox, approach: Approach) -> None:
@@ -78,12 +80,6 @@ class Stretches:
                 command_due=command_due,
             )
             approach.look_ahead = self._running[key] = LookAhead(recorder)
-
-    def _share(self, key: UUID, stretch: Stretch) -> None:
-        assert self._cache is not None, "only then an approach has a key"
-        for snapshot in stretch.snapshots.kept:
-            snapshot.is_shared = True
-        self._cache.put(key, stretch, stretch.size, is_personal=False)
 
 
 def _get_guiding_task(sandbox: Sandbox, approach: Approach) -> OpenTask | None:

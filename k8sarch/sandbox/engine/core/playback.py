@@ -187,7 +187,7 @@ class Playback:
         passes: int = 0,
         is_for_class: bool = False,
     ) -> None:
-        """Go to the next turning point, or to a later one. The worker looks for it and sets `to`."""
+        """Go to the next turning point, or to a later one. The worker looks for it."""
         self.play(now)
         self.approach = Approach(now, seconds, is_slower, passes, is_for_class)
 

@@ -155,7 +155,7 @@ class Sandbox:
 
     @property
     def is_shared(self) -> bool:
-        """Whether others probably have the same history, and it contains nothing of the learner's own."""
+        """Whether others probably have the same history, because all its commands were offered."""
         offered = self.offered
         return offered is not None and all(is_offered(line, offered) for _at, line in self.tape.lines)
 

@@ -25,7 +25,7 @@ class TaskSpec:
     """What a lesson wants to know about a sandbox: the parts of its task, the measures for each kind of
     question ("number", "shape", "choice"), each with arguments, the causal chain to explain, if any, and the
     turning points at which the clock stops. `is_stepped`: it stands between the steps of the lesson.
-    `offered`: what the lesson's buttons and texts type into the terminal."""
+    `offered`: what the lesson's buttons and texts type into the terminal; None if no history is shared."""
 
     parts: tuple[Part, ...]
     measures: dict[str, tuple[str, dict[str, Any]]] = field(default_factory=dict)

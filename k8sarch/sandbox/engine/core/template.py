@@ -34,11 +34,6 @@ class Template:
         next(steps, None)
         self.steps = steps
 
-    def finish(self) -> None:
-        """Take all steps that are left, without a pause."""
-        while not self.is_ready:
-            self.warm_up()
-
     def warming_up(self) -> Iterator[None]:
         branch, cluster = Branch(FIRST, Tape(self.spec)), self_disposing(Cluster(self.spec))
         projection = create_projection(cluster)

@@ -94,7 +94,7 @@ class Worker:
         self.ticks_per_quiet_turn = 1  # every quiet sandbox has a turn once in so many ticks
         self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
         self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
-        self._stretches = approaches.Stretches(cache)
+        self.stretches = approaches.Stretches(cache)
 
     # Opening and closing
 
@@ -671,7 +671,7 @@ class Worker:
         elif self._looks_ahead(sandbox) and (
             self.slice_count % 2 or not sandbox.playback.has_time(timeline.now)
         ):
-            self.run_guarded(sandbox, self.look_ahead, sandbox, deadline)
+            self.run_guarded(sandbox, self.stretches.look_ahead, sandbox, deadline)
         elif self.wants_snapshot(sandbox):
             self.run_guarded(sandbox, self._take_snapshot, sandbox)
         else:
@@ -696,10 +696,6 @@ class Worker:
                 collector.freeze()
         if has_arrived:
             self._finish_seek(sandbox)
-
-    def look_ahead(self, sandbox: Sandbox, deadline: float) -> None:
-        """Look for the next turning point until the deadline."""
-        self._stretches.look_ahead(sandbox, deadline)
 
     def _take_snapshot(self, sandbox: Sandbox) -> None:
         sandbox.absorb()

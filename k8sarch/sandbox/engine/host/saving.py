@@ -41,7 +41,7 @@ WRITERS = ThreadPoolExecutor(2, "checkpoints")  # each may keep a connection to 
 
 class CheckpointPosition(NamedTuple):
     """Where a sandbox was at its last checkpoint: on the real clock, in its history, and in cluster time.
-    `work`: see `work_of`."""
+    `work`: see `estimate_work`."""
 
     clock: float
     attempt: int
@@ -132,16 +132,16 @@ class Saver:
     async def _save_due_positions(self) -> None:
         """Save the positions that may have changed. Now and then, and when a sandbox is opened, save all of
         them with the same time of use; see `store.load_latest_sandboxes`."""
-        moving = self.moving()
-        earlier, self._were_moving = self._were_moving, {sandbox.id for sandbox in moving}
-        since, self._saved_at = self._saved_at, time.perf_counter()
-        is_due = self._saved_at - self._all_saved_at >= DORMANT_SAVE_PERIOD or self.is_disk_refusing
-        if is_due or self._were_moving - earlier:
+        moving, now = self.moving(), time.perf_counter()
+        moving_ids = {sandbox.id for sandbox in moving}
+        is_due = now - self._all_saved_at >= DORMANT_SAVE_PERIOD or self.is_disk_refusing
+        if is_due or moving_ids - self._were_moving:
             await self.save_positions(moving)
-            self._all_saved_at, moving = self._saved_at, []
-        left = filter(None, map(self.worker.sandboxes.get, earlier - self._were_moving))
-        changed = [sandbox for sandbox in (*moving, *left) if sandbox.dormant_since > since]
+            self._all_saved_at, moving = now, []
+        left = filter(None, map(self.worker.sandboxes.get, self._were_moving - moving_ids))
+        changed = [sandbox for sandbox in (*moving, *left) if sandbox.dormant_since > self._saved_at]
         await self.save_positions([sandbox for sandbox in changed if not sandbox.stopped], are_used=False)
+        self._were_moving, self._saved_at = moving_ids, now
 
     async def save_clocks(self) -> None:
         """Save the position of every sandbox that somebody watches."""
@@ -205,7 +205,8 @@ class Saver:
             self.worker.run_guarded(sandbox, sandbox.absorb)
         if sandbox.stopped:  # perhaps in the middle of an event
             return
-        key = make_key("checkpoint", identify_history(sandbox.cluster)) if sandbox.is_shared else None
+        is_at_step = sandbox.is_shared and sandbox.is_stepped and sandbox.playback.is_paused
+        key = make_key("checkpoint", identify_history(sandbox.cluster)) if is_at_step else None
         if key is not None and (content := cache.get(key)) is not None:  # another learner was here
             await self.save_positions([sandbox], are_used=False)
             await sync_to_async(checkpoints.write, thread_sensitive=False, executor=WRITERS)(

@@ -80,7 +80,7 @@ class Page:
         """The look-ahead ends before the clock starts, however slow the machine is."""
         travel_requests.carry_out(self.worker, self.sandbox, Approach(real_seconds))
         while self.sandbox.playback.approach.to is None:
-            self.worker.look_ahead(self.sandbox, inf)
+            self.worker.stretches.look_ahead(self.sandbox, inf)
 
     def tick(self) -> None:
         self.ticks += 1
@@ -290,7 +290,7 @@ def test_class_with_one_history_computes_it_once():
     second = Page(worker=first.worker)
     for page in (first, second):
         lead(page.sandbox, 1, LATER)
-        page.worker.look_ahead(page.sandbox, inf)
+        page.worker.stretches.look_ahead(page.sandbox, inf)
 
     assert first.sandbox.playback.approach.look_ahead is second.sandbox.playback.approach.look_ahead
     plain = Page()
@@ -326,7 +326,7 @@ def start_server(settings, tmp_path):
 def is_cached(page: Page) -> bool:
     """Ask for the next turning point. Returns whether it is known without a look-ahead."""
     travel_requests.carry_out(page.worker, page.sandbox, Approach(4))
-    page.worker.look_ahead(page.sandbox, inf)
+    page.worker.stretches.look_ahead(page.sandbox, inf)
     return page.sandbox.playback.approach.stretch is not None
 
 
@@ -377,10 +377,10 @@ def test_failure_in_a_shared_look_ahead_does_not_reach_the_other_sandbox():
     second = Page(worker=first.worker)
     for page in (first, second):
         lead(page.sandbox, 1, LATER)
-        page.worker.look_ahead(page.sandbox, 0.0)
+        page.worker.stretches.look_ahead(page.sandbox, 0.0)
     recorder = first.sandbox.playback.approach.look_ahead.recorder
     recorder._branch.tape = recorder._branch.tape.with_line(first.sandbox.now + 1, "heal nothing")
-    first.worker.run_guarded(first.sandbox, first.worker.look_ahead, first.sandbox, inf)
+    first.worker.run_guarded(first.sandbox, first.worker.stretches.look_ahead, first.sandbox, inf)
     second.arrive()
 
     assert first.sandbox.stopped
@@ -411,7 +411,7 @@ def test_clusters_with_different_specs_share_no_look_ahead():
     second.sandbox.reveal()
     for page in (first, second):
         lead(page.sandbox, 1, LATER)
-        page.worker.look_ahead(page.sandbox, inf)
+        page.worker.stretches.look_ahead(page.sandbox, inf)
 
     assert first.sandbox.playback.approach.look_ahead is not second.sandbox.playback.approach.look_ahead
 
@@ -435,7 +435,7 @@ def test_search_ends_early_if_the_task_is_done_without_a_turning_point():
     begun = page.sandbox.now
 
     travel_requests.carry_out(page.worker, page.sandbox, Approach(0))
-    page.worker.look_ahead(page.sandbox, inf)
+    page.worker.stretches.look_ahead(page.sandbox, inf)
     recorder = page.sandbox.playback.approach.look_ahead.recorder
     page.arrive()
 

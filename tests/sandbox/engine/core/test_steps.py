@@ -64,7 +64,7 @@ def test_time_passes_only_until_the_next_command_is_due():
 
     travel_requests.carry_out(worker, sandbox, Approach(4))
     while sandbox.playback.approach and sandbox.playback.approach.to is None:
-        worker.look_ahead(sandbox, inf)
+        worker.stretches.look_ahead(sandbox, inf)
 
     assert verdict_of(sandbox)["next"] == {"position": 1, "line": REPAIR, "is_typed": False, "at": due}
     assert (sandbox.playback.approach.to, sandbox.playback.approach.seconds) == (due, 0)
@@ -94,7 +94,7 @@ def test_clock_stops_at_the_end_of_a_part_however_long_the_look_ahead_takes():
             sandbox.playback.grant(sandbox.now, 1.0, is_moving=True)
             for _ in range(steps_per_tick):
                 if approach.to is None:
-                    worker.look_ahead(sandbox, 0.0)
+                    worker.stretches.look_ahead(sandbox, 0.0)
             worker.advance(sandbox, inf)
         stops.append(sandbox.now)
 
@@ -110,6 +110,6 @@ def test_after_a_detour_time_passes_only_until_the_part_is_overdue():
 
     travel_requests.carry_out(worker, sandbox, Approach(4))
     while sandbox.playback.approach.to is None:
-        worker.look_ahead(sandbox, inf)
+        worker.stretches.look_ahead(sandbox, inf)
 
     assert sandbox.playback.approach.to == sandbox.now + GRACE_PERIOD

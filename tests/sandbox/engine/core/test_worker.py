@@ -438,9 +438,9 @@ def test_sandboxes_that_open_together_share_the_steps_of_one_warm_up():
 def test_template_cache_is_limited_by_size(monkeypatch):
     worker = Worker()
     first, second = TINY, replace(TINY, seed=2)
-    worker.get_template(first).finish()
+    list(worker.warm_up_in_steps(ID, first, ""))
     monkeypatch.setattr(worker_module, "TEMPLATES_CHANGES", len(worker.get_template(first).changes))
-    worker.get_template(second).finish()
+    list(worker.warm_up_in_steps(ID, second, ""))
 
     kept = worker.get_template(second)
 

@@ -1,8 +1,10 @@
 """What a page shows beyond the projection: timers, scenes and stored objects. These are read from the cluster
 itself, a few times a second."""
 
-import logging
+from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 
 import orjson
 
@@ -16,9 +18,8 @@ from k8sarch.sandbox.projection.system import system_tables
 from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.protocol.requests import ShowScene
-from k8sarch.sandbox.watchdog import StepFailed
 
-log = logging.getLogger(__name__)
+Guard = Callable[[Callable[[], None]], None]  # calls a function, and only logs a bug in it
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +46,8 @@ class Sample:
 class Sampler:
     """Takes samples of these `scenes`. It continues from `timers` that were read in the same history."""
 
-    def __init__(self, scenes: tuple[ShowScene, ...], timers: Timers, *, hides: bool) -> None:
+    def __init__(self, scenes: tuple[ShowScene, ...], timers: Timers, guard: Guard, *, hides: bool) -> None:
+        self._guard = guard
         self._scenes, self._timers, self._hides = scenes, Timers.copy_of(timers), hides
 
     def continue_from(self, sample: Sample) -> None:
@@ -57,18 +59,14 @@ class Sampler:
         self._timers.look(cluster, projection, self._hides)
         self._timers.detach()
         scenes: dict[ShowScene, Tables] = {}
-        try:
-            with cost.budget(ANSWER_COST_MAX):
-                for request in self._scenes:
-                    scenes[request] = scene_tables(cluster, projection, request, self._hides)
-        except cost.TooExpensive:
-            pass
-        except StepFailed:
-            raise
-        except Exception:  # a bug in a scene stops no cluster
-            log.exception("a scene failed")
+        self._guard(partial(self._read_scenes, cluster, projection, scenes))
         self._scenes = tuple(scenes)
         return Sample(cluster.now, self._hides, Timers.copy_of(self._timers), scenes, SavedObjects(cluster))
+
+    def _read_scenes(self, cluster: Cluster, projection: Projection, scenes: dict[ShowScene, Tables]) -> None:
+        with suppress(cost.TooExpensive), cost.budget(ANSWER_COST_MAX):
+            for request in self._scenes:
+                scenes[request] = scene_tables(cluster, projection, request, self._hides)
 
 
 def scene_tables(cluster: Cluster, projection: Projection, request: ShowScene, hides: bool) -> Tables:

@@ -11,7 +11,7 @@ import logging
 import os
 import pickle
 import shutil
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
 from functools import cached_property
 from hashlib import sha256
@@ -63,8 +63,7 @@ class Cache:
         """Keep a value of about `size` bytes. Unless it `is_personal`, it is written in the background."""
         self._remember(key, (value, size))
         if not is_personal and self._write_slots.acquire(blocking=False):
-            written = self.writer.submit(self._write, key, (value, size))
-            written.add_done_callback(lambda _written: self._write_slots.release())
+            self.writer.submit(self._write, key, (value, size)).add_done_callback(Future.result)  # logs bugs
 
     def _remember(self, key: UUID, entry: Entry) -> None:
         if entry[1] <= self.memory.maxsize:
@@ -88,8 +87,10 @@ class Cache:
             packed = file.finish()
             self.folder.save(key, self._sign(key, packed) + packed)
             self.folder.remove_surplus(CACHE_DISK_BYTES_MAX, FILE_BYTES_MIN)
-        except Exception:  # nobody waits for the result of this thread
-            log.warning("the entry %s of the cache was not written", key, exc_info=True)
+        except OSError as error:
+            log.warning("the entry %s of the cache was not written: %s", key, error)
+        finally:
+            self._write_slots.release()
 
     def _sign(self, key: UUID, packed: bytes) -> bytes:
         return hmac.digest(settings.SECRET_KEY.encode(), self.code_digest + key.bytes + packed, sha256)

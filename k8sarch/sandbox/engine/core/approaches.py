@@ -13,6 +13,7 @@ from uuid import UUID
 from weakref import WeakValueDictionary
 
 from k8sarch.cluster import Cluster
+from k8sarch.sandbox.engine.core.guard import call_ignoring_bugs
 from k8sarch.sandbox.engine.core.playback import Approach
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.tasks import OpenTask
@@ -88,7 +89,7 @@ def _get_guiding_task(sandbox: Sandbox, approach: Approach) -> OpenTask | None:
 
 
 def _create_sampler(sandbox: Sandbox) -> Sampler:
-    return Sampler(sandbox.output.scenes, sandbox.output.timers, hides=sandbox.hides)
+    return Sampler(sandbox.output.scenes, sandbox.output.timers, call_ignoring_bugs, hides=sandbox.hides)
 
 
 def _follow(sandbox: Sandbox, approach: Approach, stretch: Stretch) -> None:

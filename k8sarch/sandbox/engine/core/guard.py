@@ -2,6 +2,7 @@
 
 import logging
 from collections.abc import Callable
+from contextlib import suppress
 from typing import TypeVar, TypeVarTuple
 
 from django.utils.translation import gettext_noop
@@ -41,6 +42,12 @@ def call_guarded(function: Callable[[*Arguments], Result], *arguments: *Argument
         place = None if isinstance(error, HistoryDiverged) else watchdog.place
         log.exception("a step failed at %s", watchdog.place)
         raise Broken(place) from error
+
+
+def call_ignoring_bugs(function: Callable[[], None]) -> None:
+    """Like `call_guarded`, for work that only reads. A bug in it stops no cluster."""
+    with suppress(Broken):
+        call_guarded(function)
 
 
 def stop_reason_for(error: Exception) -> str:

@@ -392,7 +392,7 @@ class Worker:
         awake = [sandbox for sandbox in turns if not sandbox.is_dormant]
         # Decided now, or a neighbour in the network could use up the budget before each frame.
         ready = [sandbox for sandbox in awake if sandbox.stopped or not self.is_resting(sandbox)]
-        ready.sort(key=_is_of_visitor)
+        ready.sort(key=lambda sandbox: bool(sandbox.network))
         yield from self.run_in_slices(ready, budget)
         yield from self._take_updates(ready, now)
 
@@ -519,7 +519,6 @@ class Worker:
                 queues.append(queue)
 
     def is_open(self, sandbox: Sandbox) -> bool:
-        """Whether it is still open."""
         return self.sandboxes.get(sandbox.id) is sandbox
 
     def has_work(self, sandbox: Sandbox) -> bool:
@@ -757,7 +756,3 @@ class Worker:
             sandbox.absorb()
             branch.snapshots.adopt(stretch.snapshots, cluster.now + 1)
             playback.arrive(cluster.now)
-
-
-def _is_of_visitor(sandbox: Sandbox) -> bool:
-    return bool(sandbox.network)

@@ -265,18 +265,22 @@ def test_clock_stops_at_each_turning_point():
     assert stops == sorted({row["at"] for row in points if row["event"] != "command"})
 
 
-def test_recording_shows_the_messages_of_a_running_cluster():
-    named = (Named(TIME, seconds=30),)
+def test_recording_shows_the_messages_of_a_running_cluster(monkeypatch):
+    # A frame has a dozen messages at most, so no long slice may merge two frames.
+    monkeypatch.setattr("k8sarch.sandbox.engine.core.worker.LONG_SLICE", inf)
+    named = (Named(TIME, seconds=30, command="scale"),)
     page, live = Page(named), Page(named)
     live.sandbox.client_api = IdleClient()  # it needs the cluster
 
     for each in (page, live):
         each.sandbox.output.has_chatter = False
+        each.tick()  # from the first frame on, messages are collected
+        each.act("kubectl scale deployment web --replicas=4 -n shop")
         each.approach()
         each.run_until(lambda each=each: each.timeline.player or each is live)
         each.arrive()
 
-    assert len(page.messages) > 20
+    assert {"request", "watch"} <= {shape for shape, *_ in page.messages}
     assert sorted(page.messages) == sorted(live.messages)
 
 

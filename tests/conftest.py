@@ -134,7 +134,7 @@ def wait_for_replays():
 
 @pytest.fixture(scope="session", autouse=True)
 def empty_cache(tmp_path_factory):
-    """No run of the tests uses what an earlier one has computed."""
+    """Start each test session with an empty cache."""
     cache.folder = Folder(str(tmp_path_factory.mktemp("cache")), cache.folder.suffix)
 
 

@@ -187,7 +187,7 @@ class Task:
 
     def list_offered_commands(self, files: Mapping[str, str]) -> tuple[str, ...]:
         """Return what a learner can run with a click: the commands of the answer, and the code in the texts.
-        A command that names one of the `files` is also listed as a tape has it, with their objects."""
+        A command that names one of the `files` is listed twice: with and without the file's objects."""
         texts = (
             *(f"{part.say} {part.how}" for part in self.parts),
             *(stop.text for stop in self.stop_texts),

@@ -308,7 +308,7 @@ def prepare_release(data_dir: Path) -> None:
     with suppress(OSError):
         old_stamp = path.read_bytes()
     new_stamp = load_release(old_stamp)
-    _ = cache.code_digest  # now, before an upgrade can change the files of the running code
+    _ = cache.code_digest  # compute it at the start, before an upgrade can replace the source files
     if new_stamp != old_stamp:
         with suppress(OSError):
             path.write_bytes(new_stamp)

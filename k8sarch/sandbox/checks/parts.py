@@ -104,7 +104,7 @@ class Part:
 
     @property
     def is_about_output(self) -> bool:
-        """Whether its check or its answer reads something in the terminal."""
+        """Whether the part checks the output of a command, or its answer has a read-only command."""
         checks = (general.printed, machines.kubectl_answered, machines.kubectl_refused)
         return CHECKS[self.check] in checks or any(map(is_inspection, self.commands))
 

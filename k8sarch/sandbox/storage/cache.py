@@ -1,9 +1,9 @@
 """Keeps what is the same for everybody with the same tape: recorded stretches, and the results of jobs.
 
 A key covers all that its entry was computed from, so nobody gets an entry without having its whole tape.
-Entries are kept in memory, and on the disk unless they are personal. Both places are
-bounded, and drop what was not used for longest. A file is signed with the server's key and its code, because
-unpickling foreign bytes would run them. One with another signature counts as missing.
+Entries are kept in memory, and on the disk unless they are personal. Both places drop the least recently used
+entries when they are full. Unpickling can run code, so each file is signed with the secret key and a digest
+of the source. A file with another signature counts as missing.
 """
 
 import hmac
@@ -32,7 +32,7 @@ from k8sarch.sandbox.storage.folders import Folder
 
 log = logging.getLogger(__name__)
 SIGNATURE_BYTES = 32
-FILE_BYTES_MIN = 256 * 1024  # so much counts for a smaller file, which bounds their number
+FILE_BYTES_MIN = 256 * 1024  # smaller files count as this size, which limits their number
 WRITES_WAITING_MAX = 32
 Entry = tuple[Any, int]  # a value, and its bytes in memory
 
@@ -52,7 +52,7 @@ class Cache:
         self._write_slots = Semaphore(WRITES_WAITING_MAX)
 
     def get(self, key: UUID) -> Any:
-        """Return a value, or None. Reading a long stretch from the disk takes a tenth of a second."""
+        """Return a value, or None. A value that is not in memory is read from the disk, which blocks."""
         entry = self.memory.get(key) or self._read(key)
         if entry is None:
             return None

@@ -35,7 +35,7 @@ from k8sarch.sandbox.timeline.snapshots import restore
 from k8sarch.sandbox.timeline.stretch import Stretch, arrival_of
 from k8sarch.sandbox.timeline.timeline import Timeline
 
-# Microseconds; all of a way up to this length is slow enough to show its messages.
+# Microseconds. A stretch up to this length is played slowly enough to show all its messages.
 SLOW_STRETCH_MAX = SHOWN_SPEED_MAX * max(APPROACH_SECONDS) * 1_000_000 + SLOW_MOTION_SPAN
 SHARED_BYTES = 2 * 1024 * 1024  # the objects that the snapshots of a stretch share
 MESSAGE_BYTES = 400  # in memory, without the documents that it shares
@@ -112,7 +112,7 @@ class Recorder:
         horizon = min(horizon, self._command_due or horizon)
         if forecast is None or timed_stop is not None:
             return (yield from self._search(cluster, projection, horizon)) or timed_stop
-        # The clock must not pass the end of a part that is done at once, or no two learners would stop there.
+        # Hold the clock until the first forecast, so that all learners stop at the same instant.
         self._clock_limit = begun
         if end := (yield from self._search(cluster, projection, min(begun + FIRST_FORECAST_AFTER, horizon))):
             return end
@@ -162,7 +162,7 @@ class Recorder:
             if self._sampler is not None:
                 draft.changes.append(change)
                 draft.size += change.size
-        # Otherwise it takes too much memory, or catching up in it keeps the server waiting.
+        # A larger recording would take too much memory, or too long to catch up with.
         if self._sampler is not None and (
             draft.size > STRETCH_BYTES_MAX
             or draft.snapshots.kept[-1].pickled > 2 * SNAPSHOT_USUAL_BYTES
@@ -175,7 +175,7 @@ class Recorder:
         self._sampler, self._draft = None, Stretch(self._start.number)
 
     def _record_slow_part(self, sampler: Sampler, end: int) -> Iterator[None]:
-        """Replace the end of the recording by one with messages and frequent samples, and a snapshot."""
+        """Record the slow part again, with messages, frequent samples and a final snapshot."""
         draft, begun = self._draft, self._start.at
         slowly_from = max(begun, end - SLOW_MOTION_SPAN)
         shown_from = begun if end - begun <= SLOW_STRETCH_MAX else slowly_from
@@ -228,7 +228,7 @@ class LookAhead:
     def __init__(self, recorder: Recorder) -> None:
         self.recorder = recorder
         self.stretch: Stretch | None = None
-        self.has_failed = False  # its copy may be in the middle of an event
+        self.has_failed = False  # an exception has left the recorder unusable
         self._steps = recorder.run_in_steps()
 
     def run(self, deadline: float) -> None:
@@ -246,5 +246,5 @@ class LookAhead:
 
 
 def _divide(start: int, end: int, count: int) -> list[int]:
-    """Return the ends of `count` equal parts of the time between two instants; none if they are the same."""
+    """Return up to `count` evenly spaced instants after `start`. The last one is `end`."""
     return sorted({start + (end - start) * part // count for part in range(1, count + 1)} - {start})

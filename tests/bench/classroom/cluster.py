@@ -68,7 +68,7 @@ class ClusterOnPage(Stage):
         return None if self.flags["over"] or not point or point["event"] == "command" else point
 
     def find_last_point(self, at: float) -> Content | None:
-        """The last turning point or command in the second before an instant."""
+        """Return the latest turning point or command that is less than a second before `at`."""
         return next((point for point in reversed(self.points) if 0 <= at - point["at"] < SAME_MOMENT), None)
 
     @property

@@ -16,8 +16,8 @@ class Timings:
     """What learners have waited for, in real seconds.
 
     `clicks` end with the message or the response that shows them, and `openings` of a lesson with its first
-    picture. After "Let time pass", `first_motions` end when the clock has advanced, and `clock_delays` say
-    how much later than planned it has reached the turning point. `messages` counts those from the clusters.
+    picture. After "Let time pass", `first_motions` end when the clock has advanced, and `clock_delays` are
+    the delays of turning points. `messages` counts the WebSocket messages from all clusters.
     """
 
     clicks: list[float] = field(default_factory=list)

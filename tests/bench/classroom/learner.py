@@ -111,7 +111,7 @@ class Learner(Person):
             await page.press_main_button(lambda: self.fill_placeholders(self.moves.pop(0)))
 
     def plan_actions(self, step: Step) -> list[Action]:
-        """What the learner does in a step before they press the main button."""
+        """Return the actions that come before the main button in this step."""
         cluster = self.page.cluster
         actions: list[Action] = []
         if self.page.recording:
@@ -145,7 +145,7 @@ class Learner(Person):
             await self.page.load_slider(name, query)
 
     async def send_cards(self, extra: dict[str, str]) -> None:
-        """Send the cards in the order of the solution if that is shown, and otherwise in any order."""
+        """Submit the cards in random order, or in the right order if the solution is shown."""
         html = self.page.step.section.html
         cards = CARD.findall(html)
         self.choices.shuffle(cards)

@@ -20,7 +20,7 @@ from tests.bench.classroom.instructor import open_sockets
 from tests.bench.classroom.steps import SAME_MOMENT, Step, Strip
 
 REFRESH_AFTER, ASK_AGAIN = 0.4, 0.3  # real seconds
-SHORT_WAIT = 5_000_000  # microseconds before a part's first command that need no press of their own
+SHORT_WAIT = 5_000_000  # microseconds; the main button skips such a wait before a part's first command
 RECORDING = re.compile(r'data-recording="([^"]+)"\s+data-save="([^"]+)"')
 FINISH_TOUR = re.compile(r'id="finish-tour"[^>]*?action="([^"]+)"')
 RUN_FRAMES = re.compile(r'data-run="([^"]+)"')

@@ -42,7 +42,7 @@ async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> F
 
 async def read_in_lesson(host: Host, sandbox_id: UUID, command: Command, request_id: str) -> bool:
     """Send the output of a command from a copy, if nothing needs that command on the tape. Returns whether
-    it did. That is not so if the copy has no output within PAUSED_READ_TIMEOUT. Raises RequestError."""
+    output was sent. The copy has PAUSED_READ_TIMEOUT to answer. Raises RequestError."""
     sandbox = host.worker.sandboxes.get(sandbox_id)
     if sandbox is None or not isinstance(command, Kubectl) or not _may_read_in_copy(sandbox):
         return False

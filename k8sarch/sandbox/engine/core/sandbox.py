@@ -160,8 +160,8 @@ class Sandbox:
         return offered is not None and all(is_offered(line, offered) for _at, line in self.tape.lines)
 
     def choose_command_instant(self) -> int:
-        """Return the instant for a command that is given now. On the home page the clock runs before the
-        first command, so that one waits for a round instant. Otherwise no two visitors would share a tape."""
+        """Return the instant for a command that is given now. On the home page, the first command is
+        delayed to a round instant, so that visitors have the same tape."""
         if self.offered is None or self.is_stepped or self.tape.lines or self.is_past:
             return self.now
         return (self.now // FIRST_COMMAND_STEP + 1) * FIRST_COMMAND_STEP

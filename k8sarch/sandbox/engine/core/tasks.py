@@ -122,7 +122,7 @@ class OpenTask:
         due = self.judge.find_due_command(self.evidence)
         if due is not None and due.at > cluster.now:
             return due.at
-        # After another command than the one that is due, time passes only until the part says so.
+        # After a detour, time passes only until the part is overdue.
         return self._find_stop_deadline() or (due and self.due(cluster, projection))
 
     def forecast(self, cluster: Cluster) -> Forecast:

@@ -7,8 +7,11 @@ from k8sarch.site.limits import CLUSTERS_MAX
 
 # Classes and their members
 
-LEARNERS_MAX = 120
-"""Learners in one class. The compact wall shows this many on one screen."""
+LEARNERS_MAX = 1_000
+"""Learners in one class: a large first-year course. `CLUSTERS_MAX` limits how many work at the same time."""
+
+GROUPS_MAX = 60
+"""Groups of one class, so that they fit into a menu."""
 
 INSTRUCTORS_MAX = 20
 """Instructors of one class: a course with its assistants."""
@@ -39,9 +42,9 @@ JOIN_TRIES_MAX = 10
 JOIN_WINDOW_SECONDS = 600
 """How long a wrong join code counts."""
 
-JOIN_NETWORK_TRIES_MAX = JOIN_TRIES_MAX * LEARNERS_MAX
-"""Wrong join codes that one network may send in `JOIN_WINDOW_SECONDS`. A class shares one network, and each
-of its browsers may use up its own tries."""
+JOIN_NETWORK_TRIES_MAX = 1_200
+"""Wrong join codes that one network may send in `JOIN_WINDOW_SECONDS`. A class shares one network, and this
+allows each learner of a full lecture hall three typing errors."""
 
 JOIN_FAILURES_PER_HOUR = 100_000
 """Wrong join codes from all networks together. At this rate, guessing a code of 40 bits takes years. One

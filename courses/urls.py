@@ -109,7 +109,7 @@ classes = [
 ]
 
 consoles = [
-    path(CLASS, console.console_page, name="class"),
+    path(f"{CLASS}live/", console.console_page, name="live"),
     path(f"{CLASS}list/", console.class_list, name="class_list"),
     path(f"{CLASS}lesson/", console.class_lesson, name="class_lesson"),
     path(f"{CLASS}plan/", console.class_plan, name="class_plan"),
@@ -130,7 +130,7 @@ results = [
     path(f"{LESSON}again/check/", learning.check, {"is_again": True}, name="again_check"),
     path(f"{LESSON}again/incident/", learning.incident, {"is_again": True}, name="again_incident"),
     *grades.urlpatterns,
-    path(f"{CLASS}insights/", include("courses.insights.urls")),
+    path(CLASS, include("courses.insights.urls")),
     path(f"{CLASS}certificates/revoke/", certificate_views.revoke_certificate, name="revoke"),
     path("certificates/", certificate_views.my_certificates, name="certificates"),
     path("certificates/ask/", certificate_views.request_certificate, name="certificate_ask"),

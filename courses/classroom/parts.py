@@ -117,7 +117,7 @@ def _out_of_band(part: ConsolePart, html: str) -> str:
 
 def console_url(classroom: Classroom, chosen: Membership | None = None) -> str:
     """The URL of the console, with that learner selected."""
-    url = reverse("courses:class", kwargs={"class_id": classroom.pk})
+    url = reverse("courses:live", kwargs={"class_id": classroom.pk})
     return f"{url}?learner={chosen.learner_id}" if chosen else url
 
 

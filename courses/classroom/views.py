@@ -60,7 +60,7 @@ def class_joining(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     if form.is_valid():
         classes.set_open(classroom=classroom, **form.cleaned_data)
     if request.POST.get("back") != "people":
-        return redirect("courses:class", class_id=classroom.pk)
+        return redirect("courses:live", class_id=classroom.pk)
     messages.success(request, _("The class is open.") if classroom.is_joinable else _("The class is closed."))
     return redirect("courses:people", class_id=classroom.pk)
 
@@ -80,7 +80,7 @@ def watch_learner(request: HtmxRequest, learner_id: str) -> HttpResponse:
     if summary is None or row is None:
         message = _("%(nickname)s has no cluster open now. Try again when the tile shows one.")
         messages.info(request, message % {"nickname": membership.nickname})
-        return redirect("courses:class", class_id=membership.classroom_id)
+        return redirect("courses:live", class_id=membership.classroom_id)
     context = {
         "membership": membership,
         "row": row,

@@ -96,7 +96,7 @@ def ask_again(request: HttpRequest, classroom: Classroom) -> HttpResponse:
         )
     except Refused as error:
         messages.error(request, str(error))
-    return redirect(reverse("courses:insights", args=[classroom.pk], query=request.GET))
+    return redirect(reverse("courses:class", args=[classroom.pk], query=request.GET))
 
 
 def _load_work(

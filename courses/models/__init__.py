@@ -29,6 +29,7 @@ from courses.models.classroom import (
     SessionEvent,
     SessionFrame,
     Spotlight,
+    Tutor,
 )
 from courses.models.exams import ClassExam, Sitting
 from courses.models.exercises import ExerciseAttempt, Submission
@@ -51,7 +52,7 @@ from courses.models.links import LinkKind, OneTimeLink
 from courses.models.lti import LineItem, LmsCourse, LmsIdentity, LmsMember, UsedNonce
 from courses.models.people import Learner, MergedLearner
 from courses.models.scores import ScoreChange, ScoreComment, ScoreDelivery, ScoreSync
-from courses.models.term import Assignment, Extension, PreparedQuestion, Week
+from courses.models.term import Assignment, Extension, GroupDates, PreparedQuestion, Week
 
 __all__ = [
     "HOLD_STEPS",
@@ -68,6 +69,7 @@ __all__ = [
     "ExerciseVersion",
     "Extension",
     "FaultOutcome",
+    "GroupDates",
     "Hand",
     "Help",
     "KnownModule",
@@ -102,6 +104,7 @@ __all__ = [
     "SessionFrame",
     "Sitting",
     "Spotlight",
+    "Tutor",
     "Step",
     "Submission",
     "TaskPass",

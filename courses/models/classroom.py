@@ -182,6 +182,20 @@ class Membership(models.Model):
         return self.last_visited_at is None and self.learner.user_id is None
 
 
+class Tutor(models.Model):
+    """A member of the team who looks after one group. `group` is its name on the roster."""
+
+    classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="tutors")
+    user = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="+")
+    group = models.CharField(max_length=60)
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["classroom", "user", "group"], name="tutors_once")]
+
+    def __str__(self) -> str:
+        return f"{self.user} for {self.group}"
+
+
 class ClassSession(models.Model):
     """One recorded lesson of a class."""
 

@@ -101,6 +101,25 @@ class Assignment(Rules):
         return self.EXAM
 
 
+class GroupDates(models.Model):
+    """The dates of an assignment for one group. They replace those of the class, and None keeps one.
+
+    `group` is its name on the roster. For an exam, these are the dates of the group's sitting.
+    """
+
+    assignment = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="group_dates")
+    group = models.CharField(max_length=60)
+    starts_at = models.DateTimeField(null=True, blank=True)
+    due_at = models.DateTimeField(null=True, blank=True)
+
+    class Meta:
+        verbose_name_plural = "group dates"
+        constraints = [models.UniqueConstraint(fields=["assignment", "group"], name="dated_once_a_group")]
+
+    def __str__(self) -> str:
+        return f"{self.group}: {self.assignment}"
+
+
 class Extension(models.Model):
     """A later deadline for one learner, or more time in an exam."""
 

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta, tzinfo
 from math import ceil
 
 from courses import formats
-from courses.models import Assignment, Classroom, Extension, Membership
+from courses.models import Assignment, Classroom, Extension, GroupDates, Membership
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,20 +34,30 @@ class Dates:
         return max(0, 100 - days * self.late_penalty) / 100
 
 
-def effective(assignment: Assignment, extension: Extension | None = None) -> Dates:
-    """Apply an extension. It never shortens the time, even if the class's deadline has moved past it."""
-    due = assignment.due_at
+def effective(
+    assignment: Assignment, extension: Extension | None = None, group_dates: GroupDates | None = None
+) -> Dates:
+    """Apply the dates of a group, and then an extension.
+
+    An extension never shortens the time, even if the regular deadline has moved past it.
+    """
+    starts = (group_dates and group_dates.starts_at) or assignment.starts_at
+    due = regular_due = (group_dates and group_dates.due_at) or assignment.due_at
     if due and extension and extension.due_at:
         due = max(due, extension.due_at)
     minutes = extension.extra_minutes if extension else 0
-    is_extended = due != assignment.due_at
-    return Dates(
-        assignment.starts_at, due, minutes, is_extended, assignment.late_penalty, assignment.late_days
-    )
+    return Dates(starts, due, minutes, due != regular_due, assignment.late_penalty, assignment.late_days)
 
 
 def dates_for(assignment: Assignment, membership: Membership) -> Dates:
-    return effective(assignment, assignment.extensions.filter(membership=membership).first())
+    extension = assignment.extensions.filter(membership=membership).first()
+    return effective(assignment, extension, assignment.group_dates.filter(group=membership.group).first())
+
+
+def group_dates_of(classroom: Classroom) -> dict[tuple[str, int], GroupDates]:
+    """The dates of all groups in a class, by the name of the group and the id of the assignment."""
+    rows = GroupDates.objects.filter(assignment__classroom=classroom)
+    return {(row.group, row.assignment_id): row for row in rows}
 
 
 def extensions_of(classroom: Classroom) -> dict[tuple[int, int], Extension]:

@@ -287,7 +287,7 @@ PAGES: dict[str, Page] = {
     "courses:plan": Page(
         get=TEACHES, post=MANAGES, fills={"plan": lambda world: catalogue.current().course.plans[0].slug}
     ),
-    "courses:insights": Page(get=TEACHES),
+    "courses:class": Page(get=TEACHES),
     "courses:insights_ask": Page(post=MANAGES),
     "courses:insights_subject": Page(get=TEACHES),
     "courses:revoke": Page(post=LEADS),
@@ -385,7 +385,7 @@ PAGES: dict[str, Page] = {
     # instructors
     "courses:teach": Page(get=SIGNED_IN),
     "courses:class_new": Page(get=MAKES_CLASSES, post=MAKES_CLASSES),
-    "courses:class": Page(get=TEACHES),
+    "courses:live": Page(get=TEACHES),
     "courses:class_joining": Page(post=TEACHES),
     "courses:class_list": Page(get=TEACHES),
     "courses:class_lesson": Page(post=TEACHES, sends={"lesson": ""}),

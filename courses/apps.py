@@ -11,9 +11,8 @@ class CoursesConfig(AppConfig):
 
     def ready(self) -> None:
         from courses.classroom import receivers  # noqa: F401
-        from courses.classroom.faults import class_faults
         from courses.exams import sittings  # noqa: F401
-        from courses.rehearsal import console_parts  # noqa: F401
+        from courses.rehearsal import rehearsals  # noqa: F401
         from courses.sandbox_policy import CoursesPolicy
         from courses.shards import resolve_shard
         from k8sarch.sandbox import api as sandboxes
@@ -22,7 +21,6 @@ class CoursesConfig(AppConfig):
         register(lessons_can_be_read)
         register_resolver(resolve_shard)
         sandboxes.register_policy(CoursesPolicy())
-        sandboxes.on_fault_outcome(class_faults.record_outcomes)
         server_started.connect(start_periodic_jobs)
 
 
@@ -30,12 +28,16 @@ def start_periodic_jobs(**kwargs: object) -> None:
     """Start the work that no request starts. Every process looks for it in the database."""
     from courses import limits, preview
     from courses.accounts import retention
+    from courses.classroom import live
+    from courses.classroom.lectures import credits
     from courses.exams import background as exams
     from courses.lti import worker as lms
 
     every(limits.EXAM_CHECK_SECONDS, exams.collect_all)
     every(limits.EXAM_CHECK_SECONDS, exams.judge_all)
     every(limits.EXAM_CHECK_SECONDS, exams.prove_all)
+    every(limits.CREDIT_CHECK_SECONDS, credits.give_due)
+    every(limits.SESSION_CHECK_SECONDS, live.end_abandoned)
     every(limits.LMS_CHECK_SECONDS, lms.start_deliveries)
     every(limits.VISITOR_CHECK_SECONDS, retention.remove_idle_visitors)
     every(limits.VISITOR_CHECK_SECONDS, retention.remove_surplus_visitors)

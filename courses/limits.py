@@ -266,9 +266,6 @@ NOTES_MAX = 500
 NOTE_CHARACTERS_MAX = 1_000
 """Length of a note; the database column is as long."""
 
-NOTES_SHOWN = 20
-"""Latest notes in the console. The class list shows all of them."""
-
 SPARKLINE_POINTS = 120
 """Points in a tile's sparkline of answered requests."""
 
@@ -283,18 +280,25 @@ STUCK_DELAY_FACTOR = 1.5
 """To count as stuck, a learner must also need this many times as long as is usual in the class at that
 moment. While an instructor talks, nobody makes progress."""
 
-ABSENCE_SECONDS = 60
-"""Grace time before learners get control of their clocks because no instructor is connected. A reload takes a
-few seconds. After a restart of the server, a page may wait half a minute before it reconnects."""
-
 JOINED_PRESENT_SECONDS = 120
 """How long a learner counts as present after joining, although no page has connected."""
 
 LEFT_AFTER_SECONDS = 10
 """A learner has left when no page was connected for this long. Opening another page takes a few seconds."""
 
-BOARDS_MAX = 500
-"""Boards of one class. They are kept for the replay."""
+HANDS_SHOWN = 3
+"""Raised hands beside the picture or the wall, the oldest first. The console counts the others."""
+
+# Lectures
+
+FOLLOWERS_MAX = LEARNERS_MAX + 200
+"""Pages that show the cluster of one lecture. Some learners have a phone and a laptop."""
+
+SLIDE_OUTPUT_MAX = 4_000
+"""Characters of terminal output on a slide: more than fits on a projector."""
+
+CREDIT_CHECK_SECONDS = 3
+"""How often a process looks for followers whose progress lacks the results of a lecture."""
 
 # The class bar, hands and offers
 
@@ -340,17 +344,10 @@ OFFERS_PER_HOUR = 120
 CHOICES_MAX = 5
 """Choices in a question to the class."""
 
-OFFERS_SHOWN = 4
-"""Latest offers in the console. The session's replay has all of them."""
+CHOICE_CHARACTERS_MAX = 200
+"""Length of one choice."""
 
 # Faults for a whole class
-
-CLASS_FAULT_SECONDS_MAX = 24 * 3600
-"""Latest cluster time of a class fault, in seconds. Clusters run up to it as fast as they can."""
-
-CLUSTER_SPREAD_SECONDS = 600
-"""If the clusters of a class are further apart than this, the console says so before a class fault. Bringing
-a full class forward by this much takes a minute and a half of a core."""
 
 CLASS_FAULTS_MAX = 200
 """Class faults of one class: one every ten minutes of a whole term. A new one deletes the oldest."""
@@ -365,38 +362,19 @@ longest default wait of Kubernetes, and what follows."""
 CURVE_REFRESH_SECONDS = 1.0
 """How often recovery curves are updated while somebody watches them."""
 
-# Recorded sessions
+# Sessions
 
-SESSION_REFRESH_SECONDS = 5
-"""How often a recording session checks whether the wall changed."""
+SESSION_CHECK_SECONDS = 60
+"""How often an open console says so, and a process looks for abandoned sessions."""
 
-SESSION_FRAME_SECONDS = 15
-"""How often the wall is recorded while only cluster time passes: 480 frames in two hours."""
-
-SESSION_FRAMES_MAX = 1_200
-"""Frames of one session. With 120 learners a frame has about 5 kB, so this is 6 MB. Beyond it, every second
-frame is deleted."""
-
-SESSION_IDLE_SECONDS = 900
-"""A session ends after this long without a console and without a change. A break is shorter."""
-
-SESSION_COOLDOWN_SECONDS = 900
-"""No session starts by itself for this long after one ended, because learners still have the page open."""
-
-SESSION_SECONDS_MAX = 6 * 3600
-"""Length of a session, in case somebody leaves a browser open overnight."""
+SESSION_IDLE_SECONDS = 1800
+"""A session ends after this long without a console and a projector. A break is shorter."""
 
 SESSIONS_MAX = 60
 """Sessions of one class: a year of weekly lessons. A new one deletes the oldest."""
 
 SESSION_EVENTS_MAX = 500
-"""Events of one kind that the replay of a session lists. What 120 learners do in two hours stays readable."""
-
-SESSION_EVENTS_SAVED_MAX = 1_000
-"""Events written for one session, so that a held button does not fill the disk."""
-
-SESSION_BOOKMARKS_MAX = 100
-"""Bookmarks in one session."""
+"""Events of one kind that a session saves or lists, so that a held button does not fill the disk."""
 
 # Rehearsals
 

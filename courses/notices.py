@@ -3,8 +3,10 @@
 A notice carries no data. It only makes a page refresh earlier than its own timer would.
 
 - `refresh_consoles`: consoles and projectors, for example when a learner finishes a step.
-- `refresh_class`: learners' pages too, for example for a new pace, an offer or a class fault.
+- `refresh_class`: learners' pages too, for example for a new lesson, an offer or a class fault.
 - `refresh_members`: consoles, projectors and the pages of some learners.
+
+Only `send_slide` carries data, because hundreds of pages need the same slide at once.
 
 Each notice has a number. `classroom/class_cache.py` uses it to discard what it read before the notice.
 
@@ -43,6 +45,11 @@ def learners_group_of(classroom_id: int) -> str:
 def member_group_of(membership_id: int) -> str:
     """The channel group of one learner's pages."""
     return f"member.{membership_id}"
+
+
+def audience_group_of(lecture_id: int) -> str:
+    """The channel group of the pages that show the slides of a lecture."""
+    return f"lecture.{lecture_id}"
 
 
 def latest_number() -> int:
@@ -87,6 +94,11 @@ def refresh_members(classroom_id: int, *membership_ids: int) -> None:
     _refresh(classroom_id, [member_group_of(membership_id) for membership_id in membership_ids])
 
 
+def send_slide(lecture_id: int, number: int, html: str) -> None:
+    """Send a slide to the pages of a lecture. They are all connected to the process that owns the class."""
+    _notify(audience_group_of(lecture_id), "slide.changed", number=number, html=html)
+
+
 def _refresh(classroom_id: int, learner_groups: list[str] | None) -> None:
     """`learner_groups` is None if nothing has changed that learners see."""
     _refresh_here(classroom_id, learner_groups)
@@ -119,13 +131,13 @@ def _assign_number(*groups: str) -> None:
             numbers[group] = latest
 
 
-def _notify(group: str, message_type: str) -> None:
+def _notify(group: str, message_type: str, **data: object) -> None:
     if loop is not None and not loop.is_closed():
-        loop.call_soon_threadsafe(_send, group, message_type)
+        loop.call_soon_threadsafe(_send, group, {"type": message_type, **data})
 
 
-def _send(group: str, message_type: str) -> None:
-    spawn(layer().group_send(group, {"type": message_type}))
+def _send(group: str, message: dict[str, object]) -> None:
+    spawn(layer().group_send(group, message))
 
 
 def layer() -> BaseChannelLayer:

@@ -13,16 +13,14 @@ from django.contrib.auth import SESSION_KEY, get_user
 from django.dispatch import receiver
 from django.http import HttpRequest, parse_cookie
 
-from courses.classroom import presence
 from courses.classroom.class_bar.state import membership_of
-from courses.classroom.recorder import recorder
-from courses.models import Classroom, Help
+from courses.models import Classroom, Help, Lecture
 from courses.rehearsal import rehearsals
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.embeds import owner_of_visit
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sandbox.web.rights import right_to
-from k8sarch.sharding.local_shards import shard_arrived, shard_left
+from k8sarch.sharding.local_shards import shard_left
 from k8sarch.sharding.models import CLASS, PERSON
 from k8sarch.sharding.resolver import Route
 from k8sarch.site.asgi_types import Scope
@@ -64,13 +62,16 @@ def shard_of_class(path: str) -> str:
 
 
 def shard_of_sandbox(sandbox_id: UUID) -> str:
-    """The shard of its owner. An instructor's copy belongs to the class of the learner who gets help."""
+    """The shard of its owner. An instructor's copy, or the cluster of a lecture, belongs to its class."""
     record = sandboxes.load_record(sandbox_id)
     if record is None:
         return ""
     if record.kind != record.HELP:
         return shard_of_person(record.owner)
     class_id = Help.objects.filter(sandbox=sandbox_id).values_list("membership__classroom", flat=True).first()
+    class_id = (
+        class_id or Lecture.objects.filter(sandbox=sandbox_id).values_list("classroom", flat=True).first()
+    )
     return f"{CLASS}{class_id}" if class_id else ""
 
 
@@ -79,20 +80,6 @@ def shard_of_person(owner: str | None) -> str:
         return ""
     membership = membership_of(owner)
     return f"{CLASS}{membership.classroom_id}" if membership else f"{PERSON}{owner}"
-
-
-@receiver(shard_arrived)
-def keep_clocks_held(key: str, **kwargs: object) -> None:
-    """The clocks of a class stay held while its console connects to the new owner."""
-    if key.startswith(CLASS):
-        presence.mark_present(int(key.removeprefix(CLASS)))
-
-
-@receiver(shard_left)
-def stop_recording(key: str, **kwargs: object) -> None:
-    """Otherwise this process would end the session that the new owner records."""
-    if key.startswith(CLASS):
-        recorder.forget(int(key.removeprefix(CLASS)))
 
 
 @receiver(shard_left)

@@ -11,9 +11,9 @@ from courses.classroom.class_bar import views as class_bar
 from courses.classroom.console import views as console
 from courses.classroom.faults import views as faults
 from courses.classroom.help import views as help
-from courses.classroom.predictions import views as predictions
+from courses.classroom.lectures import views as lectures
 from courses.classroom.projector import views as projector
-from courses.classroom.recording import views as recording
+from courses.classroom.sessions import views as sessions
 from courses.exams import urls as exams
 from courses.gradebook import certificate_views
 from courses.gradebook import urls as grades
@@ -32,6 +32,7 @@ LESSON = "lessons/<slug:module>/<slug:slug>/"
 EXERCISE = "practice/tasks/<slug:exercise>/"
 CLASS = "teach/classes/<int:class_id>/"
 SESSION = f"{CLASS}sessions/<int:session_id>/"
+LECTURE = f"{CLASS}lectures/<int:lecture_id>/"
 
 everybody = [
     path("lessons/<moved:address>", redirects.redirect_to_lesson, name="moved_lesson"),
@@ -110,17 +111,18 @@ classes = [
 
 consoles = [
     path(f"{CLASS}live/", console.console_page, name="live"),
-    path(f"{CLASS}list/", console.class_list, name="class_list"),
-    path(f"{CLASS}lesson/", console.class_lesson, name="class_lesson"),
-    path(f"{CLASS}plan/", console.class_plan, name="class_plan"),
-    path(f"{CLASS}plan/ask/", console.ask_plan_question, name="plan_question"),
-    path(f"{CLASS}notes/", console.add_note, name="note"),
-    path(f"{CLASS}notes/<int:note_id>/delete/", console.delete_note, name="note_delete"),
-]
-
-projectors = [
+    path(f"{CLASS}live/begin/", console.teach, name="live_begin"),
+    path(f"{CLASS}live/end/", console.end, name="live_end"),
+    path(f"{CLASS}live/hold/", console.hold, name="hold"),
+    path(f"{CLASS}live/demo/", rehearsal.begin_demo, name="live_demo"),
+    path(f"{CLASS}rehearsal/remove/", rehearsal.remove, name="rehearsal_remove"),
     path(f"{CLASS}projector/", projector.projector, name="projector"),
-    path(f"{CLASS}projector/join-code/", projector.projector_join_code, name="projector_join_code"),
+    path(f"{CLASS}projector/show/", projector.set_projector, name="projector_show"),
+    path(f"{CLASS}faults/", faults.begin, name="class_fault"),
+    path(f"{CLASS}faults/<int:fault_id>/", faults.curves, name="class_fault_curves"),
+    path(f"{CLASS}faults/<int:fault_id>/undo/", faults.undo, name="class_fault_undo"),
+    path(SESSION, sessions.summary_page, name="session"),
+    path(f"{SESSION}remove/", sessions.remove, name="session_remove"),
 ]
 
 results = [
@@ -139,11 +141,9 @@ results = [
 ]
 
 in_class = [
-    path(f"{CLASS}pace/", classroom.set_pace, name="pace"),
-    path(f"{CLASS}clock/", classroom.set_clock, name="clock"),
-    path(f"{CLASS}hold/", classroom.set_hold, name="hold"),
-    path(f"{CLASS}members/<int:member_id>/lower/", console.lower_hand, name="lower_hand"),
-    path(f"{CLASS}offers/<slug:kind>/", help.create_offer, name="offer"),
+    path(f"{CLASS}members/<int:member_id>/lower/", help.lower_hand, name="lower_hand"),
+    path(f"{CLASS}offers/message/", help.send_message, name="send_message"),
+    path(f"{CLASS}offers/question/", help.ask_question, name="ask_question"),
     path(f"{CLASS}offers/<int:offer_id>/reveal/", help.reveal_offer, name="reveal_offer"),
     path(f"{CLASS}offers/<int:offer_id>/withdraw/", help.withdraw_offer, name="withdraw_offer"),
     path("class/removal/close/", class_bar.close_removal, name="close_removal"),
@@ -165,22 +165,12 @@ helping = [
     path("class/spotlights/<int:spotlight_id>/", class_bar.answer_spotlight, name="answer_spotlight"),
 ]
 
-sessions = [
-    path(f"{CLASS}sessions/", recording.history, name="sessions"),
-    path(f"{CLASS}sessions/begin/", recording.begin, name="session_begin"),
-    path(f"{CLASS}bookmark/", recording.bookmark_now, name="bookmark_now"),
-    path(SESSION, recording.replay_page, name="replay"),
-    path(f"{SESSION}end/", recording.end, name="session_end"),
-    path(f"{SESSION}name/", recording.rename, name="session_rename"),
-    path(f"{SESSION}remove/", recording.remove, name="session_remove"),
-    path(f"{SESSION}bookmark/", recording.bookmark, name="bookmark"),
-    path(f"{SESSION}bookmark/<int:mark_id>/remove/", recording.bookmark_remove, name="bookmark_remove"),
-    path(f"{CLASS}board/show/", predictions.board_show, name="board_show"),
-    path(f"{CLASS}board/votes/", predictions.board_votes, name="board_votes"),
-    path(f"{CLASS}board/reveal/", predictions.board_reveal, name="board_reveal"),
-    path(f"{CLASS}board/close/", predictions.board_close, name="board_close"),
+following = [
+    path(f"{LECTURE}steps/", lectures.steps, name="lecture_steps"),
+    path(f"{LECTURE}show/", lectures.show, name="lecture_show"),
+    path("class/lectures/<int:lecture_id>/", lectures.follow, name="follow"),
+    path("class/lectures/<int:lecture_id>/answers/", lectures.answer, name="lecture_answers"),
 ]
-
 
 people = [
     path(f"{CLASS}people/", people_tab.people, name="people"),
@@ -204,21 +194,6 @@ people = [
     path(f"{CLASS}members/<int:member_id>/remove/", members.remove, name="member_remove"),
 ]
 
-class_faults = [
-    path(f"{CLASS}faults/", faults.class_fault, name="class_fault"),
-    path(f"{CLASS}next/", faults.next_event, name="next_event"),
-    path(f"{CLASS}faults/form/", faults.class_fault_form, name="class_fault_form"),
-    path(f"{CLASS}faults/<int:fault_id>/", faults.class_fault_curves, name="class_fault_curves"),
-    path(f"{CLASS}faults/<int:fault_id>/shown/", faults.class_fault_shown, name="class_fault_shown"),
-    path(f"{CLASS}faults/<int:fault_id>/undo/", faults.class_fault_undo, name="class_fault_undo"),
-]
-
-rehearsals = [
-    path(f"{CLASS}rehearsal/", rehearsal.rehearsal_begin, name="rehearsal_begin"),
-    path(f"{CLASS}rehearsal/end/", rehearsal.rehearsal_end, name="rehearsal_end"),
-    path(f"{CLASS}rehearsal/remove/", rehearsal.rehearsal_remove, name="rehearsal_remove"),
-]
-
 staff = [
     path("operators/", operators.page, name="operators"),
     path("operators/state/", operators.state, name="operators_state"),
@@ -233,15 +208,12 @@ urlpatterns = [
     *authoring.urlpatterns,
     *consoles,
     path("", include("courses.term.urls")),
-    *projectors,
-    *class_faults,
     *results,
     *exams.urlpatterns,
     *in_class,
     *helping,
-    *sessions,
+    *following,
     *people,
     *lti.urlpatterns,
-    *rehearsals,
     *staff,
 ]

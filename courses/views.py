@@ -12,7 +12,6 @@ from django.views.decorators.http import require_safe
 
 from courses import catalogue, rights
 from courses.catalogue import search, simplifications
-from courses.classroom.faults.forms import fault_buttons
 from courses.learning import course_map, incidents, known, reports, reviews
 from courses.models import Step
 from courses.term import schedule
@@ -148,9 +147,7 @@ def notes(request: HttpRequest, module: str, slug: str) -> HttpResponse:
     if not rights.may_see_answers(request.user):
         raise PermissionDenied
     _course, lesson = catalogue.lesson_or_404(module, slug)
-    return render(
-        request, "courses/catalogue/notes.html", {"lesson": lesson, "faults": fault_buttons(lesson)}
-    )
+    return render(request, "courses/catalogue/notes.html", {"lesson": lesson})
 
 
 @never_cache

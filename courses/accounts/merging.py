@@ -19,7 +19,7 @@ from django.utils.translation import gettext as _
 from courses import notices, rights
 from courses.accounts.first_answers import carry_over_mistakes
 from courses.accounts.relations import related_rows
-from courses.classroom import pace, roster
+from courses.classroom import roster
 from courses.errors import Refused
 from courses.exams import sittings
 from courses.gradebook import deliveries
@@ -158,7 +158,6 @@ def merge(*, source: str, target: str) -> None:
         MergedLearner.objects.update_or_create(id=source, defaults=defaults)
     old.delete()
     classrooms = list(new.memberships.values_list("classroom_id", flat=True))
-    transaction.on_commit(partial(pace.apply_to_learner, target))
     for class_id in classrooms:
         deliveries.compare_all_soon(class_id)
         transaction.on_commit(partial(notices.refresh_class, class_id))

@@ -4,7 +4,6 @@
 class belongs to the class.
 """
 
-from dataclasses import asdict
 from typing import Any
 
 from allauth.socialaccount.models import SocialAccount
@@ -17,7 +16,6 @@ from courses.accounts.relations import related_rows, row_data
 from courses.authoring import library
 from courses.classroom import classes, roster
 from courses.classroom.help import copies
-from courses.classroom.recording import frames
 from courses.errors import Refused
 from courses.models import (
     ClassExam,
@@ -27,7 +25,6 @@ from courses.models import (
     ScoreChange,
     ScoreComment,
     ScoreDelivery,
-    SessionFrame,
     Submission,
 )
 from courses.practice import exams
@@ -86,23 +83,7 @@ def membership_data(membership: Membership) -> dict[str, Any]:
         "last_visit": membership.last_visited_at,
         "joined": membership.joined_at,
         **related_data(membership),
-        "on the wall": wall_data(membership),
     }
-
-
-def wall_data(membership: Membership) -> list[dict[str, Any]]:
-    """The member's tile on the wall of the class, each time it changed."""
-    changes: list[dict[str, Any]] = []
-    last: tuple[frames.MemberState, ...] | None = None
-    saved_frames = SessionFrame.objects.filter(session__classroom=membership.classroom_id).order_by(
-        "recorded_at"
-    )
-    for at, packed in saved_frames.values_list("recorded_at", "shown").iterator():
-        tile = frames.find_member(bytes(packed), membership.pk)
-        if tile is not None and (without_clock := frames.without_cluster_times((tile,))) != last:
-            last = without_clock
-            changes.append({"when": at, **asdict(tile)})
-    return changes
 
 
 def related_data(

@@ -42,8 +42,8 @@ from courses.limits import (
 )
 from courses.models import (
     Assignment,
+    Attendance,
     AuthoredExercise,
-    Board,
     Certificate,
     ChainAttempt,
     ClassExam,
@@ -59,6 +59,7 @@ from courses.models import (
     KnownModule,
     Learner,
     LearnerAction,
+    Lecture,
     LessonProgress,
     LineItem,
     LmsCourse,
@@ -81,7 +82,6 @@ from courses.models import (
     ScoreDelivery,
     ScoreSync,
     SessionEvent,
-    SessionFrame,
     Sitting,
     Spotlight,
     Submission,
@@ -97,7 +97,6 @@ from k8sarch.sandbox.models import (
     CheckpointRecord,
     Moment,
     SandboxRecord,
-    ScheduledFaultRecord,
     StuckStep,
     TapeLine,
 )
@@ -280,13 +279,11 @@ def old_actions(before: datetime) -> Iterator[Expired]:
         yield Expired(f"what {learner} did, step by step", actions.filter(learner=learner).delete)
 
 
-# Events of a class, which session replays read: (table, path to the class, time). The age of a class fault
-# counts from when it was last shown.
+# Events of a class, which the summaries of sessions read: (table, path to the class, time)
 CLASS_EVENTS = (
     (Hand, "membership__classroom", "raised_at"),
     (Offer, "classroom", "created_at"),
-    (Board, "classroom", "shown_at"),
-    (ClassFault, "classroom", "shown_at"),
+    (ClassFault, "classroom", "created_at"),
     (Spotlight, "membership__classroom", "asked_at"),
     (Help, "membership__classroom", "created_at"),
 )
@@ -433,7 +430,7 @@ RULES = (
         "sandboxes",
         _("A sandbox, after it was last used"),
         old_sandboxes,
-        (SandboxRecord, BranchRecord, TapeLine, ScheduledFaultRecord, CheckpointRecord, StuckStep, ClientKey),
+        (SandboxRecord, BranchRecord, TapeLine, CheckpointRecord, StuckStep, ClientKey),
     ),
     Rule("moments", _("A link to a moment, after it was made"), old_moments, (Moment,)),
     Rule(
@@ -441,11 +438,11 @@ RULES = (
     ),
     Rule(
         "sessions",
-        _("What happened in a class: its sessions, raised hands, hints, questions and answers, help"),
+        _("What happened in a class: its sessions, raised hands, messages, questions and answers, help"),
         old_class_events,
         (
-            *(ClassSession, SessionFrame, SessionEvent),
-            *(Hand, Offer, OfferAnswer, Board, ClassFault, FaultOutcome, Spotlight, Help),
+            *(ClassSession, SessionEvent, Lecture, Attendance),
+            *(Hand, Offer, OfferAnswer, ClassFault, FaultOutcome, Spotlight, Help),
         ),
     ),
     Rule("notes", _("What instructors wrote down about you or the class"), old_notes, (Note,)),

@@ -32,11 +32,15 @@ class PlanQuestion(Model):
         """The answers in alphabetical order, which does not give the right one away."""
         return sorted(filter(None, [self.right, *self.wrong]), key=str.casefold)
 
+    @property
+    def choice_lines(self) -> str:
+        """The choices as an instructor types them: one on each line, with a star before the right one."""
+        return "\n".join(f"* {choice}" if choice == self.right else choice for choice in self.choices)
+
 
 class PlanStep(Model):
     """A `lesson`, or something else with a `title`, such as a break. `live` says what to demonstrate, and
-    `skip` what to leave out if time is short. With `locked: true`, the instructor controls the clocks.
-    """
+    `skip` what to leave out if time is short."""
 
     begins: Derived[int] = 0  # minutes after the start of the class
     minutes: Number
@@ -45,17 +49,13 @@ class PlanStep(Model):
     live: Text
     ask: tuple[PlanQuestion, ...] = ()
     skip: Text = ""
-    locked: Text = ""
+    locked: Text = ""  # of earlier releases; it has no effect any more
 
     @model_validator(mode="after")
     def _require_title(self) -> Self:
         if self.lesson is None:
             self.require("title")
         return self
-
-    @property
-    def is_locked(self) -> bool:
-        return self.locked == "true"
 
     @property
     def clock(self) -> str:

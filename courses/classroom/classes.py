@@ -14,7 +14,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import notices
-from courses.classroom import pace, presence
+from courses.classroom import presence
 from courses.errors import Refused
 from courses.identity.codes import ALPHABET, normalize_code
 from courses.limits import CLASSES_MAX, JOINED_PRESENT_SECONDS, LEARNERS_MAX, UNLOCKED_HOURS
@@ -131,8 +131,8 @@ def rename(*, membership: Membership, nickname: str) -> None:
 
 
 def leave(*, owner: str, classroom_id: int, is_removed: bool = False) -> None:
-    """Remove a learner from the class, return the clocks that it held, and delete the instructors' copies of
-    the learner's clusters. The learner keeps their progress.
+    """Remove a learner from the class, and delete the instructors' copies of the learner's clusters. The
+    learner keeps their progress.
 
     `is_removed`: an instructor did it, and the learner's pages say so. Leaving twice changes nothing.
     """
@@ -144,7 +144,6 @@ def leave(*, owner: str, classroom_id: int, is_removed: bool = False) -> None:
             name = Classroom.objects.get(pk=classroom_id).name
             Learner.objects.filter(pk=owner).update(removed_from=name)
         leaving.delete()
-    pace.apply_to_learner(owner)
     sandboxes.recheck_watchers([owner])
     notices.refresh_members(classroom_id, *membership_ids)
 
@@ -158,13 +157,6 @@ def copies_for_help(memberships: QuerySet[Membership]) -> list[UUID]:
     """The sandboxes of instructors that are copies of these members' clusters."""
     copies = Help.objects.filter(membership__in=memberships, sandbox__isnull=False)
     return [sandbox_id for sandbox_id in copies.values_list("sandbox", flat=True) if sandbox_id is not None]
-
-
-def show_join_code(*, classroom: Classroom) -> None:
-    """Show on the projector how to join."""
-    classroom.joining_shown_at = timezone.now()
-    classroom.save(update_fields=["joining_shown_at"])
-    transaction.on_commit(lambda: notices.refresh_class(classroom.id))
 
 
 @transaction.atomic

@@ -1,8 +1,5 @@
-"""WebSockets for instructors' pages about a class.
-
-Consoles and projectors get HTML parts for htmx when they change, at most twice a second. Other pages only
-keep the instructor connected.
-"""
+"""The base of the sockets of consoles and projectors. They get HTML parts when these change, at most twice a
+second."""
 
 import asyncio
 import logging
@@ -17,11 +14,11 @@ from django.contrib.auth.models import AnonymousUser, User
 from django.db import DatabaseError
 
 from courses import rights
-from courses.classroom import presence
-from courses.classroom.faults import class_faults
 from courses.classroom.live_class import live_class
 from courses.classroom.render_thread import start_rendering, stop_rendering
+from courses.classroom.sessions import sessions
 from courses.limits import (
+    SESSION_CHECK_SECONDS,
     WALL_PERIOD_SECONDS,
     WALL_PERIOD_SECONDS_MAX,
     WALL_REFRESH_SECONDS,
@@ -42,6 +39,7 @@ class LiveClassConsumer(PromptConsumer):
     """Sends the changed parts of a page to an instructor of the class."""
 
     cost = last_cost = 0.0  # CPU seconds of a usual update, and of the last one
+    session_due = 0.0  # when the session is told next that this page is open (monotonic)
 
     async def connect(self) -> None:
         await self.accept()
@@ -54,7 +52,6 @@ class LiveClassConsumer(PromptConsumer):
         if classroom is None:
             await self.close(code=GONE)
             return
-        await sync_to_async(class_faults.resume_after_restart)(classroom=classroom)
         await listen(group_of(self.class_id), self.channel_name)
         self.updates = start_rendering(self, self.send_updates())
         updating.add(self)
@@ -84,11 +81,11 @@ class LiveClassConsumer(PromptConsumer):
             since = max(self.since, time.monotonic() - WALL_PERIOD_SECONDS / 2)
             try:
                 html = await model.read(self.update, since=since)
+                await self.keep_session_running()
             except Classroom.DoesNotExist:
                 html = None
             except DatabaseError:
                 log.exception("could not read class %d; its pages will try again", self.class_id)
-                presence.mark_present(self.class_id)  # otherwise a long outage would release the clocks
                 html = ""
             if html is None:
                 await self.close(code=GONE)
@@ -102,6 +99,11 @@ class LiveClassConsumer(PromptConsumer):
                 async with asyncio.timeout(due - time.monotonic()):
                     await self.notified.wait()
             self.notified.clear()
+
+    async def keep_session_running(self) -> None:
+        if time.monotonic() >= self.session_due:
+            self.session_due = time.monotonic() + SESSION_CHECK_SECONDS
+            await sync_to_async(sessions.keep_running)(self.class_id)
 
     def update(self, classroom: Classroom) -> str | None:
         """Return `changed_html`, or None if the viewer no longer teaches the class, and measure its CPU time.
@@ -156,11 +158,3 @@ def seconds_until_update(now: float, period: float = WALL_PERIOD_SECONDS) -> flo
     """
     rest = period - now % period
     return rest if rest >= period / 2 else rest + period
-
-
-class PresenceConsumer(LiveClassConsumer):
-    """Keeps an instructor connected while they read another page about the class, such as the gradebook."""
-
-    def render_parts(self, classroom: Classroom) -> dict[str, str]:
-        presence.mark_present(classroom.pk)
-        return {"presence": "<!-- connected -->"}

@@ -1,4 +1,4 @@
-"""Forms about a class: name, joining, pace and hold."""
+"""Forms about a class: its name, and who can join."""
 
 from django import forms
 from django.utils.text import format_lazy
@@ -6,22 +6,6 @@ from django.utils.translation import gettext_lazy as _
 
 from courses.form_fields import printable_text
 from courses.limits import JOINING_HOURS
-from courses.models import HOLD_STEPS, Pace
-
-
-class PaceForm(forms.Form):
-    pace = forms.ChoiceField(choices=Pace)
-
-
-class HoldForm(forms.Form):
-    """The step before which the class waits. Empty lets it go on."""
-
-    before = forms.TypedChoiceField(
-        choices=[(step.value, step.label) for step in HOLD_STEPS],
-        coerce=int,
-        empty_value=None,
-        required=False,
-    )
 
 
 class ClassForm(forms.Form):

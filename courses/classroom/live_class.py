@@ -1,4 +1,4 @@
-"""The model of a class that its consoles, its projectors and its recorder share.
+"""The model of a class that its consoles and its projectors share.
 
 It keeps what was read and rendered in a `Memo`. Each round rereads changed tables in the render thread, and
 then the running clusters in the event loop, where they cannot change meanwhile.

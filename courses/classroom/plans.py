@@ -1,4 +1,4 @@
-"""The plans that a class can follow on the console: those of the course, and one for each of its weeks."""
+"""The plans for the meetings of a class: those of the course, and one for each of its weeks."""
 
 import re
 from math import ceil
@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.catalogue.plans import Plan, PlanQuestion, PlanStep
+from courses.catalogue.questions import Quiz
 from courses.models import Classroom, Week
 
 OPENING_MINUTES = 10
@@ -29,6 +30,24 @@ def current_week(classroom: Classroom) -> Week | None:
     today = timezone.localdate(timezone=zone)
     begun = [week for week in weeks if week.starts_at and week.starts_at.astimezone(zone).date() <= today]
     return begun[-1] if begun else next(iter(weeks), None)
+
+
+def list_questions(classroom: Classroom, lesson: Lesson | None) -> list[PlanQuestion]:
+    """The prepared questions for a live class: those of this week, of the course's plans, and of the
+    lesson's reviews."""
+    week = current_week(classroom)
+    steps = [step for step in build_plan(week).steps if step.lesson in (None, lesson)] if week else []
+    questions = [question for step in steps for question in step.ask]
+    if lesson is not None:
+        questions += _step_for(lesson).ask
+        questions += [_as_plan_question(quiz) for quiz in lesson.all_quizzes if quiz.is_for_review]
+    return list({question.text: question for question in questions}.values())
+
+
+def _as_plan_question(quiz: Quiz) -> PlanQuestion:
+    right = next(choice.text for choice in quiz.choices if choice.is_right)
+    wrong = tuple(choice.text for choice in quiz.choices if not choice.is_right)
+    return PlanQuestion.model_construct(text=quiz.ask, right=right, wrong=wrong)
 
 
 def build_plan(week: Week) -> Plan:
@@ -69,16 +88,11 @@ def _step_for(lesson: Lesson) -> PlanStep:
             if step.lesson is lesson:
                 return step
     if lesson.predict:
-        live = _(
-            'Click **Show the question**. When everybody has predicted, set "Hold before" to **Off**. '
-            "When most have a result, click **Reveal on all screens**."
-        )
+        live = _("In **Follow me**, let everybody predict and discuss it with a neighbour before you go on.")
     elif lesson.form == "tour":
-        live = _(
-            "Show the tour at the front while everybody follows it. Before each step, ask what comes next."
-        )
+        live = _("Show the tour in **Follow me**. Before each step, ask what comes next.")
     else:
-        live = _("Learners work in pairs, each in their own cluster. Open the cluster of whoever is stuck.")
+        live = _("In **Work alone**, let learners work in pairs. Open the cluster of whoever is stuck.")
     minutes = 5 * ceil(lesson.minutes * CLASS_TIME_FACTOR / 5)
     return PlanStep.model_construct(minutes=minutes, title=lesson.title, lesson=lesson, live=live)
 

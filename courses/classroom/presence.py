@@ -1,30 +1,13 @@
-"""Track who is connected to a class. Learners' clocks are held only while an instructor is, and a fault for
-the class leaves out the learners who have left.
-
-Kept in the memory of the process that runs the sandboxes. After a restart every class gets the grace time
-again, so that open consoles can reconnect.
-"""
+"""Track which learners have a page open. This is kept in the memory of the process that serves the class."""
 
 import time
 
 from courses.classroom.memo import followed, polled
-from courses.limits import ABSENCE_SECONDS, LEFT_AFTER_SECONDS
-from courses.models import Classroom, Membership
+from courses.limits import LEFT_AFTER_SECONDS
+from courses.models import Classroom
 from k8sarch.sandbox.web import open_sockets
 
-started = time.monotonic()
-last_seen: dict[int, float] = {}  # class → last time that an instructor was connected (monotonic)
 expected_until: dict[str, float] = {}  # learner → until when they count as present without a page (monotonic)
-
-
-def mark_present(class_id: int) -> None:
-    """Record that an instructor is connected to the class now."""
-    last_seen[class_id] = time.monotonic()
-
-
-def has_instructor(class_id: int) -> bool:
-    """Whether an instructor is connected, or was within the grace time."""
-    return time.monotonic() - last_seen.get(class_id, started) < ABSENCE_SECONDS
 
 
 def class_bars_name(owner: str | None) -> str:
@@ -50,17 +33,12 @@ def has_learner(owner: str) -> bool:
     )
 
 
-def present_members(classroom: Classroom) -> list[Membership]:
-    """The members of a class who have not left, in the order in which they joined."""
-    return [member for member in classroom.memberships.order_by("pk") if has_learner(member.learner_id)]
-
-
 @polled
 def present_learners(classroom: Classroom) -> frozenset[str]:
-    """The learner IDs of `present_members`."""
+    """The IDs of the learners who take part in the live class, and have not left."""
     return frozenset(filter(has_learner, _learners_of(classroom)))
 
 
 @followed
 def _learners_of(classroom: Classroom) -> list[str]:
-    return list(classroom.memberships.values_list("learner_id", flat=True))
+    return list(classroom.live_members.values_list("learner_id", flat=True))

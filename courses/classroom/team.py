@@ -9,7 +9,6 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from courses import notices
-from courses.classroom import pace
 from courses.classroom.classes import copies_for_help
 from courses.errors import Refused
 from courses.identity import links
@@ -78,6 +77,5 @@ def end(*, classroom: Classroom) -> None:
         owners = list(classroom.memberships.values_list("learner_id", flat=True))
         sandboxes.remove(copies_for_help(classroom.memberships.all()))
         classroom.delete()
-        transaction.on_commit(lambda: pace.release_free_clocks(owners))
         transaction.on_commit(lambda: sandboxes.recheck_watchers(owners))
         transaction.on_commit(lambda: notices.refresh_class(class_id))

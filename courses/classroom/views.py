@@ -1,4 +1,4 @@
-"""An instructor's classes, their pace and clock, and a learner's cluster."""
+"""An instructor's classes, and a learner's cluster."""
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required, permission_required
@@ -10,11 +10,9 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from courses import rights
-from courses.classroom import classes, pace
+from courses.classroom import classes
 from courses.classroom.access import Role, class_view
-from courses.classroom.console.console_parts import PacePart
-from courses.classroom.forms import ClassForm, HoldForm, JoiningForm, PaceForm
-from courses.classroom.parts import part_response
+from courses.classroom.forms import ClassForm, JoiningForm
 from courses.errors import Refused
 from courses.identity import users
 from courses.learning import reports
@@ -74,9 +72,7 @@ def watch_learner(request: HtmxRequest, learner_id: str) -> HttpResponse:
     if membership is None:
         raise Http404("None of your classes has this learner.")
     summary = attempts.load_visible_summaries(rights.taught_by(request.user), [learner_id]).get(learner_id)
-    row = next(
-        (row for row in reports.class_rows(membership.classroom) if row.learner_id == learner_id), None
-    )
+    row = next(iter(reports.class_rows(membership.classroom, [learner_id])), None)
     if summary is None or row is None:
         message = _("%(nickname)s has no cluster open now. Try again when the tile shows one.")
         messages.info(request, message % {"nickname": membership.nickname})
@@ -87,39 +83,3 @@ def watch_learner(request: HtmxRequest, learner_id: str) -> HttpResponse:
         "socket": f"/ws/sandboxes/{summary['sandbox_id']}/",
     }
     return render(request, "courses/classroom/watch_learner.html", context)
-
-
-@require_POST
-@class_view(role=Role.ASSISTANT)
-def set_pace(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
-    form = PaceForm(request.POST)
-    if not form.is_valid():
-        return part_response(request, classroom, PacePart(), refusal=_("Choose one of the three paces."))
-    try:
-        pace.set_pace(classroom=classroom, pace=form.cleaned_data["pace"])
-    except Refused as refusal:
-        return part_response(request, classroom, PacePart(), refusal=str(refusal))
-    return part_response(request, classroom, PacePart())
-
-
-@require_POST
-@class_view(role=Role.ASSISTANT)
-def set_clock(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
-    try:
-        pace.set_clock(classroom=classroom, is_paused=bool(request.POST.get("is_paused")))
-    except Refused as refusal:
-        return part_response(request, classroom, PacePart(), refusal=str(refusal))
-    return part_response(request, classroom, PacePart())
-
-
-@require_POST
-@class_view(role=Role.ASSISTANT)
-def set_hold(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
-    form = HoldForm(request.POST)
-    if not form.is_valid():
-        return part_response(request, classroom, PacePart(), refusal=_("There is no such step."))
-    try:
-        pace.hold(classroom=classroom, before=form.cleaned_data["before"])
-    except Refused as refusal:
-        return part_response(request, classroom, PacePart(), refusal=str(refusal))
-    return part_response(request, classroom, PacePart())

@@ -8,7 +8,7 @@ from decimal import Decimal
 from statistics import fmean
 
 from courses import catalogue
-from courses.classroom.recording import events
+from courses.classroom.sessions import sessions
 from courses.gradebook.scores import Score, Scores, scores_of
 from courses.models import Assignment, Classroom, LessonProgress, Membership, SessionEvent
 from courses.term import assignments
@@ -105,7 +105,7 @@ def _matches(member: Membership, search: str) -> bool:
 
 
 def _taught_lessons(classroom: Classroom) -> set[str]:
-    chosen = SessionEvent.objects.filter(session__classroom=classroom, kind=events.LESSON)
+    chosen = SessionEvent.objects.filter(session__classroom=classroom, kind=sessions.LESSON)
     return {classroom.lesson, *chosen.values_list("message", flat=True)}
 
 

@@ -21,7 +21,7 @@ from courses.learning import mastery, points, progress, tries
 from courses.learning.activity import QUEUE
 from courses.learning.attention import Attention
 from courses.learning.forms import PredictionForm
-from courses.learning.signals import lesson_cluster_opened
+from courses.learning.signals import lesson_cluster_joined, lesson_cluster_wanted
 from courses.limits import ATTENTION_SAVE_SECONDS, SEEK_DEBOUNCE_SECONDS
 from k8sarch.cluster import AddMachine, Command, SpecError, extract_typed_text
 from k8sarch.sandbox import api as sandboxes
@@ -82,6 +82,7 @@ class LessonConsumer(SandboxConsumer):
         return await sync_to_async(self._open)(), DRIVE
 
     def _open(self) -> UUID:
+        lesson_cluster_wanted.send(LessonConsumer, owner=self.owner, lesson=self.lesson)
         spec = catalogue.current().clusters[self.lesson.cluster]
         try:
             record = sandboxes.get_or_create_for_lesson(
@@ -94,7 +95,6 @@ class LessonConsumer(SandboxConsumer):
         self.saved = progress.saved_results(owner=self.owner, lesson=self.lesson)
         if self.saved is None:
             progress.open_lesson(owner=self.owner, lesson=self.lesson)
-        lesson_cluster_opened.send(LessonConsumer, owner=self.owner, lesson=self.lesson)
         return record.id
 
     async def disconnect(self, code: int) -> None:
@@ -133,6 +133,10 @@ class LessonConsumer(SandboxConsumer):
         if verdict is not None:  # include what happened while this page was closed, or in the full sandbox
             self.skip_saved(verdict)
             await self.on_verdict(verdict)
+        await self.announce_join()
+
+    async def announce_join(self) -> None:
+        await lesson_cluster_joined.asend(LessonConsumer, owner=self.owner, lesson=self.lesson)
 
     def skip_saved(self, verdict: Verdict) -> None:
         """Mark the results that an earlier socket has saved, so that a reconnect does not write them."""
@@ -182,7 +186,7 @@ class LessonConsumer(SandboxConsumer):
                 task=self.lesson.task.name,
                 sandbox=str(self.sandbox_id),
                 position=position,
-                with_class=sandboxes.has_scheduled_fault_on_tape(self.sandbox_id),
+                with_class=sandboxes.has_instructor_command(self.sandbox_id),
                 cards=sandboxes.make_chain_cards(self.sandbox_id, seed=f"{self.owner}/{self.lesson.number}"),
             )
             self.is_passed, self.has_chain = True, verdict["explained"]
@@ -202,15 +206,18 @@ class LessonConsumer(SandboxConsumer):
                 self.record_request(request)
 
     async def execute(self, command: Command, request_id: str = "", approach: int | None = None) -> None:
-        await super().execute(command, request_id, approach)
         line = command.line()
+        is_first_change = not self.has_acted and not sandboxes.is_read_only(line)
+        if is_first_change and await sync_to_async(progress.is_held_before_acting)(self.owner, self.lesson):
+            raise RequestError(_("Your instructor asks the class to wait. Until then, you can only look."))
+        await super().execute(command, request_id, approach)
         if typed := extract_typed_text(line):
             self.queue_action("kubectl", typed)
         elif isinstance(command, AddMachine):
             self.queue_action("act", f"machine add worker zone={command.zone}")
         else:
             self.queue_action("act", line)
-        if not self.has_acted and not sandboxes.is_read_only(line):
+        if is_first_change:
             with suppress(DatabaseError):  # the command itself is saved, and the next one tries again
                 await sync_to_async(self.record_act)()
                 self.has_acted = True
@@ -305,6 +312,9 @@ class MasteryConsumer(LessonConsumer):
         self.owner, self.lesson, self.files = owner, course_and_lesson[1], course_and_lesson[1].files
         self.lesson = with_variant(self.lesson, attempt.seed)
         return attempt.sandbox, DRIVE
+
+    async def announce_join(self) -> None:
+        """A class has no part in this cluster."""
 
     def asked(self) -> TaskSpec | None:
         asked = questions_of(self.lesson)

@@ -27,7 +27,7 @@ from fnmatch import fnmatchcase
 from typing import Any, NamedTuple
 
 from django.db import transaction
-from django.db.models import Exists, F, OuterRef, Subquery
+from django.db.models import Exists, F, OuterRef, Q, Subquery
 from django.utils import timezone
 
 from courses import notices
@@ -40,7 +40,6 @@ from courses.learning.lesson_rows import LessonRows, progress_in, rows_of
 from courses.limits import HINT_WAIT_SECONDS, MISCONCEPTION_SCALE_SHARE, TOUR_STEP_SECONDS_MAX
 from courses.models import (
     ChainAttempt,
-    Classroom,
     Learner,
     LessonProgress,
     Mark,
@@ -81,10 +80,14 @@ SAVED_RESULTS = Prepared(
     )
 )
 CLASS_IDS = Prepared(lambda owner: Membership.objects.filter(learner=owner).values_list("classroom"))
-HOLDING_CLASSES = Prepared(
-    lambda owner, lesson: Classroom.objects.filter(
-        memberships__learner=owner, lesson=lesson, held_before__isnull=False
-    ).values_list("pk")
+HOLDS = Prepared(
+    lambda owner, lesson: (
+        Membership.objects.filter(
+            learner=owner, classroom__lesson=lesson, classroom__held_before__isnull=False
+        )
+        .filter(Q(classroom__live_group="") | Q(group="") | Q(group=F("classroom__live_group")))
+        .values_list("classroom__held_before")
+    )
 )
 
 
@@ -316,7 +319,15 @@ def _are_done(progress: LessonProgress, blocks: Sequence[Block]) -> bool:
 
 def is_held_before_explaining(owner: str, lesson: Lesson) -> bool:
     """Whether a class of this learner waits before the cards and the quizzes of this lesson."""
-    return bool(HOLDING_CLASSES.rows(owner=owner, lesson=lesson.number))
+    return bool(HOLDS.rows(owner=owner, lesson=lesson.number))
+
+
+def is_held_before_acting(owner: str, lesson: Lesson) -> bool:
+    """Whether a class of this learner waits before the experiment, and the learner has not begun it."""
+    if (Step.ACT,) not in HOLDS.rows(owner=owner, lesson=lesson.number):
+        return False
+    progress = progress_in(owner, lesson)
+    return progress is None or not progress.acted
 
 
 def add_active_seconds(*, owner: str, lesson: Lesson, seconds: int) -> None:

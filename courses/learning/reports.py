@@ -10,7 +10,7 @@ from datetime import datetime
 from itertools import compress
 from typing import Any
 
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, QuerySet, Subquery
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -283,7 +283,7 @@ class StripState:
 @dataclass(frozen=True, slots=True)
 class RaisedHand:
     """A raised hand, with the moment of the learner's cluster that it is about: `at` (microseconds) on
-    `branch` of `sandbox`.
+    `branch` of `sandbox`. Without a cluster, `sandbox` is "".
     """
 
     id: int
@@ -531,12 +531,13 @@ def lesson_url_of(record: SandboxRecord) -> str:
     return reverse(pages[record.kind], args=[lesson.module_slug, lesson.slug]) if lesson else ""
 
 
-def class_rows(classroom: Classroom) -> list[LearnerRow]:
-    """One row for each learner: those without progress for longest first, finished ones last."""
-    latest = _load_latest(classroom)
-    answers = _load_answers(classroom, latest)
+def class_rows(classroom: Classroom, learner_ids: Sequence[str]) -> list[LearnerRow]:
+    """One row for each of these learners: those without progress for longest first, finished ones last."""
+    attendees = classroom.attendees.filter(learner__in=learner_ids)
+    latest = _load_latest(attendees)
+    answers = _load_answers(latest)
     hands = _load_hands(classroom)
-    members = classroom.attendees.values_list("pk", "learner_id", "name", "nickname")
+    members = attendees.values_list("pk", "learner_id", "name", "nickname")
     rows = [
         _build_row(
             membership_id, owner, name or nickname, latest.get(owner), answers, hands.get(membership_id)
@@ -546,12 +547,12 @@ def class_rows(classroom: Classroom) -> list[LearnerRow]:
     return sorted(rows, key=_by_need)
 
 
-def _load_latest(classroom: Classroom) -> dict[str, _LatestLesson]:
+def _load_latest(members: QuerySet[Membership]) -> dict[str, _LatestLesson]:
     """The latest lesson of each learner."""
     own_progress = LessonProgress.objects.filter(learner=OuterRef("learner")).order_by(
         "-progressed_at", "-pk"
     )
-    last = classroom.memberships.values(last=Subquery(own_progress.values("pk")[:1]))
+    last = members.values(last=Subquery(own_progress.values("pk")[:1]))
     rows = LessonProgress.objects.filter(pk__in=last)
     values = rows.values_list("learner_id", "lesson", "step", "progressed_at", "need")
     return {learner_id: _LatestLesson(*fields) for learner_id, *fields in values}
@@ -562,16 +563,16 @@ def _load_hands(classroom: Classroom) -> dict[int, RaisedHand]:
     raised = Hand.objects.filter(membership__classroom=classroom, lowered_at=None)
     return {
         hand.membership_id: RaisedHand(
-            hand.pk, str(hand.sandbox), hand.branch, hand.at, hand.of, hand.message, hand.raised_at
+            hand.pk, str(hand.sandbox or ""), hand.branch, hand.at, hand.of, hand.message, hand.raised_at
         )
         for hand in raised
     }
 
 
-def _load_answers(classroom: Classroom, latest: dict[str, _LatestLesson]) -> _Answers:
+def _load_answers(latest: dict[str, _LatestLesson]) -> _Answers:
     result = _Answers()
     numbers = {lesson.number for lesson in latest.values()}
-    filters = {"learner__memberships__classroom": classroom, "lesson__in": numbers}
+    filters = {"learner__in": list(latest), "lesson__in": numbers}
     answers = QuizAnswer.objects.filter(**filters, is_right=False).order_by("answered_at")
     for owner, number, misconception in answers.values_list("learner_id", "lesson", "misconception"):
         if owner in latest and latest[owner].number == number:

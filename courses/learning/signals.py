@@ -1,6 +1,9 @@
-"""Signals that tell the packages above `learning` what a learner does."""
+"""Signals about a learner's cluster of a lesson. Both are sent with `owner` and `lesson`."""
 
 from django.dispatch import Signal
 
-lesson_cluster_opened = Signal()
-"""Sent with `owner` and `lesson` when a learner's page connects to its cluster, before the first frame."""
+lesson_cluster_wanted = Signal()
+"""A page is about to open the cluster, which may not exist yet."""
+
+lesson_cluster_joined = Signal()
+"""A page has connected to the cluster, and its task is being judged. Sent in the event loop."""

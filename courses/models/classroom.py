@@ -6,7 +6,9 @@ from django.conf import settings
 from django.contrib.auth.models import AnonymousUser, User
 from django.db import models
 from django.db.models.functions import Lower, Now
+from django.urls import reverse
 from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as _
 
 from courses.models.learning import Step
@@ -18,17 +20,13 @@ HOLD_STEPS = (Step.ACT, Step.EXPLAIN)
 """The steps that learners begin by themselves, so that a class can be held before them."""
 
 
-class Pace(models.TextChoices):
-    """How a class moves through the lessons.
+class Projector(models.TextChoices):
+    """What the projector shows while a class works alone."""
 
-    - FREE: everybody chooses a lesson
-    - GATHERED: all are at the lesson of the class, each with their own clock
-    - LOCKED: all are at that lesson, and the instructor controls the clocks
-    """
-
-    FREE = "free", _("Work freely")
-    GATHERED = "gathered", _("Gather here")
-    LOCKED = "locked", _("Locked to me")
+    JOIN = "join", _("how to join")
+    VOTES = "votes", _("the predictions")
+    RESULTS = "results", _("predictions and results")
+    CURVES = "curves", _("the recovery curves")
 
 
 class Classroom(models.Model):
@@ -45,16 +43,13 @@ class Classroom(models.Model):
     - `is_open`, `closes_at`: whether and until when the `join_code` works; `is_joinable` checks both
     - `requires_sign_in`: only learners with an account can join
     - `unlock_expires_at`: until then, its codes are accepted although too many wrong ones were sent
-    - `joining_shown_at`: when the projector was last asked to show how to join
 
-    Teaching:
+    Teaching live. The class follows its instructor while it has a running `Lecture`, and else works alone:
 
-    - `lesson`: the current lesson, or ""
-    - `is_paused`: the instructor has paused all clusters of that lesson
+    - `lesson`: the current lesson, or "" between two sessions
+    - `live_group`: the group that is being taught, or "" for all
     - `held_before`: the step of that lesson that learners may not begin yet, or None
     - `called_at`: when the instructor last brought everybody to the lesson; each page follows a call once
-    - `plan`: the slug of the plan that the console shows, or ""
-    - `plan_step`: the index of the step of that plan that was started last, or None
 
     Grading:
 
@@ -81,16 +76,13 @@ class Classroom(models.Model):
     closes_at = models.DateTimeField(null=True, blank=True)
     unlock_expires_at = models.DateTimeField(null=True, blank=True)
     lesson = models.CharField(max_length=8, blank=True)
-    pace = models.CharField(max_length=8, choices=Pace, default=Pace.FREE)
-    is_paused = models.BooleanField(default=False)
+    live_group = models.CharField(max_length=60, blank=True, default="", db_default="")
+    projector = models.CharField(max_length=8, choices=Projector, default=Projector.JOIN, db_default="join")
     held_before = models.PositiveSmallIntegerField(
         null=True, blank=True, choices=[(step.value, step.label) for step in HOLD_STEPS]
     )
-    plan = models.CharField(max_length=60, blank=True, default="", db_default="")
     time_zone = models.CharField(max_length=60, blank=True, default="", db_default="")
-    plan_step = models.PositiveSmallIntegerField(null=True, blank=True)
     called_at = models.DateTimeField(null=True, blank=True)
-    joining_shown_at = models.DateTimeField(null=True, blank=True)
     created_at = models.DateTimeField(auto_now_add=True)
 
     def __str__(self) -> str:
@@ -108,6 +100,15 @@ class Classroom(models.Model):
     def attendees(self) -> "models.QuerySet[Membership]":
         """The members, without the roster entries of those who never came."""
         return self.memberships.filter(last_visited_at__isnull=False)
+
+    @property
+    def live_members(self) -> "models.QuerySet[Membership]":
+        """The attendees who take part in the live class. Whoever is in no group always does."""
+        return self.attendees.filter(group__in=(self.live_group, "")) if self.live_group else self.attendees
+
+    def is_live_for(self, membership: "Membership") -> bool:
+        """Whether what is shown or sent to the whole class reaches this member."""
+        return not self.live_group or membership.group in (self.live_group, "")
 
     @property
     def zone(self) -> ZoneInfo:
@@ -197,11 +198,12 @@ class Tutor(models.Model):
 
 
 class ClassSession(models.Model):
-    """One recorded lesson of a class."""
+    """One meeting of a class. `seen_at`: when a console or a projector was last open, to the minute."""
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="sessions")
     name = models.CharField(max_length=60, blank=True)
     started_at = models.DateTimeField(auto_now_add=True)
+    seen_at = models.DateTimeField(default=timezone.now, db_default=Now())
     ended_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
@@ -216,26 +218,80 @@ class ClassSession(models.Model):
     def __str__(self) -> str:
         return f"{self.classroom} on {self.started_at:%Y-%m-%d %H:%M}"
 
+    @property
+    def title(self) -> str:
+        return self.name or date_format(self.started_at.astimezone(self.classroom.zone), "l, j F Y, H:i")
 
-class SessionFrame(models.Model):
-    """The wall at one moment of a session. `shown` is its state, as compressed JSON."""
 
-    session = models.ForeignKey(ClassSession, on_delete=models.CASCADE, related_name="frames")
-    recorded_at = models.DateTimeField()
-    shown = models.BinaryField()
+class Lecture(models.Model):
+    """A lesson that the class follows in one cluster, the instructor's. A tour has no `sandbox`.
+
+    - `view`: what the console shows, as cleaned by `lectures.forms.ViewForm`
+    - `slide_html`: the same for learners and the projector; `slide_number` counts its changes
+    - `revealed`: the keys of the questions whose answers the class has seen
+    - `has_acted`: the cluster was changed, so it is too late to predict
+    - `measured`, `is_passed`, `cards`: the results in the cluster, as a learner's own would have them
+    - `end`: {"attempt", "branch", "at"}, where learners continue on their own; None while it runs
+    """
+
+    classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="lectures")
+    session = models.ForeignKey(ClassSession, on_delete=models.CASCADE, related_name="lectures")
+    lesson = models.CharField(max_length=8)
+    sandbox = models.UUIDField(null=True, blank=True)
+    view = models.JSONField(default=dict, blank=True)
+    slide_html = models.TextField(blank=True)
+    slide_number = models.PositiveIntegerField(default=0)
+    revealed = models.JSONField(default=list, blank=True)
+    has_acted = models.BooleanField(default=False)
+    measured = models.JSONField(default=dict, blank=True)
+    is_passed = models.BooleanField(default=False)
+    cards = models.JSONField(null=True, blank=True)
+    end = models.JSONField(null=True, blank=True)
+    started_at = models.DateTimeField(auto_now_add=True)
+    ended_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
-        indexes = [models.Index(fields=["session", "recorded_at"], name="frames_in_order")]
+        constraints = [
+            models.UniqueConstraint(
+                fields=["classroom"],
+                condition=models.Q(ended_at__isnull=True),
+                name="one_running_lecture_a_class",
+            )
+        ]
 
     def __str__(self) -> str:
-        return f"{self.session} at {self.recorded_at:%H:%M:%S}"
+        return f"{self.lesson} on {self.started_at:%Y-%m-%d %H:%M}"
+
+    @property
+    def url(self) -> str:
+        """The page on which learners follow."""
+        return reverse("courses:follow", args=[self.pk])
+
+    @property
+    def socket_prefix(self) -> str:
+        return f"/ws/classes/{self.classroom_id}/lectures/{self.pk}/"
+
+
+class Attendance(models.Model):
+    """A member has followed a lecture. `is_credit_due`: it has results that their progress lacks."""
+
+    lecture = models.ForeignKey(Lecture, on_delete=models.CASCADE, related_name="attendances")
+    membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="attendances")
+    is_credit_due = models.BooleanField(default=False)
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["lecture", "membership"], name="attended_once")]
+        indexes = [models.Index(fields=["id"], condition=models.Q(is_credit_due=True), name="credit_is_due")]
+
+    def __str__(self) -> str:
+        return f"{self.membership}: {self.lecture}"
 
 
 class SessionEvent(models.Model):
-    """An event of a session that has no row elsewhere, such as a change of lesson or pace.
+    """An event of a session that has no row elsewhere, such as a change of lesson.
 
-    - `message`: fills the sentence of its `kind`; see `classroom/recording/events.py`
-    - `is_mark`: it is a bookmark of the instructor
+    - `message`: fills the sentence of its `kind`; see `classroom/sessions/summary.py`
+    - `is_mark`: it is a bookmark that an instructor set in an earlier release
     """
 
     session = models.ForeignKey(ClassSession, on_delete=models.CASCADE, related_name="events")
@@ -255,14 +311,14 @@ class SessionEvent(models.Model):
 
 
 class Hand(models.Model):
-    """A raised hand, with the position in the learner's cluster that it is about."""
+    """A raised hand, with the position in the learner's cluster that it is about, if there is one."""
 
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="hands")
     lesson = models.CharField(max_length=8, blank=True)
-    sandbox = models.UUIDField()
-    attempt = models.PositiveIntegerField()
-    branch = models.CharField(max_length=1)
-    at = models.BigIntegerField()
+    sandbox = models.UUIDField(null=True, blank=True)
+    attempt = models.PositiveIntegerField(default=0)
+    branch = models.CharField(max_length=1, blank=True)
+    at = models.BigIntegerField(default=0)
     of = models.CharField(max_length=300, blank=True)
     message = models.CharField(max_length=200, blank=True)
     raised_at = models.DateTimeField(auto_now_add=True)
@@ -284,11 +340,9 @@ class Hand(models.Model):
 class OfferKind(models.TextChoices):
     """What an instructor can send to a learner or to all."""
 
-    HINT = "hint", _("hint")
+    MESSAGE = "message", _("message")
     QUESTION = "question", _("question")
-    POINTER = "pointer", _("pointer")
     FORK = "fork", _("fork")
-    SCENARIO = "scenario", _("scenario")
 
 
 class Offer(models.Model):
@@ -298,11 +352,9 @@ class Offer(models.Model):
     `content` depends on the kind:
 
     - question: {"choices": [text], "right": index or None}; one for discussion has no choices
-    - pointer: {"sandbox", "attempt", "branch", "at", "of"}; "sandbox" is "" for each learner's own cluster of
-      the lesson
     - fork: {"help": id of the Help, "sandbox", "attempt", "branch", "at", "is_branch"}, where it was sent
-    - scenario: {"moment": token} or {"lesson": number}
-    - hint: {}
+    - message: {}, or its attachment: {"lesson": number}, {"moment": token of a link}, or a position in the
+      learner's own cluster, {"sandbox", "attempt", "branch", "at", "of"}
 
     An offer that answers a raised hand also has "is_reply".
 
@@ -327,6 +379,11 @@ class Offer(models.Model):
 
     def __str__(self) -> str:
         return f"{self.get_kind_display()} for {self.membership or self.classroom}: {self.message[:40]}"
+
+    @property
+    def is_link(self) -> bool:
+        """Whether it leads to another page."""
+        return bool(self.content.keys() & {"lesson", "moment", "at"})
 
 
 class OfferAnswer(models.Model):
@@ -356,50 +413,23 @@ class OfferAnswer(models.Model):
         return f"{self.membership}: {self.answer} {self.choice}"
 
 
-class Board(models.Model):
-    """The predictions of a class for one lesson, on the projector.
-
-    - `shown_at`: when the instructor showed the question
-    - `votes_shown_at`: when the instructor showed the votes
-    - `revealed_at`: when the measured result was shown to everybody
-    - `closed_at`: when the board left the projector
-    """
-
-    classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="boards")
-    lesson = models.CharField(max_length=8)
-    shown_at = models.DateTimeField(auto_now_add=True)
-    votes_shown_at = models.DateTimeField(null=True, blank=True)
-    revealed_at = models.DateTimeField(null=True, blank=True)
-    closed_at = models.DateTimeField(null=True, blank=True)
-
-    def __str__(self) -> str:
-        return f"Predictions of {self.classroom} in {self.lesson}"
-
-
 class ClassFault(models.Model):
-    """A fault for the whole class: the same commands at the same instant, in every sandbox of a lesson.
+    """A fault for the whole class: the same commands in every cluster of a lesson.
 
     - `lines`: the commands, as a list of lines of a tape
-    - `event`: the number of the event after the fault to which the class has gone
-    - `shown_at`: when it was last put on the projector
-    - `shows_curves`: the projector shows the recovery curves instead of a cluster
-    - `closed_at`: when the class went on to another lesson, or its session ended
+    - `closed_at`: when it was undone, or the class went on to something else
     """
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="class_faults")
     lesson = models.CharField(max_length=8)
     lines = models.JSONField()
     label = models.CharField(max_length=120)
-    at = models.BigIntegerField()
-    event = models.PositiveSmallIntegerField(default=1)
     by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
     created_at = models.DateTimeField(auto_now_add=True)
-    shown_at = models.DateTimeField(db_default=Now())
-    shows_curves = models.BooleanField(default=False, db_default=False)
     closed_at = models.DateTimeField(null=True, blank=True)
 
     def __str__(self) -> str:
-        return f"{self.label} at {self.at / MICROSECONDS_PER_SECOND:.1f} s for {self.classroom}"
+        return f"{self.label} for {self.classroom}"
 
 
 class FaultOutcome(models.Model):
@@ -408,10 +438,8 @@ class FaultOutcome(models.Model):
     - `state`: one of the constants
     - `prepared`: what the learner had prepared, as [[what, value], ...], the most important first
     - `curve`: [[offset, per cent of requests answered], ...]
-    - `reached`: the cluster time at which the curve ends, in microseconds
+    - `reached`: the offset at which the curve ends
     - `marks`: {name of a later event: offset}
-    - `events`: [[offset, sentence], ...], one for each turning point so far
-    - `arrived`: the number of the last event that the sandbox reached with its class
     """
 
     WAITING = "waiting"
@@ -424,14 +452,13 @@ class FaultOutcome(models.Model):
     sandbox = models.UUIDField()
     attempt = models.PositiveIntegerField(default=0)
     branch = models.CharField(max_length=1, blank=True)
+    at = models.BigIntegerField(default=0, db_default=0)
     state = models.CharField(max_length=8, default=WAITING)
     message = models.CharField(max_length=200, blank=True)
     prepared = models.JSONField(default=list, blank=True)
     curve = models.JSONField(default=list, blank=True)
     reached = models.BigIntegerField(default=0)
     marks = models.JSONField(default=dict, blank=True)
-    events = models.JSONField(default=list, blank=True)
-    arrived = models.PositiveSmallIntegerField(default=0)
 
     class Meta:
         verbose_name_plural = "outcomes of class faults"

@@ -52,7 +52,7 @@ class Week(Rules):
 
     @property
     def plan_slug(self) -> str:
-        """The name of the week's plan in `Classroom.plan`."""
+        """The name of the week's plan in URLs."""
         return f"week-{self.pk}"
 
 

@@ -15,7 +15,7 @@ from websockets.exceptions import ConnectionClosed
 from courses.rehearsal.browser import Browser, Page
 from k8sarch.sandbox.web.heartbeat import BEAT
 
-ACKNOWLEDGED = "/ws/classes/"  # these acknowledge messages
+CONSOLE = re.compile(r"/ws/classes/\d+/(\?.*)?")  # it acknowledges messages
 CONNECTS = re.compile(r'ws-connect="(/ws/[^"]+)"')
 
 
@@ -38,7 +38,7 @@ class HtmxSocket:
     async def open(self, browser: Browser, path: str) -> None:
         """Connect and start to read."""
         self.websocket = await browser.socket(path)
-        self.acknowledges = path.startswith(ACKNOWLEDGED)
+        self.acknowledges = CONSOLE.fullmatch(path) is not None
         self.reading = asyncio.create_task(self.read())
 
     async def read(self) -> None:

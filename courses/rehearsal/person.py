@@ -18,6 +18,7 @@ from websockets.exceptions import WebSocketException
 from courses.catalogue.challenges import Challenge
 from courses.catalogue.lesson import Block, Lesson
 from courses.catalogue.questions import Quiz
+from courses.learning.tries import quiz_key
 from courses.rehearsal.browser import Browser, Page, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket, open_htmx_sockets
 from courses.rehearsal.stage import SocketClosed, Stage
@@ -26,7 +27,10 @@ from k8sarch.explain.script import PLACEHOLDER, Execute, Wait, parse_script
 
 OFFER = re.compile(r'class="class-bar-offer is-(\w+)"\s+action="(/class/offers/\d+/)"')
 CHOICE = re.compile(r'type="radio" name="choice"')
-CLASS_LESSON = re.compile(r'data-class-lesson="([^"]+)"')
+CLASS_LESSON = re.compile(r'data-class-lesson="([^"]+)"[^>]*data-to="([^"]+)"')
+HELD = re.compile(r'data-held-before="(\d)"')
+SLIDE = re.compile(r'id="slide"[^>]*data-step="([^"]*)"[^>]*data-question="([^"]*)"')
+CLUSTER = re.compile(r'data-socket="([^"]+/cluster/)"')
 QUESTION = re.compile(r'name="question" value="(\d+)"')
 PICKS = re.compile(r'data-picks="([^"]+)"')
 CARD = re.compile(r'name="card" value="(\d+)">.*?<span>(.*?)</span>', re.DOTALL)
@@ -55,13 +59,15 @@ class Person:
         self.rng = random.Random(seed)
         self.patience = patience
         self.stage = Stage()
-        self.class_bar: HtmxSocket | None = None
+        self.sockets: list[HtmxSocket] = []
         self.answered: set[str] = set()
         # What the class bar says.
-        self.class_lesson = ""
-        self.is_held = False  # the class waits before a step
+        self.class_lesson = self.class_url = ""
+        self.held_before = 0  # the step before which the class waits
         self.has_hand_up = False
         self.offers = ""  # the HTML of that part
+        # In a lecture: the step on the slide, and the key of its question.
+        self.slide = self.question = ""
 
     @property
     def path(self) -> str:
@@ -74,42 +80,44 @@ class Person:
         await self.browser.get(f"/join/?code={code}")
         await self.browser.post("/join/", {"code": code, "nickname": self.nickname})
 
-    async def open(self) -> None:
-        """Open the lesson's page, its cluster and the class bar."""
+    async def open(self, url: str = "") -> None:
+        """Open the lesson's page, or that of a lecture, with its cluster and the class bar."""
         async with asyncio.timeout(OPEN_TIMEOUT):
-            page = await self.browser.get(self.path)
-            await self.stage.open(self.browser, f"/ws{self.path}")
-            await self.open_class_bar(page)
+            page = await self.browser.get(url or self.path)
+            if not SLIDE.search(page.text):
+                await self.stage.open(self.browser, f"/ws{self.path}")
+            elif cluster := CLUSTER.search(page.text):
+                await self.stage.open(self.browser, cluster[1])
+            await self.open_sockets(page)
 
-    async def open_class_bar(self, page: Page) -> None:
-        self.read_class_bar(page.text)
-        for socket in await open_htmx_sockets(self.browser, page, self.read_class_bar):
-            self.class_bar = socket
+    async def open_sockets(self, page: Page) -> None:
+        self.read_parts(page.text)
+        self.sockets = await open_htmx_sockets(self.browser, page, self.read_parts)
 
-    def read_class_bar(self, html: str) -> None:
-        """Take in the parts of the class bar that a page or a message contains."""
-        if 'id="class-bar-pace"' in html:
-            self.is_held = "data-held-before" in html
+    def read_parts(self, html: str) -> None:
+        """Take in the slide and the parts of the class bar that a page or a message contains."""
+        if 'id="class-bar-lesson"' in html:
+            self.held_before = int(match[1]) if (match := HELD.search(html)) else 0
         if 'id="class-bar-hand"' in html:
             self.has_hand_up = "/class/hand/lower/" in html
         if 'id="class-bar-offer"' in html:
             self.offers = html
         if match := CLASS_LESSON.search(html):
-            self.class_lesson = match[1]
+            self.class_lesson, self.class_url = match.groups()
+        if match := SLIDE.search(html):
+            self.slide, self.question = match.groups()
 
-    async def go_to(self, lesson: Lesson) -> None:
-        """Leave the page, and open another lesson."""
+    async def go_to(self, lesson: Lesson, url: str = "") -> None:
+        """Leave the page, and open another lesson, or the lecture at `url`."""
         await self.close()
-        self.lesson, self.stage, self.class_bar = lesson, Stage(), None
-        await self.open()
+        self.lesson, self.stage, self.slide = lesson, Stage(), ""
+        await self.open(url)
 
     async def close(self) -> None:
         """Close all connections."""
-        with suppress(*Failures):
-            await self.stage.close()
-        with suppress(*Failures):
-            if self.class_bar is not None:
-                await self.class_bar.close()
+        for close in (self.stage.close, *(socket.close for socket in self.sockets)):
+            with suppress(*Failures):
+                await close()
         await self.browser.close()
 
     async def think(self, least: float, most: float) -> None:
@@ -135,11 +143,13 @@ class Person:
             await self.stage.send({"do": "why", "of": of})
 
     async def predict(self, *, is_right: bool) -> None:
-        """Send a prediction. A wrong one is a misconception that the lesson knows."""
-        if self.lesson.predict is None:
-            return
-        request: dict[str, Any] = {"do": "predict"}
-        for question in self.lesson.predict.questions:
+        if self.lesson.predict is not None:
+            await self.stage.send({"do": "predict", **self.choose_prediction(is_right=is_right)})
+
+    def choose_prediction(self, *, is_right: bool) -> dict[str, Any]:
+        """An answer for each kind of question. A wrong one is a misconception that the lesson knows."""
+        request: dict[str, Any] = {}
+        for question in self.lesson.predict.questions if self.lesson.predict else ():
             if question.kind == "choice":
                 candidates = [choice.text for choice in question.choices if choice.is_right == is_right]
                 request["choice"] = self.rng.choice(candidates)
@@ -153,7 +163,7 @@ class Person:
                 request["number"] = max(question.smallest, min(number, question.largest))
             else:
                 request["shape"] = self.shape(question.among[0])
-        await self.stage.send(request)
+        return request
 
     def shape(self, pattern: str) -> str:
         """A random shape in the picture that matches the pattern."""
@@ -225,9 +235,7 @@ class Person:
         until = self.stage.at + int(seconds * 1_000_000)
         await self.stage.send({"do": "pace", "speed": speed})
         await self.stage.send({"do": "play"})
-        await self.until(
-            lambda: self.stage.at >= until or self.is_passed or self.stage.is_held, 20 + 2 * seconds / speed
-        )
+        await self.until(lambda: self.stage.at >= until or self.is_passed, 20 + 2 * seconds / speed)
         await self.stage.send({"do": "pace", "speed": 1})
 
     async def until(self, condition: Callable[[], bool], timeout: float) -> bool:
@@ -240,15 +248,6 @@ class Person:
     @property
     def is_passed(self) -> bool:
         return bool(self.stage.verdict.get("passed"))
-
-    @property
-    def parts_done(self) -> int:
-        return sum(part["state"] == "done" for part in self.stage.verdict.get("parts", ()))
-
-    @property
-    def has_part_to_do(self) -> bool:
-        """Whether the current part of the task waits for the learner, not for the cluster."""
-        return any(part["state"] == "todo" for part in self.stage.verdict.get("parts", ()))
 
     @property
     def class_faults(self) -> list[int]:
@@ -312,12 +311,23 @@ class Person:
             await self.browser.post(f"{self.path}explain/", fields)
 
     async def answer(self, quiz: Quiz, *, is_right: bool) -> None:
-        """Answer a quiz."""
+        await self.browser.post(
+            f"{self.path}answer/{quiz.name}/", self.choose_answer(quiz, is_right=is_right)
+        )
+
+    def choose_answer(self, quiz: Quiz, *, is_right: bool) -> dict[str, Any]:
         candidates = [index for index, choice in enumerate(quiz.choices) if choice.is_right == is_right]
-        choice = str(self.rng.choice(candidates))
-        await self.browser.post(f"{self.path}answer/{quiz.name}/", {"choice": choice})
+        return {"choice": self.rng.choice(candidates)}
 
     # In the class
+
+    async def answer_slide(self, *, is_right: bool) -> None:
+        """Answer the question of the lecture's slide."""
+        quiz = next((quiz for quiz in self.lesson.quizzes if quiz_key(quiz) == self.question), None)
+        fields = (
+            self.choose_answer(quiz, is_right=is_right) if quiz else self.choose_prediction(is_right=is_right)
+        )
+        await self.browser.post(f"{self.class_url}answers/", {"question": self.question, **fields})
 
     async def raise_hand(self, message: str) -> None:
         with suppress(Refused):

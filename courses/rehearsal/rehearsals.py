@@ -15,10 +15,11 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from asgiref.sync import sync_to_async
+from django.dispatch import receiver
 from django.utils.translation import gettext as _
 
 from courses import catalogue, notices
-from courses.classroom import classes
+from courses.classroom import classes, live
 from courses.errors import Refused
 from courses.limits import (
     LEARNERS_MAX,
@@ -28,7 +29,7 @@ from courses.limits import (
 )
 from courses.models import Classroom, Membership
 from courses.rehearsal.person import Failures, Person
-from courses.rehearsal.temperaments import TEMPERAMENTS, finish
+from courses.rehearsal.temperaments import TEMPERAMENTS, finish, follow
 
 log = logging.getLogger(__name__)
 NAMES = {
@@ -36,7 +37,7 @@ NAMES = {
     "hasty": ("Max", "Nora", "Otis", "Pia", "Quin", "Rosa", "Sami", "Tess", "Udo", "Vera", "Will", "Xena"),
     "stuck": ("Yara", "Zeno", "Abel", "Bea", "Carl", "Dora", "Eske", "Finn", "Greta", "Hal", "Iris", "Jim"),
 }
-ARRIVAL_INTERVAL = 0.7  # real seconds between two arrivals
+ARRIVAL_INTERVAL = 0.2  # real seconds between two arrivals
 ARRIVALS_SECONDS = 30.0  # real seconds in which a large rehearsal arrives
 STOP_TIMEOUT = 10.0  # real seconds for all of them to close their sockets
 FOLLOW_PERIOD = 0.5  # real seconds between two checks whether the class has gone to another lesson
@@ -141,9 +142,9 @@ class Rehearsal:
             await sync_to_async(mark_simulated)(
                 classroom_id=self.target.classroom_id, nickname=person.nickname
             )
-            await person.open_class_bar(await person.browser.get("/lessons/"))
+            await person.open_sockets(await person.browser.get("/lessons/"))
             self.inside += 1
-            await person.idle_while(lambda: not person.class_lesson)
+            await person.idle_while(lambda: not person.class_url)
             while True:
                 await take_lesson(person, temperament)
         except Failures as error:
@@ -157,15 +158,18 @@ async def take_lesson(person: Person, temperament: str) -> None:
     """Work through the lesson of the class and then answer offers, until the class goes to another one."""
 
     async def learn() -> None:
-        await TEMPERAMENTS[temperament](person)
-        await finish(person)
+        if person.slide:
+            await follow(person, temperament)
+        else:
+            await TEMPERAMENTS[temperament](person)
+            await finish(person)
         await person.idle_while(lambda: True)
 
-    number = person.class_lesson
-    await person.go_to(catalogue.current().numbered(number) or person.lesson)
+    url = person.class_url
+    await person.go_to(catalogue.current().numbered(person.class_lesson) or person.lesson, url)
     learning = asyncio.create_task(learn())
     try:
-        while person.class_lesson == number:
+        while person.class_url == url:
             await asyncio.wait([learning], timeout=FOLLOW_PERIOD)
             if learning.done():
                 learning.result()  # it ends only with an error
@@ -176,12 +180,15 @@ async def take_lesson(person: Person, temperament: str) -> None:
 
 def nickname_of(name: str) -> str:
     """The nickname of a simulated learner in the class."""
-    return _("%(name)s (rehearsal)") % {"name": name}
+    return _("%(name)s (simulated)") % {"name": name}
 
 
 def mark_simulated(*, classroom_id: int, nickname: str) -> None:
-    """Mark the member with this nickname as simulated."""
-    Membership.objects.filter(classroom_id=classroom_id, nickname=nickname).update(is_rehearsal=True)
+    """Mark the member with this nickname as simulated, and put them into the group that is being taught."""
+    group = Classroom.objects.filter(pk=classroom_id).values("live_group")
+    Membership.objects.filter(classroom=classroom_id, nickname=nickname).update(
+        is_rehearsal=True, group=group
+    )
     notices.refresh_consoles([classroom_id])
 
 
@@ -246,7 +253,8 @@ def end(*, classroom: Classroom) -> None:
     notices.refresh_class(classroom.pk)
 
 
-def remove(*, classroom: Classroom) -> int:
+@receiver(live.class_ended)
+def remove(*, classroom: Classroom, **kwargs: object) -> int:
     """Stop the rehearsal and delete every simulated learner of the class. Returns how many."""
     end(classroom=classroom)
     owners = list(classroom.memberships.filter(is_rehearsal=True).values_list("learner_id", flat=True))

@@ -35,8 +35,6 @@ class Stage:
         self.tables: dict[str, dict[str, Content]] = {}
         self.at = 0
         self.verdict: Content = {}
-        self.is_held = False  # an instructor controls the clock
-        self.is_read_only = False  # and lets nobody change the cluster
         self.role: Content = {}  # see k8sarch/explain/scenes/role.py; only after a request for a scene
         self.last_move = ""
         self.hello: Content = {}
@@ -111,9 +109,6 @@ class Stage:
 
     async def apply(self, content: Content) -> None:
         """Apply a message."""
-        if content["kind"] in ("projection", "frame"):
-            self.is_held = content.get("held", self.is_held)
-            self.is_read_only = content.get("read_only", self.is_read_only)
         match content["kind"]:
             case "projection":
                 self.tables, self.at = content["tables"], content["at"]

@@ -1,4 +1,5 @@
 """Three kinds of learners. Each function plays the beginning of a lesson, and `finish` plays the rest.
+`follow` plays a lecture.
 
 - careful: looks first, and predicts correctly.
 - hasty: breaks whatever is near at high speed, without predicting. In a class that is held, guesses instead.
@@ -10,6 +11,7 @@ Nobody does what the instructor holds back, because the site refuses it.
 from collections.abc import Awaitable, Callable
 
 from courses.catalogue.lesson import Task
+from courses.models import Step
 from courses.rehearsal.person import Person
 from k8sarch.explain.script import Execute, sum_waits
 
@@ -19,6 +21,9 @@ FAULTS = ("power_off", "isolate")
 LISTS_MAX = 12  # identical lists before the learner raises a hand
 HAND_MESSAGE = "The pods are Running, so why do requests fail?"
 HAND_SECONDS = 120  # of thinking; after that the learner goes on without an answer
+RIGHT_SHARES = {"careful": 0.9, "hasty": 0.4, "stuck": 0.1}  # of the answers in a lecture
+LECTURE_QUESTIONS = ("Is Unknown the same as NotReady?", "Are the old pods still running?", HAND_MESSAGE)
+ASKING_SHARE = 0.3  # of the stuck learners in a lecture
 
 
 async def careful(person: Person) -> None:
@@ -29,7 +34,7 @@ async def careful(person: Person) -> None:
 
 
 async def hasty(person: Person) -> None:
-    if person.stage.is_held:
+    if person.held_before == Step.ACT:
         await person.predict(is_right=person.rng.random() < 0.4)
         return
     workers = sorted(name for name in person.stage.tables["machines"] if name.startswith("worker-"))
@@ -44,7 +49,7 @@ async def hasty(person: Person) -> None:
         await person.think(1, 2)
         await person.answer(quiz, is_right=person.rng.random() < 0.4)
     await person.think(30, 60)
-    if not person.is_passed and not person.class_faults and not person.stage.is_held:
+    if not person.is_passed and not person.class_faults:
         before = person.stage.at
         await person.stage.send({"do": "start_over"})
         await person.until(lambda: person.stage.at < before, 30)
@@ -68,7 +73,7 @@ async def finish(person: Person) -> None:
     await person.do_blocks(person.lesson.act_blocks)
     if person.lesson.task is not None:
         await do_task(person, person.lesson.task)
-    await person.idle_while(lambda: person.is_held)
+    await person.idle_while(lambda: bool(person.held_before))
     await person.do_blocks(person.lesson.explain_blocks)
     if person.lesson.explain is not None:
         await person.until(lambda: person.stage.verdict.get("explained", False), 30)
@@ -81,7 +86,7 @@ async def finish(person: Person) -> None:
 
 async def do_task(person: Person, task: Task) -> None:
     """Give the commands of the lesson's answer, except the faults that came for the whole class."""
-    since, done, faults = person.stage.at, 0, 0
+    since, faults = person.stage.at, 0
     # After a move, the clock runs by itself.
     steps = (
         step for part in task.judged for step in part.steps if isinstance(step, Execute) or not part.is_round
@@ -90,34 +95,33 @@ async def do_task(person: Person, task: Task) -> None:
         await person.think(1, 4)
         if not isinstance(step, Execute):
             since += sum_waits([step])
-            await wait_for_effect(person, since, done)
+            while not person.is_passed and person.stage.at < since:
+                await person.pass_time((since - person.stage.at) / 1_000_000, WATCH_SPEED)
             continue
         line = step.without_waiting().line
-        await person.idle_while(lambda: person.stage.is_read_only)
+        await person.idle_while(lambda: person.held_before == Step.ACT)
         if person.is_passed:
             return
         if line.startswith("fault ") and faults < len(person.class_faults):
             since, faults = person.class_faults[faults], faults + 1
         else:
-            since, done = person.stage.at, person.parts_done
+            since = person.stage.at
             await person.act(line)
     await person.until(lambda: person.is_passed, 30)
 
 
-async def wait_for_effect(person: Person, until: int, done: int) -> None:
-    """Run the cluster up to the instant `until`. While the instructor controls the clock, wait instead until
-    the task asks for more than the `done` parts."""
-
-    def is_over() -> bool:
-        if person.stage.is_held:
-            return person.is_passed or (person.parts_done > done and person.has_part_to_do)
-        return person.is_passed or person.stage.at >= until
-
-    while not is_over():
-        if person.stage.is_held:
-            await person.idle_while(lambda: person.stage.is_held and not is_over())
-        else:
-            await person.pass_time((until - person.stage.at) / 1_000_000, WATCH_SPEED)
+async def follow(person: Person, temperament: str) -> None:
+    """Answer each question of a lecture. Some learners ask one at the first turning point."""
+    answered = {""}
+    will_ask = temperament == "stuck" and person.rng.random() < ASKING_SHARE
+    while True:
+        await person.think(0.5, 4)
+        if person.question not in answered:
+            answered.add(person.question)
+            await person.answer_slide(is_right=person.rng.random() < RIGHT_SHARES[temperament])
+        if will_ask and person.slide.startswith("event-"):
+            will_ask = False
+            await person.raise_hand(person.rng.choice(LECTURE_QUESTIONS))
 
 
 TEMPERAMENTS: dict[str, Callable[[Person], Awaitable[None]]] = {

@@ -23,6 +23,5 @@ urlpatterns = [
     path(f"{WEEK}delete/", week.delete, name="week_delete"),
     path(f"{WEEK}questions/", week.questions, name="week_questions"),
     path(f"{WEEK}questions/<int:question_id>/", week.questions, name="week_question"),
-    path(f"{CLASS}plans/", plan.index, name="plans"),
     path(f"{CLASS}plans/<slug:plan>/", plan.page, name="plan"),
 ]

@@ -190,8 +190,8 @@ class SandboxGateway(Gateway):
                 raise ServiceUnavailable(MOVED)
             if not sandbox.viewers:
                 raise ServiceUnavailable(NO_PAGE)
-            if playback.stands and playback.search is None:
-                if playback.is_halted or sandbox.now >= deadline:
+            if playback.is_paused and playback.search is None:
+                if sandbox.now >= deadline:
                     raise ServiceUnavailable(PAUSED)
                 playback.let_answer(sandbox.now)
             await asyncio.wait((answer,), timeout=FRAME_PERIOD)

@@ -13,15 +13,13 @@ class SandboxConfig(AppConfig):
 
     def ready(self) -> None:
         # These modules need the models.
-        from k8sarch.sandbox.engine.actions import scheduled_faults
-        from k8sarch.sandbox.engine.host.host import host, ticked
+        from k8sarch.sandbox.engine.host.host import host
         from k8sarch.sharding.leases import Ownership
         from k8sarch.sharding.process import ownership_polled
 
         def release_locks(ownership: Ownership, **kwargs: object) -> None:
             host.failover.release_locks(ownership)
 
-        ticked.connect(scheduled_faults.on_tick)
         ownership_polled.connect(release_locks, weak=False, dispatch_uid="release_locks")
         CLUSTERS.set_function(lambda: len(host.worker.sandboxes))
         WATCHED.set_function(lambda: len(host.connections.by_sandbox))

@@ -60,6 +60,8 @@ MINOR_CHANGE_PERIOD = 1.0  # real seconds that minor changes may wait for others
 ROUTINE_PERIOD = 2.0  # real seconds that rates and lease renewals may wait; the page runs its own clock
 # Real seconds after a frame in which served visitors wait. The shop has two a second, so they come in pairs.
 VISITORS_PERIOD = 0.8
+CROWD_PERIOD = 0.25  # real seconds between two frames for the hundreds of pages that follow a lecture
+CROWD_SCENES_MAX = 3  # different scenes that these pages may open: the instructor's, and the last ones
 HIDDEN_PERIOD = 5.0  # real seconds between two frames for a hidden tab
 KEPT_ROWS_MAX = 2_000  # changes of rows kept for a page that lost its connection
 KEPT_SECONDS = 120.0  # and for how long
@@ -78,7 +80,7 @@ SLOW_ANSWER = 1.0
 BEAT_PERIOD = 3.0  # real seconds of silence on a socket before a heartbeat; a page gives up after eight
 ACCEPT_WAIT_MAX = 30.0  # real seconds in which a socket gets heartbeats while it waits to be served
 EARLY_BYTES_MAX = 4_096  # a waiting socket may send this much; a page only says hello
-SOCKETS_PER_SANDBOX = 40  # a class that watches one sandbox
+SOCKETS_PER_SANDBOX = 40  # its owner and a team of instructors; a lecture has a limit of its own
 SOCKETS_PER_PERSON = 5
 # For visitors without an account who are in no class. The system allows this process OPEN_FILES connections.
 VISITORS_SOCKETS_MAX = 2_000
@@ -144,16 +146,13 @@ TURN_TIMEOUT = 40_000_000  # microseconds that the clock runs after a move, at m
 # Microseconds for which a paused clock runs until kubectl has read something. It takes some milliseconds; the
 # connection to a dead API server would take half a minute.
 PAUSED_READ_TIMEOUT = 500_000
-# a fault for many sandboxes happens at a multiple of ten seconds (microseconds)
-FAULT_INSTANT_STEP = 10_000_000
-FIRST_COMMAND_STEP = 30_000_000  # likewise for the experiment on the home page
+FIRST_COMMAND_STEP = 30_000_000  # the experiment on the home page begins at a multiple of these microseconds
 
 # Running to the next turning point
 
 # Turning points: the cluster runs to the next one in this many real seconds, and shows the last microseconds
 # before it at less than normal speed. With 0 it jumps there, for people who want to see little motion.
 APPROACH_SECONDS = (4, 2, 0)
-APPROACH_UNWATCHED = 0.1  # real seconds, for a cluster that follows its class while nobody watches it
 SLOW_MOTION_SPAN = 1_000_000  # microseconds before a turning point
 SLOW_SPEED = 2 / 3  # cluster seconds per real second
 SLOWER_SPEED = 1 / 6

@@ -8,14 +8,14 @@ from django.db import models
 
 class SandboxRecord(models.Model):
     """A learner's cluster. `spec`: plain data of a ClusterSpec. `position`: the instant reached
-    (microseconds). `held`: an instructor controls the clock. `halted`: and has paused it. `read_only`: and
-    lets the owner change nothing. `undone`: the last command, if this server could not finish it; empty again
-    when somebody continues. `is_revealed`: the task was done in this attempt, so nothing is hidden any more.
-    `release`: the one that last computed its history. `differs`: how that differs from what the release
-    before had computed, until the next command."""
+    (microseconds). `undone`: the last command, if this server could not finish it; empty again when somebody
+    continues. `is_revealed`: the task was done in this attempt, so nothing is hidden any more. `release`: the
+    one that last computed its history. `differs`: how that differs from what the release before had
+    computed, until the next command."""
 
     HOME, LESSON, OWN = "home", "lesson", "own"
-    AGAIN, HELP = "again", "help"  # a lesson's task with another seed; a helper's copy of a learner's cluster
+    AGAIN = "again"  # a lesson's task with another seed
+    HELP = "help"  # an instructor's: a copy of a learner's cluster, or the cluster of a lecture
     EXERCISE = "exercise"  # outside of a lesson; `lesson` identifies the attempt
     MANY = (OWN, HELP)  # kinds that one person may have several of
     KINDS = [(kind, kind) for kind in (HOME, LESSON, OWN, AGAIN, HELP, EXERCISE)]
@@ -29,9 +29,6 @@ class SandboxRecord(models.Model):
     position = models.BigIntegerField(default=0)
     speed = models.FloatField(default=1)
     paused = models.BooleanField(default=False)
-    held = models.BooleanField(default=False)
-    halted = models.BooleanField(default=False)
-    read_only = models.BooleanField(default=False, db_default=False)
     attempt = models.PositiveIntegerField(default=1)  # counts the restarts; older branches are history
     branch = models.CharField(max_length=1, default="A")  # the letter of the branch that is shown
     undone = models.TextField(blank=True, default="")
@@ -101,24 +98,6 @@ class TapeLine(models.Model):
 
     def __str__(self) -> str:
         return f"@{self.at} {self.line}"
-
-
-class ScheduledFaultRecord(models.Model):
-    """A fault that is scheduled for the instant `at` (microseconds). When it is carried out, the row is
-    deleted in the same transaction that adds the commands to the tape. `name` identifies the fault for
-    whoever scheduled it. `event`: the number of the turning point to which the clock then goes.
-    `turning_points`: those that count, as lists; empty for the usual ones."""
-
-    sandbox = models.OneToOneField(SandboxRecord, on_delete=models.CASCADE, related_name="scheduled_fault")
-    name = models.CharField(max_length=40)
-    at = models.BigIntegerField()
-    lines = models.JSONField()
-    event = models.PositiveSmallIntegerField(default=1)
-    turning_points = models.JSONField(default=list)
-    created_at = models.DateTimeField(auto_now_add=True)
-
-    def __str__(self) -> str:
-        return f"{self.name} in {self.sandbox_id} at {self.at} us"
 
 
 class CheckpointRecord(models.Model):

@@ -17,13 +17,13 @@ from functools import cache
 from typing import Any
 from uuid import uuid4
 
+from courses.classroom.recording import sessions
 from django.contrib.auth.models import User
 from django.utils import timezone
 from lti_tool.models import LtiRegistration
 
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
-from courses.classroom.recording import sessions
 from courses.gradebook import certificates
 from courses.identity import links
 from courses.learning import challenges, progress

@@ -14,10 +14,10 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from courses import catalogue
 from courses.accounts import claims, merging
 from courses.accounts.forms import ClassChoiceForm, JoinForm, PersonalCodeForm
-from courses.classroom import classes, pace
+from courses.classroom import classes
+from courses.classroom.lectures.lectures import find_live_url
 from courses.errors import Refused
 from courses.identity import join_limits, personal_codes
 from courses.identity.codes import normalize_code
@@ -60,7 +60,6 @@ def continue_as(request: HttpRequest, owner: str, access: str) -> None:
         request.session[personal_codes.ACCESS] = access
     request.session.cycle_key()
     open_sockets.end([old_session_name])  # other pages of this browser reconnect as the learner
-    pace.apply_to_learner(owner)
 
 
 def has_worked(owner: str | None) -> bool:
@@ -157,8 +156,7 @@ def join(request: HttpRequest) -> HttpResponse:
                     "or device."
                 )
                 messages.info(request, code_message % {"code": code})
-            lesson = catalogue.current().numbered(membership.classroom.lesson)
-            return redirect(lesson.url if lesson else "courses:lessons")
+            return redirect(find_live_url(membership) or "courses:lessons")
     return render(
         request,
         "courses/accounts/join.html",
@@ -183,8 +181,7 @@ def claim_entry(request: HttpRequest, entry: Membership) -> HttpResponse:
         messages.error(request, str(refusal))
         return redirect("courses:join")
     messages.success(request, _("Welcome to %(classroom)s.") % {"classroom": entry.classroom})
-    lesson = catalogue.current().numbered(entry.classroom.lesson)
-    return redirect(lesson.url if lesson else "courses:join")
+    return redirect(find_live_url(entry) or "courses:join")
 
 
 def own_classes(owner: str | None) -> dict[str, object]:

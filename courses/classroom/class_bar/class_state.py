@@ -15,10 +15,10 @@ from courses.classroom.class_cache import ClassCache
 from courses.classroom.help import offers
 from courses.classroom.predictions.distribution import Distribution
 from courses.limits import CLASS_CACHE_SECONDS, CLASS_OFFERS_READ_MAX, OFFER_LIFETIME_SECONDS
-from courses.models import Board, ClassFault, Classroom, FaultOutcome, Hand, Offer, OfferKind, Spotlight
+from courses.models import ClassFault, Classroom, FaultOutcome, Hand, Lecture, Offer, OfferKind, Spotlight
 from courses.notices import learners_group_of
 
-OFFER_ORDER = (OfferKind.QUESTION, OfferKind.FORK, OfferKind.POINTER, OfferKind.SCENARIO, OfferKind.HINT)
+OFFER_ORDER = (OfferKind.QUESTION, OfferKind.FORK, OfferKind.MESSAGE)
 """The order in which open offers are shown."""
 
 
@@ -26,14 +26,14 @@ OFFER_ORDER = (OfferKind.QUESTION, OfferKind.FORK, OfferKind.POINTER, OfferKind.
 class ClassState:
     """A class as its class bars show it.
 
-    `board` and `class_fault` are the latest ones on the projector. `outcomes`, `hands` and `spotlights` are
+    `lecture` is the running one, and `class_fault` the latest. `outcomes`, `hands` and `spotlights` are
     keyed by membership. `offers` are open, the newest first. `answered` has the answers to revealed
     questions.
     """
 
     classroom: Classroom
     lesson: Lesson | None
-    board: Board | None
+    lecture: Lecture | None
     class_fault: ClassFault | None
     outcomes: dict[int, FaultOutcome]
     hands: dict[int, Hand]
@@ -49,16 +49,14 @@ def read_class(class_id: int) -> ClassState | None:
         return None
     class_fault = ClassFault.objects.filter(classroom=class_id, closed_at=None).order_by("-id").first()
     since = timezone.now() - timedelta(seconds=OFFER_LIFETIME_SECONDS)
-    recent_offers = Offer.objects.filter(
-        classroom=class_id, withdrawn_at=None, kind__in=OFFER_ORDER, created_at__gte=since
-    )
+    recent_offers = classroom.offers.filter(withdrawn_at=None, created_at__gte=since)
     open_offers = tuple(recent_offers.order_by("-id")[:CLASS_OFFERS_READ_MAX])
     hands = Hand.objects.filter(membership__classroom=class_id, lowered_at=None)
     spotlights = Spotlight.objects.filter(membership__classroom=class_id, declined_at=None, ended_at=None)
     return ClassState(
         classroom=classroom,
         lesson=catalogue.current().numbered(classroom.lesson),
-        board=Board.objects.filter(classroom=class_id, closed_at=None).order_by("-id").first(),
+        lecture=classroom.lectures.filter(ended_at=None).only("classroom").first(),
         class_fault=class_fault,
         outcomes=outcomes_of(class_fault) if class_fault else {},
         hands={hand.membership_id: hand for hand in hands},
@@ -75,7 +73,7 @@ def read_class(class_id: int) -> ClassState | None:
 def outcomes_of(class_fault: ClassFault) -> dict[int, FaultOutcome]:
     """The outcomes of a class fault, by membership, without the large columns."""
     rows = FaultOutcome.objects.filter(fault=class_fault).only(
-        "membership_id", "fault_id", "state", "message", "branch"
+        "membership_id", "fault_id", "state", "message", "branch", "at"
     )
     return {row.membership_id: row for row in rows}
 

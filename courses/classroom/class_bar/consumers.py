@@ -15,7 +15,6 @@ from django.db import OperationalError
 from courses.classroom import presence
 from courses.classroom.class_bar.state import class_bar_of, parts_of, removal_notice
 from courses.classroom.consumers import INTERNAL_ERROR, without_indentation
-from courses.classroom.recorder import recorder
 from courses.classroom.render_thread import in_render_thread, start_rendering, stop_rendering
 from courses.limits import (
     CLASS_BAR_PERIOD_SECONDS,
@@ -102,8 +101,7 @@ class ClassBarConsumer(PromptConsumer):
                 await asyncio.wait_for(self.notified.wait(), wait)
 
     def owns_shard(self, membership: Membership) -> bool:
-        """Whether this process owns the shard of that class. Another process would not see the instructor,
-        and would release the clocks."""
+        """Whether this process owns the shard of that class. No other console would see the learner."""
         shard = f"{CLASS}{membership.classroom_id}"
         return self.scope.get("shard", shard) == shard
 
@@ -114,19 +112,16 @@ class ClassBarConsumer(PromptConsumer):
         return (bar.membership if bar else None), {**parts_of(bar), "removed": removal_notice(owner)}
 
     async def subscribe_to(self, membership: Membership | None) -> None:
-        """Subscribe to the notices of that class and member only, and take part in the recorded session."""
+        """Subscribe to the notices of that class and member only."""
         class_id = membership.classroom_id if membership else 0
         groups = (learners_group_of(class_id), member_group_of(membership.pk)) if membership else ()
         if groups == self.groups:
             return
         for group in self.groups:
             await stop_listening(group, self.channel_name)
-        if self.groups:
-            recorder.leave(self.class_id, self)
         for group in groups:
             await listen(group, self.channel_name)
         if groups:
-            recorder.attend(class_id, self, is_console=False)
             self.class_id = class_id
             self.notified.set()  # something may have changed before the subscription
         self.groups = groups

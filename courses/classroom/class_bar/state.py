@@ -14,34 +14,30 @@ from django.utils.translation import gettext as _
 
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
-from courses.classroom import pace, roster
+from courses.classroom import roster
 from courses.classroom.class_bar.class_state import OFFER_ORDER, STATES, ClassState
 from courses.classroom.predictions.distribution import Distribution
-from courses.formats import SECOND, in_seconds
+from courses.formats import in_seconds
 from courses.limits import OFFERS_READ_MAX
 from courses.models import (
-    Board,
     ClassFault,
     Classroom,
     ClassSession,
     FaultOutcome,
     Hand,
     Learner,
+    Lecture,
     Membership,
     Offer,
     OfferAnswer,
     OfferKind,
-    Pace,
     Spotlight,
 )
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.web.identity import known_owner
 
-SLOTS = ("spotlight", "offer", "fork", "message", "pace", "board", "fault", "hand")
+SLOTS = ("spotlight", "offer", "fork", "message", "lesson", "fault", "hand")
 """The parts of the bar, the most important first. The page shows as many as fit into one line."""
-
-LINKING_KINDS = (OfferKind.FORK, OfferKind.POINTER, OfferKind.SCENARIO)
-"""Offers that lead to another page. Their sentence stays visible there until the learner closes it."""
 
 MEMBERSHIPS = Prepared(lambda owner: Membership.objects.filter(learner=owner).order_by("-joined_at")[:20])
 REMOVED_FROM = Prepared(lambda owner: Learner.objects.filter(pk=owner).values_list("removed_from"))
@@ -65,8 +61,8 @@ class ClassBarState:
     `page_lesson`: the number of the lesson on this page, or "". `offer`: the offer that is shown, or None;
     `waiting` is the number of others. `question`: the latest question, once it is answered or revealed.
     `followed_offer`: the latest offer that the member followed and whose sentence is not closed. `spotlight`:
-    requested and not answered, or running. `board`, `class_fault`: the latest on the projector; `outcome` is
-    the member's part in that class fault.
+    requested and not answered, or running. `outcome` is the member's part in the latest `class_fault`.
+    `lesson` and `lecture` are None unless the member takes part in the live class.
     """
 
     membership: Membership
@@ -79,24 +75,14 @@ class ClassBarState:
     question: QuestionState | None
     followed_offer: Offer | None
     spotlight: Spotlight | None
-    board: Board | None
+    lecture: Lecture | None
     class_fault: ClassFault | None
     outcome: FaultOutcome | None
 
     @property
-    def is_gathered(self) -> bool:
-        """Whether everybody should be at the class's lesson."""
-        return self.classroom.pace != Pace.FREE and self.lesson is not None
-
-    @property
-    def is_locked(self) -> bool:
-        """Whether the instructor controls the clocks."""
-        return pace.is_locked(self.classroom) and self.lesson is not None
-
-    @property
-    def is_clock_held(self) -> bool:
-        """Whether the learner cannot move through time in the class's lesson."""
-        return pace.is_holding(self.classroom)
+    def live_url(self) -> str:
+        """The page on which the class is, or ""."""
+        return self.lecture.url if self.lecture else self.lesson.url if self.lesson else ""
 
     @property
     def held_before(self) -> int | None:
@@ -114,7 +100,7 @@ class ClassBarState:
         if self.offer is None or self.offer.message:
             return self.offer.message if self.offer else ""
         content = self.offer.content
-        if self.offer.kind == OfferKind.POINTER:
+        if "at" in content:
             at = {"at": in_seconds(content["at"]), "of": content.get("of", "").split("/", 1)[-1]}
             return _("Look at %(of)s at %(at)s.") % at if at["of"] else _("Look at %(at)s.") % at
         lesson = catalogue.current().numbered(content.get("lesson", ""))
@@ -129,25 +115,11 @@ class ClassBarState:
         return lesson.url if lesson else ""
 
     @property
-    def is_board_over(self) -> bool:
-        """Whether a later class fault replaced the predictions. Revealed ones stay."""
-        if self.board is None or self.class_fault is None or self.outcome is None:
-            return False
-        return self.board.revealed_at is None and self.board.shown_at < self.class_fault.created_at
-
-    @property
-    def fault_at(self) -> str:
-        """The cluster time of the class fault, as text."""
-        return in_seconds(self.class_fault.at) if self.class_fault else ""
-
-    @property
     def before_fault(self) -> str:
-        """The URL of the member's own cluster just before the class fault; "" if they cannot go there."""
-        lesson = catalogue.current().numbered(self.class_fault.lesson) if self.class_fault else None
-        if lesson is None or self.class_fault is None or self.is_clock_held:
+        """The URL of the member's own cluster just before the class fault, or ""."""
+        if self.lesson is None or self.outcome is None:
             return ""
-        branch = self.outcome.branch if self.outcome else ""
-        return f"{lesson.url}?at={self.class_fault.at - SECOND}&branch={branch}"
+        return f"{self.lesson.url}?at={self.outcome.at - 1}&branch={self.outcome.branch}"
 
     @property
     def asks(self) -> str:
@@ -169,13 +141,10 @@ class ClassBarState:
                 return self.asks == "fork"
             case "message":
                 return self.followed_offer is not None
-            case "board":
-                return self.board is not None and not self.is_board_over
             case "fault":
                 return self.outcome is not None
-            case "pace":
-                is_free = not (self.is_gathered or self.classroom.is_paused or self.classroom.held_before)
-                return self.lesson is not None and not (self.is_here and is_free)
+            case "lesson":
+                return self.lesson is not None
         return self.hand is not None
 
 
@@ -204,10 +173,11 @@ def class_bar_of(owner: str | None, page_lesson: str = "", since: int | None = N
     if state is None:
         return None
     pending, question, followed = select_offers(membership, state)
+    is_live = state.classroom.is_live_for(membership)
     return ClassBarState(
         membership=membership,
         classroom=state.classroom,
-        lesson=state.lesson,
+        lesson=state.lesson if is_live else None,
         page_lesson=page_lesson,
         hand=state.hands.get(membership.pk),
         offer=pending[0] if pending else None,
@@ -215,7 +185,7 @@ def class_bar_of(owner: str | None, page_lesson: str = "", since: int | None = N
         question=question,
         followed_offer=followed,
         spotlight=state.spotlights.get(membership.pk),
-        board=state.board,
+        lecture=state.lecture if is_live else None,
         class_fault=state.class_fault,
         outcome=state.outcomes.get(membership.pk),
     )
@@ -227,11 +197,8 @@ def select_offers(
     """The open offers for this member in display order, personal ones first; the latest question once it
     is settled; and the latest offer whose sentence stays visible.
     """
-    visible = [
-        offer
-        for offer in state.offers
-        if offer.membership_id in (None, membership.pk) and offer.created_at >= membership.joined_at
-    ][:OFFERS_READ_MAX]
+    recipients = (membership.pk, None) if state.classroom.is_live_for(membership) else (membership.pk,)
+    visible = [offer for offer in state.offers if offer.membership_id in recipients][:OFFERS_READ_MAX]
     if not visible:
         return [], None, None
     answers = {
@@ -248,7 +215,7 @@ def select_offers(
     question = next((offer for offer in visible if offer.kind == OfferKind.QUESTION), None)
     settled = question is not None and question not in pending
     taken = {offer_id for offer_id, answer in answers.items() if answer.answer == OfferAnswer.TAKEN}
-    followed = (offer for offer in visible if offer.pk in taken and offer.kind in LINKING_KINDS)
+    followed = (offer for offer in visible if offer.pk in taken and offer.is_link)
     return (
         sorted(
             pending, key=lambda each: (each.membership_id is None, OFFER_ORDER.index(OfferKind(each.kind)))

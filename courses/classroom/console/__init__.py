@@ -1,1 +1,1 @@
-"""The instructor's console: learners' tiles, controls and notes."""
+"""The instructor's console: the tab Live."""

@@ -11,50 +11,32 @@ import json
 from urllib.parse import parse_qs
 
 from django.conf import settings
-from django.contrib.auth.models import AnonymousUser, User
 from django.template.loader import render_to_string
 
-from courses import rights
-from courses.classroom import parts, presence
 from courses.classroom.console.forms import ConsoleForm
-from courses.classroom.console.registry import PARTS
+from courses.classroom.console.parts import PARTS, render_part
 from courses.classroom.consumers import LiveClassConsumer
-from courses.classroom.memo import followed
-from courses.classroom.recorder import recorder
 from courses.classroom.wall.tiles import Tile, Wall, wall_of
 from courses.limits import WALL_ACKNOWLEDGE_SECONDS, WALL_MESSAGE_CHARACTERS_MAX, WALL_UNACKNOWLEDGED_MAX
 from courses.models import Classroom
 from k8sarch.sharding.process import process
 from k8sarch.site.limits import TRY_AGAIN
 
-member_of = followed(rights.member_of)
-
 
 class ConsoleConsumer(LiveClassConsumer):
     async def connect(self) -> None:
         self.sent_tiles: dict[str, tuple[Tile, bool]] | None = None
-        self.sent_counts: tuple[int, ...] = ()
         self.sent_order: list[str] = []
-        self.shown_learner_id = ""  # the selected learner that the page shows
-        self.lesson: str | None = None  # the class's lesson at the last update
         self.unacknowledged = 0
         self.acknowledged = asyncio.Event()
         self.learner_id = ""
         self.select_learner(
             parse_qs(self.scope["query_string"].decode(errors="replace")).get("learner", [""])[0]
         )
-        self.shown_learner_id = self.learner_id
         await super().connect()
-        if self.updates is not None:
-            presence.mark_present(self.class_id)
-            recorder.attend(self.class_id, self, is_console=True)
-            if process.id is not None:  # another process may have rendered the page
-                context = {"served_by": settings.PROCESS_NAME, "id": "served-by", "oob": True}
-                await self.send(text_data=render_to_string("_served_by.html", context))
-
-    async def disconnect(self, code: int) -> None:
-        recorder.leave(self.class_id, self)
-        await super().disconnect(code)
+        if self.updates is not None and process.id is not None:  # another process may have rendered the page
+            context = {"served_by": settings.PROCESS_NAME, "id": "served-by", "oob": True}
+            await self.send(text_data=render_to_string("_served_by.html", context))
 
     async def receive(self, text_data: str | None = None, bytes_data: bytes | None = None) -> None:
         """Handle an acknowledgement or the selection of a learner. Ignore anything else."""
@@ -98,42 +80,11 @@ class ConsoleConsumer(LiveClassConsumer):
         await super().send(text_data=text_data, bytes_data=bytes_data, close=close)
 
     def render_parts(self, classroom: Classroom) -> dict[str, str]:
-        live, wall = dict(self.shown), wall_of(classroom)
-        for part in PARTS:
-            live |= render_templates(part, classroom, self.user, self.learner_id, self.csrf_token)
-        if wall.counts != self.sent_counts:
-            self.sent_counts = wall.counts
-            live |= {
-                name: render_live_part(name, wall=wall) for name in ("facts", "empty_wall", "shown_as_tiles")
-            }
-        return live
+        return {name: render_part(name, classroom, self.learner_id, self.csrf_token) for name in PARTS}
 
     def changed_html(self, classroom: Classroom) -> str:
-        presence.mark_present(self.class_id)
-        learner_id = self.learner_id  # read once, because the event loop may change it
-        wall, chosen = wall_of(classroom), member_of(classroom, learner_id)
-        state = parts.ConsoleState(classroom, self.user, chosen)
-        changed = super().changed_html(classroom)
-        selections = self.take_changed_selections(classroom, learner_id)
-        replaced = [
-            parts.render_replacement(part, state, self.csrf_token)
-            for part in PARTS
-            if part.depends_on in selections
-        ]
-        return "".join(
-            [*replaced, changed, *self.tiles(classroom, wall, chosen.learner_id if chosen else "")]
-        )
-
-    def take_changed_selections(self, classroom: Classroom, learner_id: str) -> set[parts.Selection]:
-        """Return the selections that changed since the last call."""
-        changed = set()
-        if self.shown_learner_id != learner_id:
-            self.shown_learner_id = learner_id
-            changed.add(parts.Selection.LEARNER)
-        if self.lesson not in (None, classroom.lesson):
-            changed.add(parts.Selection.LESSON)
-        self.lesson = classroom.lesson
-        return changed
+        tiles = self.tiles(classroom, wall_of(classroom), self.learner_id)
+        return "".join([super().changed_html(classroom), *tiles])
 
     def tiles(self, classroom: Classroom, wall: Wall, chosen_id: str) -> list[str]:
         """First the whole wall, later the tiles that changed, appeared or disappeared, and their order if it
@@ -142,6 +93,9 @@ class ConsoleConsumer(LiveClassConsumer):
         before = self.sent_tiles
         self.sent_tiles = {tile.key: (tile, tile.row.learner_id == chosen_id) for tile in wall.tiles}
         previous_order, self.sent_order = self.sent_order, list(self.sent_tiles)
+        if before is None and not wall.tiles:
+            self.sent_tiles = None  # the page may have no wall
+            return []
         if before is None:
             return [render_live_part("wall", wall=wall, classroom=classroom, chosen_id=chosen_id)]
         updates = []
@@ -163,19 +117,6 @@ class ConsoleConsumer(LiveClassConsumer):
         return self.scope.get("cookies", {}).get(settings.CSRF_COOKIE_NAME, "")
 
 
-@followed
-def render_templates(
-    part: parts.ConsolePart,
-    classroom: Classroom,
-    user: User | AnonymousUser,
-    learner_id: str,
-    csrf_token: str,
-) -> dict[str, str]:
-    """Render the live templates of a part for a console on which that learner is selected."""
-    state = parts.ConsoleState(classroom, user, member_of(classroom, learner_id))
-    return parts.render_live_templates(part, state, csrf_token)
-
-
 def render_live_part(name: str, **context: object) -> str:
     """Render a part that htmx replaces by its id."""
-    return render_to_string(parts.template_path(name), {**context, "oob": True})
+    return render_to_string(f"courses/console/_{name}.html", {**context, "oob": True})

@@ -6,65 +6,40 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from courses import catalogue
-from courses.classroom import plans
-from courses.form_fields import printable_text
-from courses.limits import NOTE_CHARACTERS_MAX
-from courses.models import Classroom
+from courses.catalogue.lesson import Lesson
+from courses.models import Step
 
 
 class ConsoleForm(forms.Form):
-    """The selected learner, and how the wall is shown."""
+    """The selected learner."""
 
     learner = forms.RegexField(r"^[A-Za-z0-9_-]+$", max_length=32, required=False)
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["as"] = forms.ChoiceField(
-            choices=[(name, name) for name in ("tiles", "compact", "table")], required=False
-        )
 
-
-class ClassLessonForm(forms.Form):
-    """The lesson of the class, or ""."""
+class TeachForm(forms.Form):
+    """The lesson of the class, or None to leave the choice for later, and whether the class works alone."""
 
     lesson = forms.CharField(max_length=8, required=False)
+    is_alone = forms.BooleanField(required=False)
 
-    def clean_lesson(self) -> str:
-        number = str(self.cleaned_data["lesson"])
-        if number and catalogue.current().numbered(number) is None:
-            raise forms.ValidationError(_("There is no such lesson."))
-        return number
-
-
-class PlanForm(forms.Form):
-    """A plan, or none; and optionally the indexes of one of its steps and of a question of that step. The
-    cleaned data has the plan itself, and the question as `asked`.
-    """
-
-    plan = forms.CharField(max_length=60, required=False)
-    step = forms.IntegerField(min_value=0, required=False)
-    question = forms.IntegerField(min_value=0, required=False)
-
-    def __init__(self, *args: Any, classroom: Classroom) -> None:
-        super().__init__(*args)
-        self.classroom = classroom
-
-    def clean(self) -> dict[str, Any]:
-        data = super().clean() or {}
-        slug, step, question = data.get("plan", ""), data.get("step"), data.get("question")
-        plan = plans.find(self.classroom, slug)
-        steps = plan.steps if plan else ()
-        if (slug and plan is None) or (step is not None and step >= len(steps)):
-            raise forms.ValidationError(_("There is no such step. Nothing was changed."))
-        questions = () if step is None else steps[step].ask
-        asked = questions[question] if question is not None and question < len(questions) else None
-        return {**data, "plan": plan, "asked": asked}
+    def clean_lesson(self) -> Lesson | None:
+        number = self.cleaned_data["lesson"]
+        lesson = catalogue.current().numbered(number)
+        if number and lesson is None:
+            raise forms.ValidationError(_("There is no such lesson. Nothing was changed."))
+        return lesson
 
 
-class NoteForm(forms.Form):
-    """An instructor's note. Line breaks become spaces."""
+class HoldForm(forms.Form):
+    """The step before which the class waits, named by what comes before it."""
 
-    text = forms.CharField(max_length=NOTE_CHARACTERS_MAX, widget=forms.Textarea)
-
-    def clean_text(self) -> str:
-        return printable_text(" ".join(self.cleaned_data["text"].split()))
+    def __init__(self, *args: Any, lesson: Lesson | None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        choices: list[tuple[int | str, object]] = []
+        if lesson and lesson.predict:
+            choices.append((Step.ACT.value, _("the prediction")))
+        if lesson and lesson.has_questions:
+            choices.append((Step.EXPLAIN.value, _("the result")))
+        self.fields["before"] = forms.TypedChoiceField(
+            choices=[*choices, ("", _("the end"))], coerce=int, empty_value=None, required=False
+        )

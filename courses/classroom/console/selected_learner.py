@@ -1,8 +1,8 @@
 """The console's section about the selected learner: their progress and latest actions, in words."""
 
-from collections import defaultdict
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import groupby, islice
 
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -44,31 +44,15 @@ def time_since(instant: datetime) -> str:
 
 @followed
 def recent_actions(learner_id: str, count: int) -> list[RecentAction]:
-    """The learner's latest actions in words, the newest first."""
-    return actions_by_learner([learner_id]).get(learner_id, [])[:count]
-
-
-def actions_by_learner(learner_ids: list[str]) -> dict[str, list[RecentAction]]:
-    """All stored actions of these learners in words, the newest first. Consecutive equal ones are
-    combined.
-    """
-    runs: dict[str, list[tuple[str, int, datetime]]] = defaultdict(list)
-    for action in LearnerAction.objects.filter(learner_id__in=learner_ids).order_by("-id"):
-        learner_runs, text = runs[action.learner_id], describe_action(action)
-        if learner_runs and learner_runs[-1][0] == text:
-            learner_runs[-1] = (text, learner_runs[-1][1] + 1, learner_runs[-1][2])
-        else:
-            learner_runs.append((text, 1, action.done_at))
-    return {
-        learner_id: [
-            RecentAction(
-                text if times == 1 else _("%(action)s, %(times)d times") % {"action": text, "times": times},
-                _("%(time)s ago") % {"time": time_since(done)},
-            )
-            for text, times, done in learner_runs
-        ]
-        for learner_id, learner_runs in runs.items()
-    }
+    """The learner's latest actions in words, the newest first. Consecutive equal ones are combined."""
+    actions = LearnerAction.objects.filter(learner_id=learner_id).order_by("-id")
+    recent = []
+    for text, same in islice(groupby(actions, describe_action), count):
+        newest, *earlier = same
+        repeated = _("%(action)s, %(times)d times") % {"action": text, "times": 1 + len(earlier)}
+        ago = _("%(time)s ago") % {"time": time_since(newest.done_at)}
+        recent.append(RecentAction(repeated if earlier else text, ago))
+    return recent
 
 
 def describe_action(action: LearnerAction) -> str:

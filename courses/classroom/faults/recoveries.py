@@ -6,19 +6,19 @@ does.
 """
 
 import threading
-from collections import Counter
 from dataclasses import dataclass, replace
 from functools import cached_property
 from statistics import median, median_high
 from typing import Any
 
 from cachetools import LRUCache
+from django.utils.text import capfirst
 from django.utils.translation import get_language, ngettext
 from django.utils.translation import gettext as _
 
 from courses.classroom.faults import curves, preparations
 from courses.classroom.faults.curves import Band, Curve
-from courses.formats import SECOND, in_clock, in_seconds
+from courses.formats import SECOND
 from courses.models import ClassFault, FaultOutcome
 
 CACHE_SIZE = 32
@@ -62,18 +62,6 @@ class ClusterView:
     is_outlier: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class ClassEvent:
-    """The event at which the class is: its number, `after` as "0:45", and the sentence in most clusters.
-    `others` are (nicknames, sentence) pairs of clusters with another history.
-    """
-
-    number: int
-    after: str
-    message: str
-    others: list[tuple[str, str]]
-
-
 class Recovery:
     """All outcomes of one class fault."""
 
@@ -81,33 +69,7 @@ class Recovery:
         self.class_fault = class_fault
         self.rows = rows
         self.affected = [row for row in rows if row.state == FaultOutcome.DONE]
-        self.waiting = [row for row in rows if row.state == FaultOutcome.WAITING]
         self.refused = [row for row in rows if row.state == FaultOutcome.REFUSED]
-        self.undone = [row for row in rows if row.state == FaultOutcome.UNDONE]
-        self.arrived = [row for row in self.affected if row.arrived >= class_fault.event]
-
-    @cached_property
-    def event(self) -> ClassEvent | None:
-        """The last event that a cluster has reached with its class. None before the first, and if most have
-        no further one.
-        """
-        number = self.class_fault.event if self.arrived else self.class_fault.event - 1
-        reached = [(row, *row.events[number - 1]) for row in self.affected if 0 < number <= len(row.events)]
-        if len(reached) * 2 <= len(self.arrived):
-            return None
-        message = Counter(text for _row, _after, text in reached).most_common(1)[0][0]
-        others: dict[str, list[str]] = {}
-        for row, after, text in reached:
-            if text != message:
-                others.setdefault(f"{in_clock(after)} {text}", []).append(row.membership.nickname)
-        after = [after for _row, after, text in reached if text == message]
-        other_groups = [(", ".join(names), text) for text, names in others.items()]
-        return ClassEvent(number, in_clock(int(median(after))), message, other_groups)
-
-    @property
-    def is_over(self) -> bool:
-        """Whether most clusters have no further event."""
-        return self.event is None and bool(self.arrived)
 
     @cached_property
     def affected_curves(self) -> list[Curve]:
@@ -127,20 +89,6 @@ class Recovery:
         """The time axis grows with the class. Single clusters that have run ahead do not stretch it."""
         reached = [row.reached / SECOND for row in self.affected]
         return curves.axis_for(median_high(reached) if reached else 0)
-
-    @cached_property
-    def candidates(self) -> list[FaultOutcome]:
-        """The clusters that can stand for the class: at its event, or on the way there. Those that their
-        learners had not changed come first.
-        """
-
-        def follows_class(row: FaultOutcome) -> bool:
-            is_before = self.event is None or len(row.events) < self.event.number
-            is_same = is_before or (self.event and row.events[self.event.number - 1][1] == self.event.message)
-            return bool(is_same) and len(row.events) <= self.class_fault.event
-
-        rows = [row for row in self.rows if row.state in (FaultOutcome.DONE, FaultOutcome.WAITING)]
-        return sorted(filter(follows_class, rows), key=lambda row: bool(dict(row.prepared).get("changed")))
 
     @cached_property
     def groups(self) -> list[GroupView]:
@@ -217,62 +165,21 @@ class Recovery:
     @property
     def notes(self) -> list[str]:
         """Other remarks about the clusters, without names."""
-        notes = []
-        if count := len(self.waiting):
-            notes.append(
-                ngettext(
-                    "%(count)d cluster is not at %(at)s yet.",
-                    "%(count)d clusters are not at %(at)s yet.",
-                    count,
-                )
-                % {"count": count, "at": non_breaking(self.at)}
-            )
-        if count := len(self.refused):
-            notes.append(
-                ngettext(
-                    "The fault did not reach %(count)d cluster.",
-                    "The fault did not reach %(count)d clusters.",
-                    count,
-                )
-                % {"count": count}
-            )
-        return notes
-
-    @property
-    def remarks(self) -> list[tuple[str, str]]:
-        """(nicknames, text) pairs: remarks about clusters that the fault reached."""
-        nicknames: dict[str, list[str]] = {}
-        for row in self.affected:
-            if row.message:
-                nicknames.setdefault(row.message, []).append(row.membership.nickname)
-        return [(", ".join(names), message) for message, names in nicknames.items()]
-
-    @property
-    def at(self) -> str:
-        """The cluster time of the fault."""
-        return in_seconds(self.class_fault.at)
+        count = len(self.refused)
+        note = ngettext(
+            "The fault did not reach %(count)d cluster.", "The fault did not reach %(count)d clusters.", count
+        )
+        return [note % {"count": count}] if count else []
 
     def projector_context(self) -> dict[str, Any]:
         """The context for the projector."""
-        count = len(self.affected) + len(self.waiting)
-        if self.event is not None:
-            title = self.event.message
-            subtitle = _("%(after)s after %(label)s") % {
-                "after": self.event.after,
-                "label": self.class_fault.label,
-            }
-        else:
-            title = ngettext("One fault, one cluster", "Same fault, same instant, %(count)d clusters", count)
-            title %= {"count": count}
-            subtitle = (
-                _("How had the clusters that recovered first been prepared?")
-                if len({group.band.back for group in self.groups}) > 1
-                else _("How do the clusters recover?")
-            )
+        is_mixed = len({group.band.back for group in self.groups}) > 1
         return {
             "class_fault": self.class_fault,
-            "title": title,
-            "asked": subtitle,
+            "title": capfirst(self.class_fault.label),
+            "asked": _("How had the clusters that recovered first been prepared?")
+            if is_mixed
+            else _("How do the clusters recover?"),
             "figures": self.figures,
             **self.chart_context(),
         }
@@ -364,10 +271,8 @@ def load_recovery(class_fault: ClassFault) -> Recovery:
     """The recovery of a fault, cached until its rows change, because consoles and projectors ask every
     second.
     """
-    states = class_fault.outcomes.order_by("pk").values_list(
-        "pk", "state", "reached", "arrived", "message", "membership__nickname"
-    )
-    key = (get_language(), class_fault.event, *states)
+    states = class_fault.outcomes.order_by("pk").values_list("pk", "state", "reached", "membership__nickname")
+    key = (get_language(), *states)
     with _recoveries_lock:
         cached = _recoveries.get(class_fault.pk)
     if cached is None or cached[0] != key:

@@ -18,12 +18,12 @@ from django.utils.translation import gettext as _
 from courses import notices, rights
 from courses.classroom.help import hands
 from courses.errors import Refused
-from courses.models import Hand, Help, Membership, Offer, OfferAnswer, OfferKind
+from courses.models import Hand, Help, Lecture, Membership, Offer, OfferAnswer, OfferKind
 from courses.practice import attempts
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Position, SentFork
 from k8sarch.sandbox.protocol.requests import Right
-from k8sarch.sandbox.web.rights import DRIVE, TRAVEL
+from k8sarch.sandbox.web.rights import DRIVE, TRAVEL, WATCH
 
 # Permissions
 
@@ -36,11 +36,12 @@ def owner_of(user: User) -> str:
 
 
 def right_in_copy(*, user: User | AnonymousUser, sandbox_id: UUID) -> Right | None:
-    """What `user` may do with a copy, or None."""
-    help = helps_of(user).filter(sandbox=sandbox_id).first()
-    if help is None:
-        return None
-    return DRIVE if help.is_fork else TRAVEL
+    """What `user` may do with a copy, or with the cluster of a lecture outside its console, or None."""
+    if help := helps_of(user).filter(sandbox=sandbox_id).first():
+        return DRIVE if help.is_fork else TRAVEL
+    if lecture := Lecture.objects.filter(sandbox=sandbox_id, classroom__in=rights.taught_by(user)).first():
+        return TRAVEL if lecture.ended_at else WATCH
+    return None
 
 
 def helps_of(user: User | AnonymousUser) -> QuerySet[Help]:
@@ -65,7 +66,7 @@ def find_moment(membership: Membership, hand: Hand | None = None) -> tuple[UUID,
     """The sandbox and moment to help with: that of the raised hand, or the learner's current one. Raises
     Refused without a cluster.
     """
-    if hand is not None:
+    if hand is not None and hand.sandbox is not None:
         return hand.sandbox, Position(hand.attempt, hand.branch, hand.at)
     position = sandboxes.locate_lesson_sandbox(membership.learner_id, membership.classroom.lesson)
     if position is None:

@@ -1,5 +1,5 @@
-"""Raise and lower hands. A hand refers to a moment of the learner's own cluster: sandbox, branch, time and
-selected thing.
+"""Raise and lower hands. A hand can refer to a moment of the learner's own cluster: sandbox, branch, time
+and selected thing.
 """
 
 from datetime import timedelta
@@ -22,10 +22,14 @@ def raise_hand(
     """Raise the member's hand at the moment that their cluster shows now. A hand that is already up is
     replaced.
 
-    `sandbox` is the one on the page. It is used only if it is the member's own; otherwise the hand refers to
-    the cluster of the class's lesson, or the last one used. Raises Refused.
+    `sandbox` is the one on the page. Unless it is the member's own, the hand refers to no cluster. Raises
+    Refused.
     """
-    position = locate_cluster(membership, sandbox)
+    position = sandboxes.locate_sandbox(membership.learner_id, sandbox) if sandbox else None
+    fields: dict[str, object] = {"lesson": membership.classroom.lesson}
+    if position is not None:
+        fields = {"lesson": position.lesson, "sandbox": position.sandbox_id, "of": of}
+        fields |= {"attempt": position.attempt, "branch": position.branch, "at": position.at}
     hour_ago = timezone.now() - timedelta(hours=1)
     if Hand.objects.filter(membership=membership, raised_at__gte=hour_ago).count() >= HANDS_PER_HOUR:
         raise Refused(
@@ -35,30 +39,11 @@ def raise_hand(
     try:
         with transaction.atomic():
             Hand.objects.filter(membership=membership, lowered_at=None).update(lowered_at=timezone.now())
-            hand = Hand.objects.create(
-                membership=membership,
-                lesson=position.lesson,
-                sandbox=position.sandbox_id,
-                attempt=position.attempt,
-                branch=position.branch,
-                at=position.at,
-                of=of,
-                message=message,
-            )
+            hand = Hand.objects.create(membership=membership, message=message, **fields)
     except IntegrityError:  # another page of this browser was faster
         return Hand.objects.get(membership=membership, lowered_at=None)
     notices.refresh_members(membership.classroom_id, membership.pk)
     return hand
-
-
-def locate_cluster(membership: Membership, sandbox: UUID | None) -> sandboxes.SandboxPosition:
-    """Return the position to store with a raised hand. Raises Refused if the member has no cluster."""
-    owner = membership.learner_id
-    position = sandboxes.locate_sandbox(owner, sandbox) if sandbox else None
-    position = position or sandboxes.locate_lesson_sandbox(owner, membership.classroom.lesson)
-    if position is None:
-        raise Refused(_("A raised hand refers to your cluster, and you have none yet. Open a lesson first."))
-    return position
 
 
 def lower(*, membership: Membership) -> bool:

@@ -13,18 +13,18 @@ from django.utils.translation import gettext as _
 
 from courses import catalogue
 from courses.errors import Refused
-from courses.models import Membership, Offer, OfferKind
+from courses.models import Membership, Offer
 from k8sarch.sandbox import api as sandboxes
 
 
 def offer_url(offer: Offer, membership: Membership) -> str:
     """The URL for this member, or "". Raises Refused if the target no longer exists."""
     content = offer.content
-    if offer.kind == OfferKind.SCENARIO:
-        if content.get("moment"):
-            return reverse("sandbox:moment", args=[content["moment"]])
+    if "moment" in content:
+        return reverse("sandbox:moment", args=[content["moment"]])
+    if "lesson" in content:
         return lesson_url(content["lesson"])
-    if offer.kind == OfferKind.POINTER:
+    if "at" in content:
         query = {"at": content["at"], "of": content.get("of", ""), "branch": content.get("branch", "")}
         page = sandbox_url(content, membership) if content.get("sandbox") else lesson_url(offer.lesson)
         return f"{page}?{urlencode({key: value for key, value in query.items() if value != ''})}"

@@ -1,185 +1,65 @@
-"""Offers from an instructor to the class or one member: hints, questions, pointers, scenarios. `copies.py`
-offers forks.
+"""Offers from an instructor to the class or one member: messages and questions. `copies.py` offers forks.
 
 Learners may ignore an offer. They answer once, but can still dismiss a question that they answered. Only one
 question is open at a time. Before the reveal, the projector shows how many answered; the distribution and the
 right answer appear with the reveal.
 """
 
-from collections.abc import Iterable
-from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
 from django.contrib.auth.models import User
 from django.db import IntegrityError, transaction
-from django.db.models import Count
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import notices
 from courses.classroom.help import hands
-from courses.classroom.help.forms import OFFER_FORMS, OfferForm
 from courses.classroom.predictions.distribution import Distribution, choice_chart
 from courses.errors import Refused
-from courses.limits import OFFER_LIFETIME_SECONDS, OFFERS_PER_HOUR, OFFERS_SHOWN
+from courses.limits import OFFER_LIFETIME_SECONDS, OFFERS_PER_HOUR
 from courses.models import Classroom, Membership, Offer, OfferAnswer, OfferKind
 
-KINDS = (OfferKind.HINT, OfferKind.QUESTION, OfferKind.POINTER, OfferKind.SCENARIO)
 
-
-@dataclass(frozen=True, slots=True)
-class OfferRow:
-    """An offer in the console: how many members accepted it (`took`), how many received it (`among`), and the
-    answers to a question.
-    """
-
-    offer: Offer
-    took: int
-    among: int
-    distribution: Distribution | None
-
-
-def members_of(classroom: Classroom) -> list[Membership]:
-    """Members who can receive an offer, by nickname."""
-    return sorted(classroom.attendees, key=lambda member: member.display_name.casefold())
-
-
-def empty_forms() -> dict[str, OfferForm]:
-    return {kind: form() for kind, form in OFFER_FORMS.items()}
-
-
-def rows_of(classroom: Classroom) -> list[OfferRow]:
-    """The latest offers, the newest first."""
-    offers = list(
-        Offer.objects.filter(classroom=classroom, kind__in=KINDS, withdrawn_at=None)
-        .select_related("membership")
-        .annotate(answered=Count("answers"))
-        .order_by("-id")[:OFFERS_SHOWN]
-    )
-    if not offers:
-        return []
-    joined = list(classroom.attendees.values_list("joined_at", flat=True))
-    chosen: dict[int, list[int]] = {offer.pk: [] for offer in offers}
-    answers = OfferAnswer.objects.filter(offer__in=offers).exclude(answer=OfferAnswer.DECLINED, choice=None)
-    for offer_id, choice in answers.values_list("offer_id", "choice"):
-        chosen[offer_id].append(-1 if choice is None else choice)
-    return [
-        OfferRow(
-            offer=offer,
-            took=len(chosen[offer.pk]),
-            among=1 if offer.membership_id else sum(each <= offer.created_at for each in joined),
-            distribution=distribution(offer, chosen[offer.pk]) if offer.kind == OfferKind.QUESTION else None,
-        )
-        for offer in offers
-    ]
-
-
-def distribution(offer: Offer, answers: Iterable[int] | None = None) -> Distribution:
+def distribution(offer: Offer) -> Distribution:
     """The answers to a question. The right one is marked only after the reveal."""
-    if answers is None:
-        chosen = offer.answers.exclude(choice=None).values_list("choice", flat=True)
-        answers = [choice for choice in chosen if choice is not None]
+    answers = [choice for choice in offer.answers.values_list("choice", flat=True) if choice is not None]
     right = offer.content.get("right") if offer.revealed_at else None
     return choice_chart(offer.content["choices"], answers, right)
 
 
-def count_asked(question: Offer) -> int:
-    """How many members got a question to the whole class. Those who join later do not."""
-    return Membership.objects.filter(
-        classroom=question.classroom_id, joined_at__lte=question.created_at, last_visited_at__isnull=False
-    ).count()
-
-
-def question_to_all(classroom: Classroom) -> Offer | None:
-    """The open question to the whole class. Old ones expire."""
+def find_latest_to_all(classroom: Classroom, kind: OfferKind) -> Offer | None:
+    """The latest open question or message to the whole class. Old ones expire."""
     since = timezone.now() - timedelta(seconds=OFFER_LIFETIME_SECONDS)
-    return (
-        Offer.objects.filter(classroom=classroom, kind=OfferKind.QUESTION, membership=None)
-        .filter(withdrawn_at=None, created_at__gte=since)
-        .order_by("-id")
-        .first()
-    )
-
-
-def projector_context(classroom: Classroom, question: Offer) -> dict[str, Any]:
-    """The context for `projector/_question.html`. It contains no names."""
-    chart = distribution(question)
-    figures = [
-        (
-            _("%(some)d of %(all)d") % {"some": chart.whole, "all": count_asked(question)},
-            _("have answered"),
-        )
-    ]
-    if not chart.bars:  # a question for discussion
-        figures = []
-    right = next((bar for bar in chart.bars if bar.is_true), None)
-    if right is not None:
-        of_all = {"some": right.count, "all": chart.whole}
-        figures.append((_("%(some)d of %(all)d") % of_all, _("chose the right one")))
-    is_revealed = question.revealed_at is not None
-    return {"offer": question, "distribution": chart, "figures": figures, "is_revealed": is_revealed}
+    offers = classroom.offers.filter(kind=kind, membership=None, withdrawn_at=None, created_at__gte=since)
+    return offers.order_by("-id").first()
 
 
 # For instructors
 
 
-def hint(*, classroom: Classroom, by: User, message: str, to: Membership | None = None) -> Offer:
-    return _create_offer(classroom, by, OfferKind.HINT, message, {}, to)
-
-
 def ask(
+    *, classroom: Classroom, by: User, message: str, choices: list[str], right: int | None = None
+) -> Offer:
+    """Ask the class a question, and close the previous one. Without choices, it is for discussion."""
+    with transaction.atomic():
+        classroom.offers.filter(kind=OfferKind.QUESTION, withdrawn_at=None).update(
+            withdrawn_at=timezone.now()
+        )
+        content = {"choices": choices, "right": right}
+        return _create_offer(classroom, by, OfferKind.QUESTION, message, content, to=None)
+
+
+def send_message(
     *,
     classroom: Classroom,
     by: User,
     message: str,
-    choices: list[str],
-    right: int | None = None,
+    attachment: dict[str, Any] | None = None,
     to: Membership | None = None,
 ) -> Offer:
-    """Ask a question with choices, and close the previous one. A question to one member leaves those of
-    others open. Without choices, the question is for discussion.
-    """
-    with transaction.atomic():
-        earlier = Offer.objects.filter(classroom=classroom, kind=OfferKind.QUESTION, withdrawn_at=None)
-        (earlier.filter(membership=to) if to else earlier).update(withdrawn_at=timezone.now())
-        content = {"choices": choices, "right": right}
-        return _create_offer(classroom, by, OfferKind.QUESTION, message, content, to)
-
-
-def point(
-    *,
-    classroom: Classroom,
-    by: User,
-    at: int,
-    of: str = "",
-    message: str = "",
-    to: Membership | None = None,
-    sandbox: str = "",
-    attempt: int = 0,
-    branch: str = "",
-) -> Offer:
-    """Point to a moment and a thing in a learner's cluster. Without `sandbox`, this is each learner's cluster
-    of the class's lesson. Raises Refused without a lesson.
-    """
-    if not sandbox and not classroom.lesson:
-        raise Refused(_("Choose the lesson of the class first. A pointer leads to its cluster."))
-    content = {"sandbox": sandbox, "attempt": attempt, "branch": branch, "at": at, "of": of}
-    return _create_offer(classroom, by, OfferKind.POINTER, message, content, to)
-
-
-def share(
-    *,
-    classroom: Classroom,
-    by: User,
-    lesson: str = "",
-    moment: str = "",
-    message: str = "",
-    to: Membership | None = None,
-) -> Offer:
-    """Offer a lesson by its number, or a moment by the token of its permalink."""
-    content = {"lesson": lesson} if lesson else {"moment": moment}
-    return _create_offer(classroom, by, OfferKind.SCENARIO, message, content, to)
+    """Send a message to one member or to the class. `Offer` describes the attachments."""
+    return _create_offer(classroom, by, OfferKind.MESSAGE, message, attachment or {}, to)
 
 
 def _create_offer(

@@ -1,6 +1,5 @@
-"""An instructor helps: copy a learner's cluster, send a fork or a pointer, and make offers."""
+"""An instructor helps: copy a learner's cluster, and send forks, pointers, messages and questions."""
 
-from typing import Any
 from urllib.parse import quote, urlencode
 from uuid import UUID
 
@@ -16,13 +15,12 @@ from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue
 from courses.classroom.access import Role, class_view, member_or_404
-from courses.classroom.help import copies, offers
-from courses.classroom.help.console_parts import HelpPart, OffersPart
-from courses.classroom.help.forms import OFFER_FORMS, MomentForm, NoteForm, OfferForm, PointerForm
-from courses.classroom.parts import console_url, part_response
+from courses.classroom.controls import clean, console_url, control, instructor_of
+from courses.classroom.help import copies, hands, offers
+from courses.classroom.help.forms import MessageForm, MomentForm, NoteForm, PointerForm, QuestionForm
 from courses.errors import Refused
 from courses.formats import in_seconds
-from courses.models import Classroom, Hand, Help, Membership, Offer
+from courses.models import Classroom, Hand, Help, Membership
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import CannotSend, JobError, Position
 from k8sarch.sandbox.protocol.requests import RequestError
@@ -205,94 +203,62 @@ async def send_fork(request: HtmxRequest, copy: Help, message: str) -> bool:
 @require_POST
 @class_view(role=Role.ASSISTANT)
 def help_point(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
-    """Point a learner to a moment in their own cluster: a given one, that of the raised hand, or now."""
+    """From a copy, point a learner to a moment in their own cluster."""
     membership, sandbox, position, refusal = requested_moment(request, classroom)
     form = PointerForm(request.POST)
-    if not form.is_valid():
-        refusal = refusal or _("A message can have at most 500 characters. Nothing was sent.")
-    copy_id = form.cleaned_data.get("help")
-    copy = own_help_or_404(request, classroom, copy_id) if copy_id else None
-    if not refusal:
-        assert isinstance(request.user, User) and position is not None, "a moment was found"
-        try:
-            offers.point(
-                classroom=classroom,
-                by=request.user,
-                at=min(position.at, copy.at) if copy else position.at,  # later times exist only in the copy
-                of=form.cleaned_data["of"],
-                message=form.cleaned_data["message"],
-                to=membership,
-                sandbox=str(sandbox),
-                attempt=position.attempt,
-                branch=position.branch,
-            )
-        except Refused as error:
-            refusal = str(error)
-    if copy is None:
-        return part_response(
-            request,
-            classroom,
-            HelpPart(),
-            refusal=refusal,
-            chosen=membership,
-            pointed=not refusal,
+    is_valid = form.is_valid()
+    copy = own_help_or_404(request, classroom, form.cleaned_data.get("help", 0))
+    try:
+        if position is None or not is_valid:
+            raise Refused(refusal or _("A message can have at most 500 characters. Nothing was sent."))
+        attachment = {"sandbox": str(sandbox), "attempt": position.attempt, "branch": position.branch}
+        # Later instants exist only in the copy.
+        attachment |= {"at": min(position.at, copy.at), "of": form.cleaned_data["of"]}
+        offers.send_message(
+            classroom=classroom,
+            by=instructor_of(request),
+            message=form.cleaned_data["message"],
+            attachment=attachment,
+            to=membership,
         )
-    if refusal:
-        messages.error(request, refusal)
+    except Refused as error:
+        messages.error(request, str(error))
     else:
         messages.success(request, _("Sent. It opens that moment in the learner's own cluster."))
     return redirect("courses:help", class_id=classroom.pk, help_id=copy.pk)
 
 
-@require_POST
-@class_view(role=Role.ASSISTANT)
-def create_offer(request: HtmxRequest, classroom: Classroom, kind: str) -> HttpResponse:
-    """Send an offer to the class, or to the member in the form."""
-    if kind not in OFFER_FORMS:
-        raise Http404("There is no such offer.")
-    form = OFFER_FORMS[kind](request.POST)
-    refusal = ""
-    if form.is_valid():
-        try:
-            assert isinstance(request.user, User), "class_view lets nobody else in"
-            _send_offer(kind, form, classroom, request.user)
-            return part_response(request, classroom, OffersPart())
-        except Refused as error:
-            refusal = str(error)
-    offer_forms = {**offers.empty_forms(), kind: form}
-    return part_response(
-        request, classroom, OffersPart(), refusal=refusal, offer_forms=offer_forms, offer_open=kind
+@control
+def send_message(request: HtmxRequest, classroom: Classroom) -> None:
+    data = clean(MessageForm(request.POST))
+    offers.send_message(
+        classroom=classroom,
+        by=instructor_of(request),
+        message=data["message"],
+        attachment=data["attachment"],
+        to=member_or_404(classroom, data["to"]) if data["to"] else None,
     )
 
 
-def _send_offer(kind: str, form: OfferForm, classroom: Classroom, by: User) -> None:
-    values = {**form.cleaned_data}
-    member_id = values.pop("to")
-    to = get_object_or_404(Membership, pk=member_id, classroom=classroom) if member_id else None
-    common: dict[str, Any] = {"classroom": classroom, "by": by, "to": to}
-    if kind == "hint":
-        offers.hint(**common, **values)
-    elif kind == "question":
-        choices, right = values.pop("choices")
-        offers.ask(**common, **values, choices=choices, right=right)
-    elif kind == "pointer":
-        offers.point(**common, **values)
-    else:
-        offers.share(**common, lesson=values["lesson"], moment=values["link"], message=values["message"])
+@control
+def ask_question(request: HtmxRequest, classroom: Classroom) -> None:
+    data = clean(QuestionForm(request.POST))
+    choices, right = data["choices"]
+    offers.ask(
+        classroom=classroom, by=instructor_of(request), message=data["question"], choices=choices, right=right
+    )
 
 
-@require_POST
-@class_view(role=Role.ASSISTANT)
-def reveal_offer(request: HtmxRequest, classroom: Classroom, offer_id: int) -> HttpResponse:
-    try:
-        offers.reveal(offer=get_object_or_404(Offer, pk=offer_id, classroom=classroom))
-    except Refused as refusal:
-        return part_response(request, classroom, OffersPart(), refusal=str(refusal))
-    return part_response(request, classroom, OffersPart())
+@control
+def reveal_offer(request: HtmxRequest, classroom: Classroom, offer_id: int) -> None:
+    offers.reveal(offer=get_object_or_404(classroom.offers, pk=offer_id))
 
 
-@require_POST
-@class_view(role=Role.ASSISTANT)
-def withdraw_offer(request: HtmxRequest, classroom: Classroom, offer_id: int) -> HttpResponse:
-    offers.withdraw(offer=get_object_or_404(Offer, pk=offer_id, classroom=classroom))
-    return part_response(request, classroom, OffersPart())
+@control
+def withdraw_offer(request: HtmxRequest, classroom: Classroom, offer_id: int) -> None:
+    offers.withdraw(offer=get_object_or_404(classroom.offers, pk=offer_id))
+
+
+@control
+def lower_hand(request: HtmxRequest, classroom: Classroom, member_id: int) -> None:
+    hands.lower(membership=member_or_404(classroom, member_id))

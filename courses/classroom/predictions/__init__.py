@@ -1,1 +1,1 @@
-"""The board with the predictions of a class."""
+"""How a class has answered a question."""

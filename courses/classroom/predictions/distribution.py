@@ -5,16 +5,15 @@ It contains only counts and drawing coordinates, no names and no order of arriva
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from math import ceil, floor
-from statistics import median
 
 COLUMNS = 10
 """Columns of a histogram. More could not be read from the back row."""
 
-WIDTH, HEIGHT, TALL, FOOT, TOP, SIDE = 400, 150, 230, 22, 34, 14
-"""Sizes of the histogram in its own units: width, height beside other content, height on a slide, space for
-the numbers below, space for the text above, and side margins.
+WIDTH, HEIGHT, FOOT, TOP, SIDE = 400, 120, 22, 34, 14
+"""Sizes of the histogram in its own units: width, height, space for the numbers below, space for the text
+above, and side margins.
 """
 
 
@@ -62,9 +61,8 @@ class Column:
 class Distribution:
     """Bars, or the columns of a histogram with `ticks` (x, number) under it.
 
-    `whole` is the number of answers. `least`, `middle` (the median) and `largest` describe numeric answers.
-    `true_x` is the position of the measured number, and `near` the band (x, width) that counts as correct;
-    both are None before the reveal.
+    `whole` is the number of answers. `true_x` is the position of the measured number, and `near` the band
+    (x, width) that counts as correct; both are None before the reveal.
     """
 
     whole: int
@@ -72,9 +70,6 @@ class Distribution:
     bars: tuple[Bar, ...] = ()
     columns: tuple[Column, ...] = ()
     ticks: tuple[tuple[float, int], ...] = ()
-    least: int = 0
-    middle: float = 0.0
-    largest: int = 0
     true_x: float | None = None
     near: tuple[float, float] | None = None
 
@@ -91,17 +86,7 @@ class Distribution:
     @property
     def near_height(self) -> int:
         """The height of the band that counts as correct."""
-        return self.axis_y - TOP
-
-    @property
-    def tall(self) -> "Distribution":
-        """This distribution resized for a slide: taller, with the same width."""
-        scale = (TALL - FOOT - TOP) / (HEIGHT - FOOT - TOP)
-        columns = tuple(
-            replace(column, height=round(column.height * scale, 1), axis_y=TALL - FOOT)
-            for column in self.columns
-        )
-        return replace(self, height=TALL, columns=columns)
+        return self.axis_y - 20  # it shows above the tallest column
 
     @property
     def true_anchor(self) -> str:
@@ -166,9 +151,6 @@ def histogram(
         whole=len(answers),
         columns=columns,
         ticks=tuple((x_of(start + index * size), start + index * size) for index in range(column_count + 1)),
-        least=min(answers, default=0),
-        middle=median(answers) if answers else 0.0,
-        largest=max(answers, default=0),
         true_x=None if true is None else x_of(true),
         near=near,
     )

@@ -1,4 +1,4 @@
-"""The WebSockets of the projector: its content without names, and the clusters that it shows."""
+"""The WebSockets of the projector: its content without names, and the cluster in the spotlight."""
 
 from typing import Any, cast
 from urllib.parse import parse_qs
@@ -15,14 +15,12 @@ from courses.classroom.consumers import LiveClassConsumer
 from courses.classroom.memo import followed, polled
 from courses.classroom.projector import content, spotlight
 from courses.classroom.public_urls import short_url
-from courses.models import Classroom, FaultOutcome
+from courses.models import Classroom
 from courses.notices import group_of, listen, stop_listening
 from courses.qr import qr_svg
-from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.protocol.requests import RequestError, Right
 from k8sarch.sandbox.web.consumers import GONE, SandboxConsumer
 from k8sarch.sandbox.web.rights import WATCH
-from k8sarch.site.limits import TRY_AGAIN
 
 JOIN_SALT = "the address of a join page"
 
@@ -45,7 +43,7 @@ class ProjectorConsumer(LiveClassConsumer):
 
 @followed
 def render_update(classroom: Classroom, join_url: str) -> str:
-    return render_content(classroom, content.current_content(classroom), join_url, oob=True)
+    return render_content(classroom, content.current_content(classroom), join_url)
 
 
 @polled
@@ -67,14 +65,13 @@ def unsign_url(text: str) -> str:
         return ""
 
 
-def render_content(classroom: Classroom, shown: content.Content, join_url: str, *, oob: bool = False) -> str:
+def render_content(classroom: Classroom, shown: content.Content, join_url: str) -> str:
     """The HTML of the projector's content."""
     context = {
         **content.context_of(classroom, shown),
         "join_shown": short_url(join_url),
         "qr": qr_svg(f"{join_url}?code={classroom.join_code_shown}") if is_joinable(classroom) else "",
         "is_here_only": not settings.CLASSROOM_HOSTS,
-        "oob": oob,
     }
     return render_to_string("courses/projector/_shown.html", context)
 
@@ -115,28 +112,3 @@ class SpotlightConsumer(SandboxConsumer):
     async def disconnect(self, code: int) -> None:
         await stop_listening(group_of(self.scope["url_route"]["kwargs"]["class_id"]), self.channel_name)
         await super().disconnect(code)
-
-
-class ClassFaultConsumer(SandboxConsumer):
-    """Shows the cluster that stands for the class after a fault, read-only. Nobody was asked for that, so it
-    ends as soon as the cluster could show something of its learner's own.
-    """
-
-    async def resolve_sandbox(self) -> tuple[UUID, Right]:
-        outcome = await sync_to_async(self.shown_outcome)()
-        if outcome is None:
-            raise RequestError(_("The projector of this class shows no cluster after a fault."))
-        return outcome.sandbox, WATCH
-
-    def shown_outcome(self) -> FaultOutcome | None:
-        """None also if the viewer does not teach the class."""
-        class_id = self.scope["url_route"]["kwargs"]["class_id"]
-        classroom = rights.taught_by(self.scope["user"]).filter(pk=class_id).first()
-        row = content.current_content(classroom).row if classroom is not None else None
-        return row if isinstance(row, FaultOutcome) else None
-
-    async def deliver(self, text: str) -> None:
-        if self.has_sandbox and sandboxes.is_presentable(self.sandbox_id):
-            await super().deliver(text)
-        else:  # the page connects again, and gets another cluster
-            await self.close(code=TRY_AGAIN)

@@ -2,6 +2,12 @@
 
 from django import forms
 
+from courses.models import Projector
+
+
+class ProjectorForm(forms.Form):
+    projector = forms.ChoiceField(choices=Projector)
+
 
 class SpotlightForm(forms.Form):
     """Which learner to ask, and whether their name should be shown."""

@@ -1,25 +1,22 @@
 """The projector of a class, and the controls for it."""
 
-from django.http import Http404, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.utils.http import urlencode
 from django.utils.safestring import mark_safe
-from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_POST, require_safe
+from django.views.decorators.http import require_safe
 
-from courses.classroom import classes
+from courses import notices
 from courses.classroom.access import Role, class_view, member_or_404
-from courses.classroom.help.console_parts import HelpPart
-from courses.classroom.parts import part_response
+from courses.classroom.controls import clean, control
+from courses.classroom.lectures import lectures
 from courses.classroom.projector import spotlight
-from courses.classroom.projector.console_parts import ProjectorPart
 from courses.classroom.projector.consumers import render_content, sign_url
-from courses.classroom.projector.content import CLUSTER, SPOTLIGHT, current_content
-from courses.classroom.projector.forms import SpotlightForm
+from courses.classroom.projector.content import SPOTLIGHT, current_content
+from courses.classroom.projector.forms import ProjectorForm, SpotlightForm
 from courses.classroom.public_urls import join_url
-from courses.errors import Refused
-from courses.models import Classroom, Spotlight
+from courses.models import Classroom
 from k8sarch.site.htmx import HtmxRequest
 
 
@@ -32,42 +29,29 @@ def projector(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     query = urlencode({"join": sign_url(url)})
     context = {
         "classroom": classroom,
-        "has_stage": shown.mode in (CLUSTER, SPOTLIGHT),
+        "has_stage": shown.mode == SPOTLIGHT,
+        **(lectures.build_page_context(shown.lecture) if shown.lecture else {}),
         "shown": mark_safe(render_content(classroom, shown, url)),
         "socket": f"/ws/classes/{classroom.pk}/projector/?{query}",
     }
     return render(request, "courses/projector/page.html", context)
 
 
-@require_POST
-@class_view(role=Role.ASSISTANT)
-def projector_join_code(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
-    """Show how to join."""
-    classes.show_join_code(classroom=classroom)
-    return part_response(request, classroom, ProjectorPart())
+@control
+def set_projector(request: HtmxRequest, classroom: Classroom) -> None:
+    """Choose what the projector shows while the class works alone."""
+    Classroom.objects.filter(pk=classroom.pk).update(**clean(ProjectorForm(request.POST)))
+    notices.refresh_consoles([classroom.pk])
 
 
-@require_POST
-@class_view(role=Role.ASSISTANT)
-def spotlight_ask(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
+@control
+def spotlight_ask(request: HtmxRequest, classroom: Classroom) -> None:
     """Ask a learner to show their cluster on the projector."""
-    form = SpotlightForm(request.POST)
-    if not form.is_valid():
-        raise Http404(_("There is no such person in this class."))
-    membership = member_or_404(classroom, form.cleaned_data["membership"])
-    refusal = ""
-    try:
-        spotlight.ask(membership=membership, is_named=form.cleaned_data["is_named"])
-    except Refused as error:
-        refusal = str(error)
-    return part_response(request, classroom, HelpPart(), refusal=refusal, chosen=membership)
+    data = clean(SpotlightForm(request.POST))
+    spotlight.ask(membership=member_or_404(classroom, data["membership"]), is_named=data["is_named"])
 
 
-@require_POST
-@class_view(role=Role.ASSISTANT)
-def spotlight_end(request: HtmxRequest, classroom: Classroom, spotlight_id: int) -> HttpResponse:
+@control
+def spotlight_end(request: HtmxRequest, classroom: Classroom, spotlight_id: int) -> None:
     """End the spotlight or withdraw the request."""
-    rows = Spotlight.objects.filter(membership__classroom=classroom).select_related("membership__learner")
-    row = get_object_or_404(rows, pk=spotlight_id)
-    spotlight.end(spotlight=row)
-    return part_response(request, classroom, HelpPart(), chosen=row.membership)
+    spotlight.end(spotlight=get_object_or_404(spotlight.open_requests(classroom.pk), pk=spotlight_id))

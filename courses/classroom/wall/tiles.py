@@ -19,7 +19,7 @@ from courses.classroom.wall.glyph import Box, cluster_boxes
 from courses.classroom.wall.sparklines import Sparklines
 from courses.learning import needs, reports
 from courses.learning.reports import Aggregates, LearnerRow
-from courses.models import Classroom
+from courses.models import Classroom, Hand
 from courses.practice import attempts
 from k8sarch.sandbox import api as sandboxes
 
@@ -68,15 +68,8 @@ class Wall:
 
     tiles: tuple[Tile, ...]
     numbers: Aggregates
-    hands: int
     stuck: int
-    believing: int
     watched: int
-
-    @property
-    def left(self) -> int:
-        """How many learners have no page open."""
-        return sum(tile.has_left for tile in self.tiles)
 
     @property
     def answered(self) -> int | None:
@@ -84,34 +77,31 @@ class Wall:
         rates = [tile.success for tile in self.tiles if tile.success is not None and not tile.has_left]
         return round(median(rates)) if rates else None
 
-    @property
-    def shown_as_tiles(self) -> str:
-        """The label of the button for tiles."""
-        count = len(self.tiles)
-        return _("%(count)d tiles") % {"count": count} if count > 1 else _("Tiles")
-
-    @property
-    def counts(self) -> tuple[int, ...]:
-        """All numbers that the console shows above the tiles."""
-        return (len(self.tiles), self.left, self.hands, self.stuck, self.believing)
-
     def tile_of(self, learner_id: str) -> Tile | None:
         return next((tile for tile in self.tiles if tile.row.learner_id == learner_id), None)
 
 
 @followed
-def rows_of(classroom: Classroom) -> list[LearnerRow]:
-    return reports.class_rows(classroom)
+def learners_on_wall(classroom: Classroom) -> list[str]:
+    """Whoever is present or has raised a hand. Only a class that works alone has a wall."""
+    if not classroom.lesson or classroom.lectures.filter(ended_at=None).exists():
+        return []
+    hands = Hand.objects.filter(membership__classroom=classroom, lowered_at=None)
+    return sorted(
+        {*presence.present_learners(classroom), *hands.values_list("membership__learner", flat=True)}
+    )
 
 
 @followed
-def _attendees_of(classroom: Classroom) -> list[str]:
-    return list(classroom.attendees.values_list("learner_id", flat=True))
+def rows_of(classroom: Classroom) -> list[LearnerRow]:
+    learner_ids = learners_on_wall(classroom)
+    return reports.class_rows(classroom, learner_ids) if learner_ids else []
 
 
 @followed
 def saved_summaries_of(classroom: Classroom) -> dict[str, dict[str, Any]]:
-    return attempts.load_visible_summaries([classroom], _attendees_of(classroom))
+    learner_ids = learners_on_wall(classroom)
+    return attempts.load_visible_summaries([classroom], learner_ids) if learner_ids else {}
 
 
 @polled
@@ -142,9 +132,7 @@ def wall_of(classroom: Classroom) -> Wall:
     return Wall(
         tiles=tiles,
         numbers=reports.aggregates(rows),
-        hands=sum(tile.row.hand is not None for tile in tiles),
         stuck=sum(tile.is_stuck for tile in tiles),
-        believing=sum(bool(tile.row.misconception) for tile in tiles),
         watched=sum(summary["is_open"] for summary in summaries.values()),
     )
 

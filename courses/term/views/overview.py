@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from courses import catalogue
 from courses.catalogue import term_plan
 from courses.classroom import plans
 from courses.classroom.access import Role
@@ -44,6 +45,7 @@ def term(request: HttpRequest, classroom: Classroom) -> HttpResponse:
         "points": sum(section.points for section in sections),
         "learners": classroom.memberships.filter(is_rehearsal=False).count(),
         "planned_weeks": 0 if current else len(term_plan.current()),
+        "short_plans": catalogue.current().course.plans,
     }
     return render(request, "courses/term/term.html", context)
 

@@ -11,7 +11,6 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from courses import catalogue
 from courses.catalogue import term_plan
 from courses.classroom import plans
 from courses.classroom.access import Role, is_assistant
@@ -29,12 +28,6 @@ from courses.term.views.class_pages import (
     term_view,
     user_of,
 )
-
-
-@term_view("GET", "HEAD", role=Role.ASSISTANT)
-def index(request: HttpRequest, classroom: Classroom) -> HttpResponse:
-    context = {"classroom": classroom, "plans": catalogue.current().course.plans}
-    return render(request, "courses/term/plans.html", context)
 
 
 @term_view(*FORM_METHODS, role=Role.ASSISTANT)

@@ -12,7 +12,6 @@ from k8sarch.sandbox.api.clients import (
     take_turn,
     wait_for_undo,
 )
-from k8sarch.sandbox.api.clocks import hold_clocks, list_held_clocks, release_clocks
 from k8sarch.sandbox.api.copies import copy_at, copy_tape, send_branch, show_branch
 from k8sarch.sandbox.api.exercises import (
     assess,
@@ -27,25 +26,12 @@ from k8sarch.sandbox.api.experiments import (
     poll_experiment,
     start_design_test,
 )
-from k8sarch.sandbox.api.faults import (
-    RecoveryReport,
-    describe_recovery,
-    find_branches_with_command,
-    go_to_event,
-    has_scheduled_fault_on_tape,
-    is_presentable,
-    list_pending_faults,
-    measure_lesson_spread,
-    on_fault_outcome,
-    release_instant,
-    reserve_instant,
-    resume_faults,
-    schedule_fault,
-    undo_fault,
-)
+from k8sarch.sandbox.api.faults import apply_fault, describe_recovery, has_instructor_command, undo_fault
+from k8sarch.sandbox.api.lectures import copy_for_lesson, create_for_lecture, stop_for_copies
 from k8sarch.sandbox.api.lessons import (
     count_lesson_attempts,
     exists_for_lesson,
+    find_watched_for_lesson,
     get_or_create_for_lesson,
     has_acted_in_lesson,
     judge_incident,
@@ -90,9 +76,8 @@ from k8sarch.sandbox.api.positions import (
     locate_lesson_sandbox,
     locate_sandbox,
 )
+from k8sarch.sandbox.engine.actions.class_faults import AppliedFault
 from k8sarch.sandbox.engine.actions.copies import CannotSend, SentFork
-from k8sarch.sandbox.engine.actions.scheduled_faults import DONE, REFUSED, Outcome, TooLate
-from k8sarch.sandbox.engine.actions.undo import KEPT, UNDONE
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.jobs import tours

@@ -83,7 +83,5 @@ async def show_branch(sandbox_id: UUID, branch: str, at: int) -> None:
     """Move a sandbox to the instant `at` of a branch, as if its owner had gone there. Raises RequestError."""
     if refusal := await sync_to_async(store.find_command_refusal)(sandbox_id):
         raise RequestError(refusal)
-    if (await host.open(sandbox_id)).playback.is_held:
-        raise RequestError(_("Your instructor controls the clock. Open it when you control the clock again."))
     await host.travel(sandbox_id, ToBranch(branch))
     await host.travel(sandbox_id, Go(at))

@@ -73,8 +73,7 @@ async def assess(sandbox_id: UUID, criteria: Criteria, owner: str, network: str)
     if assessment.is_passed and host.worker.is_open(sandbox) and sandbox.branch is branch:
         await host.execute(sandbox_id, Solved())
         sandbox.reveal()
-        if not sandbox.playback.is_held:  # the copy was ahead, so the picture has yet to show the success
-            sandbox.playback.play(sandbox.now)
+        sandbox.playback.play(sandbox.now)  # the copy was ahead, so the picture has yet to show the success
     return assessment
 
 

@@ -64,6 +64,12 @@ def list_lesson_sandboxes(owners: Sequence[str], lesson: str) -> list[UUID]:
     return list(rows.values_list("id", flat=True))
 
 
+def find_watched_for_lesson(owners: Sequence[str], lesson: str) -> dict[str, UUID]:
+    """Map those of these people whose sandbox for a lesson a page of this process shows to that sandbox."""
+    rows = SandboxRecord.objects.filter(owner__in=list(owners), kind=SandboxRecord.LESSON, lesson=lesson)
+    return {owner: id_ for owner, id_ in rows.values_list("owner", "id") if host.connections.get_viewers(id_)}
+
+
 def exists_for_lesson(owner: str, lesson: str) -> bool:
     return SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.LESSON, lesson=lesson).exists()
 

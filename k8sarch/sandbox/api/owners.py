@@ -65,9 +65,7 @@ def filter_untouched_since(before: datetime) -> QuerySet[SandboxRecord]:
     and have no commands; oldest first. If their owners return, they get new ones."""
     lines = TapeLine.objects.filter(branch__sandbox=OuterRef("pk"))
     kinds = (SandboxRecord.HOME, SandboxRecord.LESSON, SandboxRecord.EXERCISE)
-    records = SandboxRecord.objects.filter(
-        ~Exists(lines), kind__in=kinds, used_at__lt=before, scheduled_fault=None
-    )
+    records = SandboxRecord.objects.filter(~Exists(lines), kind__in=kinds, used_at__lt=before)
     return records.exclude(_select_in_memory()).order_by("used_at")
 
 

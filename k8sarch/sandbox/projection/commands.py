@@ -1,5 +1,4 @@
-"""Tells whether a command on a tape changes the cluster, and whether it brings a person's own words into
-it."""
+"""Tells whether a command on a tape changes the cluster, and whether a lesson offers it."""
 
 import re
 from functools import lru_cache
@@ -45,10 +44,6 @@ READ_ONLY_PATTERNS = (
     rf"({READ_ONLY_COMMANDS}|kubectl (get|describe|logs))",
     "watch",
 )  # for pages: how terminal lines begin that do not change the cluster, as regular expressions
-# Commands that can only name what exists already.
-IMPERSONAL = re.compile(
-    r"(fault|heal|move|kubectl (cordon|delete|drain|scale|uncordon)) [\w ./=-]*", re.ASCII
-)
 
 
 def is_offered(line: str, offered: tuple[str, ...]) -> bool:
@@ -67,11 +62,6 @@ def _compile_lines(lines: tuple[str, ...]) -> re.Pattern[str]:
     """Return a pattern for these lines, in which a placeholder matches any name."""
     texts = (PLACEHOLDER.split(line)[::2] for line in lines)
     return re.compile("|".join(r"[\w.-]{1,253}".join(map(re.escape, text)) for text in texts))
-
-
-def is_impersonal(line: str) -> bool:
-    """Whether a command on a tape leaves no text of its author in the picture of the cluster."""
-    return IMPERSONAL.fullmatch(line.removeprefix(f"{ByInstructor.verb} ")) is not None or is_read_only(line)
 
 
 def is_read_only(line: str) -> bool:

@@ -129,8 +129,6 @@ class ClockState(TypedDict, total=False):
     judging: bool  # whether a new verdict on the steps of a lesson follows
     over: bool  # whether it is paused because no turning point follows
     past: bool  # whether the instant is before the end of the branch
-    held: bool  # whether an instructor controls the clock
-    read_only: bool  # whether an instructor holds the class, so that commands may only read
     undone: str  # a sentence if a command was undone because the server could not finish it, else empty
     stopped: str  # a sentence if the cluster has stopped because of an error
 

@@ -26,7 +26,7 @@ A page that shows a cluster opens a WebSocket: `/ws/home/`, `/ws/home/COMPONENT/
 request in `do`, and the server its message in `kind`:
 
     {{"do": "inject", "fault": "power_off", "machine": "worker-2"}}
-    {{"kind": "error", "message": "Your instructor controls the clock."}}
+    {{"kind": "error", "message": "There is no such machine."}}
 
 - Instants are whole microseconds since the cluster began.
 - A *branch* is a line of history. Its name is a letter.
@@ -53,9 +53,8 @@ def generate_reference() -> str:
     comments = _read_comments()
     blocks = [INTRODUCTION, "## Requests"]
     for do, request in requests.REQUEST_TYPES.items():
-        condition = ", while no instructor controls the clock" if request.moves_clock else ""
         blocks += [f"### `{do}`", inspect.cleandoc(request.__doc__ or "")]
-        blocks += [f"Right: `{request.right}`{condition}.", _format_keys(request, comments, tag="do")]
+        blocks += [f"Right: `{request.right}`.", _format_keys(request, comments, tag="do")]
     blocks.append("## Messages")
     for kind, message in messages.MESSAGE_TYPES.items():
         blocks += [f"### `{kind}`", inspect.cleandoc(message.__doc__ or "")]

@@ -32,7 +32,7 @@ from k8sarch.sandbox.limits import (
 )
 
 Right = Literal["watch", "travel", "drive"]  # each includes those before it
-DetailLevel = Literal["closer", "map", "hidden"]
+DetailLevel = Literal["closer", "map", "crowd", "hidden"]
 ViewLevel = Literal["map", "messages", "bytes"]
 
 FAULT_SETTINGS = ("machine", "process", "controller")
@@ -118,7 +118,6 @@ class Request:
 
     do: str
     right: ClassVar[Right] = "drive"  # the least right that it needs
-    moves_clock: ClassVar[bool] = False  # if so, it is refused while an instructor controls the clock
     needs_hello: ClassVar[bool] = True  # only `hello` gets the sandbox a place on the server
 
     def __init_subclass__(cls) -> None:
@@ -148,14 +147,12 @@ class PlaybackRequest(Request):
     """A request that changes how fast time passes."""
 
     right = "travel"
-    moves_clock = True
 
 
 class TravelRequest(Request):
     """A request that moves in time or between branches. `engine/host/travel_requests.py` carries it out."""
 
     right: ClassVar[Right] = "travel"
-    moves_clock = True
 
 
 class ReadRequest(Request):
@@ -186,8 +183,8 @@ class Seen(ConnectionRequest):
 
 @dataclass(frozen=True)
 class Attend(ConnectionRequest):
-    """Choose how much to receive: `closer` (everything), `map` (no routine messages), or `hidden` (a frame
-    every few seconds)."""
+    """Choose how much to receive: `closer` (everything), `map` (no routine messages), `crowd` (the same
+    in at most a few frames a second), or `hidden` (a frame every few seconds)."""
 
     level: DetailLevel
     do: Literal["attend"] = "attend"
@@ -318,8 +315,6 @@ class Pace(PlaybackRequest):
 class Undo(Request):
     """Undo everything from an instant on. The cluster continues from just before it, in a new branch."""
 
-    moves_clock = True
-
     at: Count
     do: Literal["undo"] = "undo"
 
@@ -381,8 +376,6 @@ class ToBranch(TravelRequest):
 class Compare(TravelRequest):
     """Show a second branch beside the current one."""
 
-    moves_clock = False
-
     branch: BranchLetter | None = field(default=None, metadata={"alias": "with"})  # null ends the comparison
     do: Literal["compare"] = "compare"
 
@@ -392,7 +385,6 @@ class DropBranch(TravelRequest):
     """Delete a branch."""
 
     right = "drive"
-    moves_clock = False
 
     branch: BranchLetter
     do: Literal["drop_branch"] = "drop_branch"

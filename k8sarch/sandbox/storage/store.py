@@ -32,9 +32,6 @@ from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Digest
 from k8sarch.sandbox.watchdog import Place as StepPlace
 from k8sarch.sharding.process import reload_elsewhere
 
-# Another process may have saved an instructor's speed that the sandbox in memory does not have yet.
-SPEED_UNLESS_HELD = "CASE WHEN held THEN speed ELSE %s END"
-
 RECORD = Prepared(lambda id: SandboxRecord.objects.filter(id=id))
 RECORD_BY_OWNER = Prepared(
     lambda owner, kind, lesson: SandboxRecord.objects.filter(owner=owner, kind=kind, lesson=lesson)
@@ -94,9 +91,6 @@ class SavedSandbox:
     position: int
     speed: float
     paused: bool
-    held: bool
-    halted: bool
-    read_only: bool
     undone: str
     is_revealed: bool
     differs: Difference | None
@@ -143,9 +137,6 @@ def load(sandbox_id: UUID) -> SavedSandbox | None:
         position=position,
         speed=record.speed,
         paused=record.paused,
-        held=record.held,
-        halted=record.halted,
-        read_only=record.read_only,
         undone=record.undone,
         is_revealed=record.is_revealed,
         differs=record.differs,
@@ -516,7 +507,7 @@ def save_positions(places: dict[UUID, SandboxPosition], *, are_used: bool = True
     if are_used:
         fields += ("used_at",)
     with transaction.atomic():
-        _update_rows(SandboxRecord, fields, ("id", "attempt"), sandbox_rows, speed=SPEED_UNLESS_HELD)
+        _update_rows(SandboxRecord, fields, ("id", "attempt"), sandbox_rows)
         _update_rows(
             BranchRecord,
             ("end", "digest", "digests"),
@@ -539,14 +530,13 @@ def _save_fields(instance: Model, **values: Any) -> None:
 
 
 def _update_rows(
-    model: type[Model], values: tuple[str, ...], keys: tuple[str, ...], rows: list[dict[str, Any]], **sql: str
+    model: type[Model], values: tuple[str, ...], keys: tuple[str, ...], rows: list[dict[str, Any]]
 ) -> None:
-    """Set the fields `values` of each row that matches its `keys`, with one prepared statement. `sql` maps a
-    field to an expression around its value."""
+    """Set the fields `values` of each row that matches its `keys`, with one prepared statement."""
     connection = connections[DEFAULT_DB_ALIAS]  # the proxy in django.db would look it up for each value
     fields: list[Any] = [model._meta.get_field(name) for name in (*values, *keys)]
     quote = connection.ops.quote_name
-    columns = [f"{quote(field.column)} = {sql.get(field.name, '%s')}" for field in fields]
+    columns = [f"{quote(field.column)} = %s" for field in fields]
     assignments = ", ".join(columns[: len(values)])
     conditions = " AND ".join(columns[len(values) :])
     parameters = [[field.get_db_prep_save(row[field.name], connection) for field in fields] for row in rows]
@@ -567,40 +557,7 @@ def save_pace(sandbox_id: UUID, speed: float, *, paused: bool) -> None:
     """Save the speed and the pause of a sandbox."""
     row = {"speed": speed, "paused": paused, "undone": "", "id": sandbox_id}
     values = ("speed", "paused") if paused else ("speed", "paused", "undone")
-    _update_rows(SandboxRecord, values, ("id",), [row], speed=SPEED_UNLESS_HELD)
-
-
-def hold_clocks(
-    owners: list[str], lesson: str, *, paused: bool, speed: float | None, read_only: bool = False
-) -> list[UUID]:
-    """Save that an instructor holds the clocks of these people's sandboxes for a lesson; returns their
-    IDs."""
-    clock = {"halted": paused} if speed is None else {"halted": paused, "speed": speed}
-    return _set_held(owners, [lesson], held=True, read_only=read_only, **clock)
-
-
-def release_clocks(owners: list[str], lessons: list[str]) -> list[UUID]:
-    """Save that these people control the clocks of their sandboxes for these lessons again; returns the
-    IDs."""
-    return _set_held(owners, lessons, held=False, halted=False, read_only=False)
-
-
-def _set_held(owners: list[str], lessons: list[str], **clock: bool | float) -> list[UUID]:
-    with transaction.atomic():
-        rows = SandboxRecord.objects.filter(owner__in=owners, lesson__in=lessons)
-        # A held sandbox may have another kind by now: after a sign-in, a second one for the same lesson
-        # becomes an ordinary one.
-        rows = rows.filter(kind=SandboxRecord.LESSON) if clock["held"] else rows.filter(held=True)
-        ids = list(rows.values_list("id", flat=True))
-        SandboxRecord.objects.filter(id__in=ids).update(**clock)
-        reload_elsewhere(ids)
-        return ids
-
-
-def list_held_clocks(owners: list[str]) -> list[tuple[str, str]]:
-    """Return (owner, lesson) for each of these people's sandboxes whose clock an instructor holds."""
-    rows = SandboxRecord.objects.filter(owner__in=owners, held=True)
-    return list(rows.values_list("owner", "lesson").order_by("owner", "lesson"))
+    _update_rows(SandboxRecord, values, ("id",), [row])
 
 
 # Restarting and deleting

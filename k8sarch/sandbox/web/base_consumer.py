@@ -5,6 +5,9 @@ the database. A learner's command would wait there for other writes, for more th
 a class (measured). Connections here never get old: CONN_MAX_AGE is None.
 """
 
+from contextlib import suppress
+
+from autobahn.exception import Disconnected
 from channels.consumer import get_handler_name
 from channels.generic.websocket import AsyncWebsocketConsumer
 
@@ -19,4 +22,5 @@ class PromptConsumer(AsyncWebsocketConsumer):
         handler = getattr(self, get_handler_name(message), None)
         if handler is None:
             raise ValueError(f"No handler for message type {message['type']}")
-        await handler(message)
+        with suppress(Disconnected):  # Daphne raises this for a socket that closes; `disconnect` follows
+            await handler(message)

@@ -98,6 +98,7 @@ class SandboxConsumer(PromptConsumer):
     right = WATCH
     is_copy = False  # a helper's copy of somebody's cluster
     is_exercise = False  # it may be the task of an exam
+    viewers_max = SOCKETS_PER_SANDBOX
     files: Mapping[str, str] = MappingProxyType({})  # the text of each file that kubectl can read, by name
 
     # Connecting
@@ -176,9 +177,9 @@ class SandboxConsumer(PromptConsumer):
         open_sockets.register(self.scope, group)
 
     def _check_viewer_count(self) -> None:
-        if len(host.connections.get_viewers(self.sandbox_id)) >= SOCKETS_PER_SANDBOX:
+        if len(host.connections.get_viewers(self.sandbox_id)) >= self.viewers_max:
             message = _("{count} people are already watching this sandbox, the maximum. Try again later.")
-            raise LimitReached(message.format(count=SOCKETS_PER_SANDBOX))
+            raise LimitReached(message.format(count=self.viewers_max))
 
     # Receiving
 
@@ -208,6 +209,10 @@ class SandboxConsumer(PromptConsumer):
             message = _("More than {count} messages a second. This one was dropped; wait a moment.")
             raise RequestError(message.format(count=COMMANDS_PER_SECOND))
 
+    def _has_read_left(self) -> bool:
+        """Count a request that is costly to answer. Returns False if the page has sent too many."""
+        return self.read_bucket.takes(time.monotonic())
+
     async def _parse(self, text: str | None) -> Request:
         """Return the request in a message. All but acknowledgements wait until the account has CPU time."""
         if is_acknowledgement(text):
@@ -235,10 +240,6 @@ class SandboxConsumer(PromptConsumer):
             raise RequestError(_("You are watching this sandbox; only its learner can change it."))
         if request.needs_hello and not self.has_joined:
             raise RequestError(_("Send hello first: it asks for the projection of the cluster."))
-        if request.moves_clock:
-            sandbox = await host.open(self.sandbox_id)
-            if sandbox.playback.is_held:
-                raise RequestError(_("Your instructor controls the clock."))
         only_reads = request.right == WATCH or isinstance(request, requests.ReadRequest)
         if self.is_exercise and not only_reads:
             await self._check_exam(request)
@@ -308,7 +309,7 @@ class SandboxConsumer(PromptConsumer):
         """Return the command of a request. Raises RequestError."""
         has_several_lines = "\n" in getattr(request, "line", "")
         may_have_manifest = has_several_lines or isinstance(request, requests.Apply)
-        if may_have_manifest and not self.read_bucket.takes(time.monotonic()):
+        if may_have_manifest and not self._has_read_left():
             raise RequestError(_("These are more manifests than the server can read. Wait a moment."))
         files = self.files
         sandbox = host.worker.sandboxes.get(self.sandbox_id)
@@ -318,7 +319,7 @@ class SandboxConsumer(PromptConsumer):
         return self._run_step(build_command, request, files)
 
     async def _read(self, request: requests.ReadRequest) -> None:
-        if not self.read_bucket.takes(time.monotonic()):
+        if not self._has_read_left():
             raise RequestError(_("This page asks faster than the server can answer. Wait a moment."))
         sandbox = await host.open(self.sandbox_id)
         await self.send_message(

@@ -39,6 +39,8 @@ const FEEDBACK = '.holds, .misread, .error, [data-answer]';
 export class Lesson {
   strip = new Strip((isAnswer) => this.#onStripChange(isAnswer));
   steps = new Steps(this.strip.element);
+  /** Called whenever a step was drawn. */
+  onDraw = () => {};
   #picture = /** @type {Picture | null} */ (null);
   /** What takes the place of the picture in the step of a slider or a design test. */
   #runPicture = /** @type {RunPicture | null} */ (null);
@@ -66,7 +68,7 @@ export class Lesson {
     new ResizeObserver(() => this.draw()).observe(this.#text);
     // A fault for the whole class, or undoing it, changes the step. A hold changes what the steps offer.
     document.body.addEventListener('htmx:oobAfterSwap', ({ target }) => {
-      if (['class-bar-fault', 'class-bar-pace'].includes(/** @type {Element} */ (target).id))
+      if (['class-bar-fault', 'class-bar-lesson'].includes(/** @type {Element} */ (target).id))
         this.strip.refresh();
     });
     for (const name of /** @type {const} */ (['htmx:responseError', 'htmx:sendError']))
@@ -153,6 +155,7 @@ export class Lesson {
       if (status.querySelector('.misread')) status.scrollIntoView({ block: 'nearest' });
     }
     this.#announcedStatus = message;
+    this.onDraw();
   }
 
   /**
@@ -168,8 +171,10 @@ export class Lesson {
     if (hasUnread && isReading && !step.element.matches('[data-workbench]'))
       return { label: t('Read on'), run: () => text.scrollBy(0, text.clientHeight - READ_AGAIN) };
     if (action) return action;
-    if (!this.steps.neighbour(1)) return { label: t('Please wait …') };
-    return { label: step.element.dataset.next || t('Next'), run: () => this.#move(1) };
+    const next = this.steps.neighbour(1);
+    if (!next) return { label: t('Please wait …') };
+    const label = next.element.dataset.enter || step.element.dataset.next || t('Next');
+    return { label, run: () => this.#move(1) };
   }
 
   /** @param {Action} action */
@@ -256,7 +261,7 @@ function showSendError(form) {
   error.scrollIntoView({ block: 'nearest' });
 }
 
-const lesson = new Lesson();
+export const lesson = new Lesson();
 if (stage) lesson.start(new LivePicture(stage, lesson));
 else if (!document.querySelector('[data-recording]')) lesson.start(null);
 else import('./tour.js').then(({ TourPicture }) => lesson.start(new TourPicture(lesson)));

@@ -133,18 +133,17 @@ export class Task {
     if (this.#expectsStop(step)) return letTimePass;
     const state = this.#openState;
     if (!state || !this.#isAtWork(step)) return null;
-    if (!stage.mayChange) return { label: t('Wait for your instructor') };
+    if (!stage.mayAct) return { label: t('The cluster has stopped') };
 
     const roleButton = this.#role.hidden ? null : this.#role.querySelector('[data-main]');
     if (roleButton instanceof HTMLElement)
       return { label: roleButton.textContent.trim(), run: () => roleButton.click() };
     if (!this.#role.hidden && this.#role.querySelector('[data-move]')) return { label: t('Make your move') };
     const { at, restart } = state;
-    if (state.state === 'missed' && at !== null && !stage.isHeld)
+    if (state.state === 'missed' && at !== null)
       return { label: describeUndo(restart), run: () => this.#undo(at) };
     const command = this.#dueCommand;
     if (command) return this.#chooseCommandAction(command);
-    if (stage.isHeld) return { label: t('Your instructor controls the clock') };
     if (stage.isOver && state.state === 'todo' && !this.verdict.next)
       return { label: t('The cluster waits for you') };
     // In a part without buttons, the learner has to act first.
@@ -287,7 +286,6 @@ export class Task {
     return [
       tag('p', { class: 'misread', lang: 'en' }, withCode(message)),
       undoAt !== null &&
-        !this.#stage.isHeld &&
         tag('button', { type: 'button', class: 'button', 'data-undo': undoAt }, describeUndo(isRestart)),
     ];
   }

@@ -10,7 +10,7 @@ import { Player } from './player.js';
 /** @import { Lesson, Picture } from './main.js' */
 /** @import { Step } from './steps.js' */
 
-const FRAME_DURATION = 1100; // milliseconds
+export const FRAME_DURATION = 1100; // milliseconds
 const TABLE_GAP = /\S {2,}\S/; // between two columns; a table is not wrapped
 
 /** @type {(selector: string, parent?: ParentNode) => HTMLElement[]} */
@@ -120,6 +120,7 @@ export class TourPicture {
    */
   #save(position) {
     const { root } = this.#stage;
+    if (!root.dataset.save) return; // a lecture saves its own place
     const body = new FormData();
     body.set('csrfmiddlewaretoken', /** @type {HTMLInputElement} */ (requireElement('input', root)).value);
     body.set('step', String(position));

@@ -45,14 +45,20 @@ export class Stage {
     return this.#page.projection.at;
   }
 
+  /** The name and the focus of the scene. */
+  get scene() {
+    const { name, focus } = this.#page.scene;
+    return { name, focus };
+  }
+
   /** The last instant of the history. */
   get end() {
     return this.isPast ? this.#page.playback.end : this.now;
   }
 
   /** Whether the user can change the cluster now. */
-  get mayChange() {
-    return this.#page.mayChange;
+  get mayAct() {
+    return this.#page.mayAct;
   }
 
   /** Whether the user can move in time now. */
@@ -78,11 +84,6 @@ export class Stage {
   /** Whether the shown instant is before the end of the branch. */
   get isPast() {
     return this.#page.playback.isPast;
-  }
-
-  /** Whether an instructor controls the clock. */
-  get isHeld() {
-    return this.#page.playback.isHeld;
   }
 
   /** The turning point at which the clock is paused, or null. */

@@ -195,8 +195,6 @@ function drawPage(page, wall, sizes) {
   if (drawComparison(page, now)) clearStage(page);
   else drawStage(page, now, sizes.viewport);
   if (page.hasProjection) ensureTabStop(root);
-  root.classList.toggle('is-held', playback.isHeld);
-  root.classList.toggle('is-read-only', playback.isReadOnly);
   drawDepth(page);
   sendDetailLevel(page);
   drawPanels(page, wall, now, sizes);

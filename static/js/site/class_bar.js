@@ -15,7 +15,7 @@ const READING_TIME = 1200; // milliseconds to read the message before the page c
 
 /** The call that the page shows: its name and target. */
 function readNavigationRequest() {
-  const element = /** @type {HTMLElement | null} */ (document.querySelector('#class-bar-pace [data-call]'));
+  const element = /** @type {HTMLElement | null} */ (document.querySelector('#class-bar-lesson [data-call]'));
   return element ? { name: element.dataset.call ?? '', to: element.dataset.to ?? '' } : null;
 }
 
@@ -70,7 +70,7 @@ const bar = document.getElementById('class-bar');
 const expandButton = document.getElementById('class-bar-opener');
 const isPhone = matchMedia('(max-width: 719px)');
 // What the line has no room for, even of a part that it shows
-const FOLDED_CONTENT = 'details, .answer-bars';
+const FOLDED_CONTENT = '.answer-bars';
 const UNSHORTENED_PARTS = '.asks, .class-bar-refusal, #class-bar-message, .notice'; // parts that are never shortened
 
 function collapseToFit() {
@@ -109,11 +109,11 @@ function rankPart(part) {
     '.class-bar-refusal, #class-bar-lost',
     '.asks',
     '#class-bar-message, #class-bar-spotlight',
-    '#class-bar-board:has(details), #class-bar-fault',
+    '#class-bar-fault',
   ];
   const rank = selectorsByRank.findIndex((selector) => part.matches(selector));
-  // Who controls the clock matters less than the news, unless it is the reason why nothing can be done.
-  const isRoutine = part.matches('#class-bar-pace:not(:has([data-held-before], a)), #class-bar-hand');
+  // Where the class is matters less than the news, unless it is the reason why nothing can be done.
+  const isRoutine = part.matches('#class-bar-lesson:not(:has([data-held-before], a)), #class-bar-hand');
   return rank >= 0 ? rank : selectorsByRank.length + Number(isRoutine);
 }
 

@@ -1,4 +1,7 @@
-/** Tells on the class console and the projector when the connection is lost, and how old the page is. */
+/**
+ * Keeps the console and the projector current: tells when the connection is lost, and loads the page again when
+ * the class needs another layout.
+ */
 
 import { openSocket } from '../sandbox/connection/heartbeat.js';
 import { t } from '../sandbox/i18n.js';
@@ -20,6 +23,15 @@ document.body.addEventListener('htmx:wsClose', (event) => {
   showNotice(t('Connection lost. This page shows how things were at {time}. Trying again.', { time }));
 });
 document.body.addEventListener('htmx:wsOpen', () => showNotice(''));
+
+// A stage is set up only when its page loads.
+const readLayout = () => document.querySelector('[data-layout]')?.getAttribute('data-layout');
+const loadedLayout = readLayout();
+let isLeaving = false; // loading again would cancel the form that has changed the layout
+addEventListener('beforeunload', () => (isLeaving = true));
+document.body.addEventListener('htmx:wsAfterMessage', () => {
+  if (readLayout() !== loadedLayout && !isLeaving) location.reload();
+});
 
 /** @param {string} text */
 function showNotice(text) {

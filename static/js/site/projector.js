@@ -1,33 +1,38 @@
+/** Scales the projector's content so that it fits the screen. */
+import { requireElement } from '../sandbox/dom.js';
+
+const QUESTION_SIZES = { max: 76, min: 32, step: 4 }; // px at 1440 x 900
+const SCALES = { max: 1, min: 0.5, step: 0.05 };
+const PICTURE = { width: 800, height: 560 }; // px in which a cluster is complete, with the bars around it
+
+const main = requireElement('.projector-main');
+
+const hasRoom = () => main.scrollHeight <= main.clientHeight;
+
 /**
- * Scales the projector's content so that it fits the screen. Reloads the page when it begins or ends to show
- * a cluster, or shows another one, because a stage is set up only when its page loads.
+ * Set a property to the largest of its values with which everything has room.
+ *
+ * @param {string} name
+ * @param {{max: number, min: number, step: number}} range
  */
-
-const FIT_LEAST = 0.5,
-  FIT_STEP = 0.05;
-const PICTURE = { width: 960, height: 520 }; // px in which the picture of a cluster is complete
-const BARS = 172; // px above and below it in the spotlight
-
-const stage = () => document.querySelector('#projector-shown [data-stage]');
-const wired = stage();
-
-/** Long questions and many groups need more room than the design has, so everything shrinks until it fits. */
-function fit() {
-  const main = /** @type {HTMLElement} */ (document.querySelector('.projector-main'));
-  for (let scale = 1; scale >= FIT_LEAST; scale -= FIT_STEP) {
-    document.body.style.setProperty('--fit', String(scale));
-    if (main.scrollHeight <= main.clientHeight) break;
+function shrink(name, { max, min, step }) {
+  for (let value = max; value >= min; value -= step) {
+    document.body.style.setProperty(name, String(value));
+    if (hasRoom()) return;
   }
-  const room = wired?.parentElement;
-  if (!room) return;
-  const height = PICTURE.height + (room.closest('[data-mode="spotlight"]') ? BARS : 0);
-  const zoom = Math.min(room.clientWidth / PICTURE.width, room.clientHeight / height);
-  room.style.setProperty('--zoom', zoom.toFixed(3));
 }
 
-document.body.addEventListener('htmx:wsAfterMessage', () => {
-  if (stage() !== wired) window.location.reload();
-  else fit();
-});
+/** A question is as large as it can be. If that is not enough, everything shrinks. */
+function fit() {
+  document.body.style.removeProperty('--fit');
+  shrink('--question-size', QUESTION_SIZES);
+  shrink('--fit', SCALES);
+  const room = main.querySelector('.projector-stage');
+  if (!room?.clientWidth) return;
+  const zoom = Math.min(room.clientWidth / PICTURE.width, room.clientHeight / PICTURE.height);
+  main.style.setProperty('--zoom', zoom.toFixed(3));
+}
+
+document.body.addEventListener('htmx:wsAfterMessage', fit);
 addEventListener('resize', fit);
 fit();

@@ -135,8 +135,6 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
     projection = orjson.loads(encode(worker.build_projection(sandbox)))
     projection |= {
         "paused": True,
-        "held": False,
-        "read_only": False,
         "faults": [],
         "verdict": None,
         "rights": "watch",

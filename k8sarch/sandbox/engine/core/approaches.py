@@ -16,7 +16,6 @@ from k8sarch.cluster import Cluster
 from k8sarch.sandbox.engine.core.guard import call_ignoring_bugs
 from k8sarch.sandbox.engine.core.playback import Approach
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.engine.core.tasks import OpenTask
 from k8sarch.sandbox.projection.samples import Sampler
 from k8sarch.sandbox.storage.cache import Cache, make_key
 from k8sarch.sandbox.timeline.look_ahead import LookAhead, Recorder
@@ -59,7 +58,7 @@ class Stretches:
         if sandbox.is_past:  # commands that are already on the tape follow
             approach.look_ahead = LookAhead(Recorder(timeline, stops))
             return
-        cluster, task = sandbox.cluster, _get_guiding_task(sandbox, approach)
+        cluster, task = sandbox.cluster, sandbox.task
         command_due = task.find_next_command_instant(cluster, sandbox.projection) if task else None
         if task is not None and task.judge.is_passed:
             task = None
@@ -83,11 +82,6 @@ class Stretches:
             approach.look_ahead = self._running[key] = LookAhead(recorder)
 
 
-def _get_guiding_task(sandbox: Sandbox, approach: Approach) -> OpenTask | None:
-    """Return the task that decides where the clock stops. A class goes from event to event together."""
-    return None if sandbox.is_past or approach.is_for_class else sandbox.task
-
-
 def _create_sampler(sandbox: Sandbox) -> Sampler:
     return Sampler(sandbox.output.scenes, sandbox.output.timers, call_ignoring_bugs, hides=sandbox.hides)
 
@@ -102,7 +96,7 @@ def _follow(sandbox: Sandbox, approach: Approach, stretch: Stretch) -> None:
         return
     sandbox.absorb()  # the part may have been done since the last frame
     # A part that will not be done by itself says so when it is overdue, so the clock runs until then.
-    task = _get_guiding_task(sandbox, approach)
+    task = None if sandbox.is_past else sandbox.task
     due = task.due(sandbox.cluster, sandbox.projection) if task is not None else None
     if due is not None:
         playback.run_until(due, pauses=True)
@@ -115,7 +109,7 @@ def _follow(sandbox: Sandbox, approach: Approach, stretch: Stretch) -> None:
 def _find_playable_stretch(sandbox: Sandbox) -> Stretch | None:
     """Return the stretch that the sandbox is on, if its recording has everything that is needed now."""
     playback, approach, output = sandbox.playback, sandbox.playback.approach, sandbox.output
-    if approach is None or approach.stretch is None or playback.stands or playback.limit is not None:
+    if approach is None or approach.stretch is None or playback.is_paused:
         return None
     if output.messages or sandbox.client_api or sandbox.timeline.comparison:
         return None

@@ -27,9 +27,9 @@ def wake_if_changed(sandbox: Sandbox) -> None:
 def _is_at_rest(sandbox: Sandbox) -> bool:
     """Whether its clock stands, and nothing is left to compute or to send."""
     playback, timeline, output = sandbox.playback, sandbox.timeline, sandbox.output
-    if not playback.stands or playback.search or (playback.approach and playback.approach.to is None):
+    if not playback.is_paused or playback.search or (playback.approach and playback.approach.to is None):
         return False
-    if timeline.player or timeline.seek or timeline.comparison or timeline.has_jumped or sandbox.fault:
+    if timeline.player or timeline.seek or timeline.comparison or timeline.has_jumped:
         return False
     return not output.notices and not (output.messages is not None and output.messages.is_filling)
 
@@ -39,7 +39,7 @@ def _inputs_of(sandbox: Sandbox) -> tuple[object, ...]:
     output, task = sandbox.output, sandbox.task
     return (
         (sandbox.now, sandbox.timeline.number, sandbox.acted_at),
-        (read_clock_state(sandbox), sandbox.playback.is_paused, sandbox.turning_points),
+        (read_clock_state(sandbox), sandbox.turning_points),
         (sandbox.viewers, output.has_chatter, output.messages is None),
         task and (task.evaluated_at, task.last, task.settled),
     )

@@ -129,7 +129,7 @@ def take_frame(sandbox: Sandbox, now: float, evaluation_period: float = 0.0) -> 
         saved_verdict = task.take_settled()
         # The main button of a lesson waits for the verdict on the instant at which the clock has stopped.
         position = (sandbox.now, timeline.number)
-        is_awaited = sandbox.is_stepped and sandbox.playback.stands and position != task.evaluated_for
+        is_awaited = sandbox.is_stepped and sandbox.playback.is_paused and position != task.evaluated_for
         if is_awaited or now - task.evaluated_at >= max(STILL_PERIOD, evaluation_period):
             task.evaluated_at, task.evaluated_for = now, position
             new_verdict = judge_task(sandbox)
@@ -176,13 +176,11 @@ def read_clock_state(sandbox: Sandbox) -> ClockState:
     playback = sandbox.playback
     state: ClockState = {
         "speed": playback.shown_speed(sandbox.now),
-        "paused": playback.stands,
+        "paused": playback.is_paused,
         "searching": playback.search is not None,
-        "approaching": playback.approach is not None and not playback.stands,
+        "approaching": playback.approach is not None and not playback.is_paused,
         "over": playback.is_over,
         "past": sandbox.is_past,
-        "held": playback.is_held,
-        "read_only": playback.is_read_only,
         "undone": sandbox.undone,
         "judging": sandbox.task is not None and sandbox.is_stepped and sandbox.task.is_saving,
     }
@@ -194,7 +192,7 @@ def read_clock_state(sandbox: Sandbox) -> ClockState:
 def _take_timers_patch(sandbox: Sandbox, now: float, evaluation_period: float) -> list[RowPatch]:
     """Return the changed timers: those of the cluster, or those of the recording that is being played."""
     player, timers = sandbox.timeline.player, sandbox.output.timers
-    is_paused = sandbox.playback.stands
+    is_paused = sandbox.playback.is_paused
     if player is None or is_paused:
         # The frame that announces a pause must have the timers of that instant.
         period = 0.0 if is_paused else max(TIMERS_PERIOD, evaluation_period)

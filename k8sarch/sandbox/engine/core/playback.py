@@ -2,8 +2,7 @@
 
 An instant is a number of microseconds of cluster time. Usually the clock runs at `speed` or is paused. With a
 search, it runs as fast as the server can, up to an instant or until a condition holds. With an approach, it
-runs quickly to the next turning point, shows the last second before it slowly, and stops there. An instructor
-can halt it; afterwards it continues as before.
+runs quickly to the next turning point, shows the last second before it slowly, and stops there.
 
 | Call           | Clock before    | Clock after                                                      |
 |----------------|-----------------|------------------------------------------------------------------|
@@ -13,16 +12,11 @@ can halt it; afterwards it continues as before.
 | `let_answer`   | paused          | searches for the output of kubectl, then paused again            |
 | `run_to_turn`  | any             | searches for the learner's next turn in a role, then paused      |
 | `run_to_next`  | any             | approaches the next turning point                                |
-| `arrive`       | approaches      | paused at the turning point, or approaches the one after it      |
-| `give_up`      | approaches      | no turning point follows: paused; for a class, runs normally     |
+| `give_up`      | approaches      | paused, because no turning point follows                         |
 | `finish`       | searches        | paused if the search asked for that, else as before it           |
 | `jump`         | any             | as before, without a search                                      |
 | `visit_past`   | any             | paused; a command given there resumes it if it ran before        |
 | `leave_past`   | after a visit   | runs again if it ran before the visit                            |
-| `hold`         | any             | as the instructor says; the learner's controls are refused       |
-| `release`      | held            | as before the hold                                               |
-| `reserve`      | any             | as before, but never passes `limit`                              |
-| `recover`      | any             | runs at normal speed, unless an instructor holds it              |
 """
 
 from dataclasses import dataclass, replace
@@ -55,16 +49,11 @@ class Search:
 class Approach:
     """Run from `begun` to the turning point `to` in `seconds` real seconds, and the last SLOW_MOTION_SPAN
     before it at less than normal speed. Until `to` is known, the clock runs normally, but not past
-    the look-ahead. With 0 seconds it jumps there.
-
-    `passes`: how many turning points to pass before the one at which to stop. `is_for_class`: the clock also
-    runs if nobody watches."""
+    the look-ahead. With 0 seconds it jumps there."""
 
     begun: int
     seconds: float
     is_slower: bool = False
-    passes: int = 0
-    is_for_class: bool = False
     look_ahead: LookAhead | None = None  # until it has found the stretch
     cache_key: UUID | None = None  # of that stretch, if it is for everybody
     stretch: Stretch | None = None
@@ -82,9 +71,9 @@ class Approach:
 
     @property
     def slowly_from(self) -> int:
-        """The instant from which the way to the turning point is shown slowly, unless it is passed."""
+        """The instant from which the way to the turning point is shown slowly."""
         assert self.to is not None, "the turning point is known"
-        return self.to if self.passes else self.to - SLOW_MOTION_SPAN
+        return self.to - SLOW_MOTION_SPAN
 
     def target(self, now: int, granted: int, real_seconds: float) -> int:
         """Return the instant to reach from `now` within `real_seconds`. A clock that has not reached the
@@ -108,50 +97,35 @@ class Playback:
     search: Search | None = None
     approach: Approach | None = None
     is_over: bool = False  # no turning point follows
-    is_held: bool = False  # by an instructor
-    is_halted: bool = False  # the instructor has paused all clocks
-    is_read_only: bool = False  # the instructor lets nobody change their cluster
     resumes: bool = False  # paused only because somebody views the past
-    limit: int | None = None  # an instant that is reserved for a scheduled fault
-
-    @property
-    def stands(self) -> bool:
-        """Whether time stands still, for whatever reason."""
-        return self.is_paused or self.is_halted
 
     @property
     def is_steady(self) -> bool:
-        """Whether the clock runs at most in real time, without a search or a limit."""
-        return self.speed <= 1 and self.search is None and self.approach is None and self.limit is None
+        """Whether the clock runs at most in real time, without a search or an approach."""
+        return self.speed <= 1 and self.search is None and self.approach is None
 
     @property
     def is_search_granted(self) -> bool:
         """Whether `target` has been moved to the end of the search. That happens at the start of a tick."""
         assert self.search is not None, "there is no search"
-        return self.target >= self.search.last or (self.limit is not None and self.target >= self.limit)
+        return self.target >= self.search.last
 
     def shown_speed(self, now: int) -> float:
         """Return the cluster seconds that pass in a real second."""
         return self.speed if self.approach is None else round(self.approach.speed(now), 2)
 
-    @property
-    def runs_unwatched(self) -> bool:
-        return self.approach is not None and self.approach.is_for_class and not self.stands
-
-    def grant(self, now: int, real_seconds: float, *, is_moving: bool, is_past: bool = False) -> None:
+    def grant(self, now: int, real_seconds: float, *, is_moving: bool) -> None:
         """Let `real_seconds` pass for a cluster at the instant `now`. If the server is too slow, the clock
         slows down: a backlog of more than BEHIND_MAX seconds is dropped."""
         if self.search is not None:
             self.target = self.search.last
-        elif self.stands or not is_moving:
+        elif self.is_paused or not is_moving:
             self.target = now
         elif self.approach is not None:
             self.target = self.approach.target(now, self.target, real_seconds)
         else:
             latest = now + int(max(BEHIND_MAX, real_seconds) * 1_000_000 * self.speed)
             self.target = min(self.target + int(real_seconds * 1_000_000 * self.speed), latest)
-        if self.limit is not None and not is_past:
-            self.target = min(self.target, self.limit)
 
     def has_time(self, now: int) -> bool:
         """Whether a cluster at the instant `now` may continue. At the last instant of a search or an approach
@@ -178,33 +152,14 @@ class Playback:
     def run_until(self, last: int, condition: Condition | None = None, *, pauses: bool = False) -> None:
         self.search, self.approach = Search(last, condition, pauses), None
 
-    def run_to_next(
-        self,
-        now: int,
-        seconds: float,
-        *,
-        is_slower: bool = False,
-        passes: int = 0,
-        is_for_class: bool = False,
-    ) -> None:
-        """Go to the next turning point, or to a later one. The worker looks for it."""
+    def run_to_next(self, now: int, seconds: float, *, is_slower: bool = False) -> None:
+        """Go to the next turning point. The worker looks for it."""
         self.play(now)
-        self.approach = Approach(now, seconds, is_slower, passes, is_for_class)
-
-    def arrive(self, now: int) -> None:
-        """End the approach at its turning point, or continue if this one is passed."""
-        assert self.approach is not None, "no turning point is approached"
-        if self.approach.passes:
-            self.approach.passes -= 1
-            self.start_again(now)
-        else:
-            self.pause(now)
+        self.approach = Approach(now, seconds, is_slower)
 
     def give_up(self, now: int) -> None:
-        """End the approach, because no turning point follows. In a class the clock runs on, since a learner
-        whose clock is held could not start it again."""
-        assert self.approach is not None, "no turning point is approached"
-        (self.jump if self.approach.is_for_class else self.pause)(now)
+        """End the approach, because no turning point follows."""
+        self.pause(now)
         self.is_over = True
 
     def start_again(self, now: int) -> None:
@@ -216,13 +171,12 @@ class Playback:
     def let_answer(self, now: int) -> None:
         """If the clock is paused, let a few milliseconds pass in which kubectl can print its output. Without
         an API server there is no output within ANSWERED_WITHIN, and the clock is paused all the same."""
-        if self.is_paused and not self.is_halted and self.search is None:
+        if self.is_paused and self.search is None:
             self.run_until(now + PAUSED_READ_TIMEOUT, has_printed, pauses=True)
 
     def run_to_turn(self, now: int) -> None:
-        """Run the clock after a move, unless an instructor has halted or started it."""
-        if not self.is_halted and (self.is_paused or not self.is_held):
-            self.run_until(now + TURN_TIMEOUT, has_turn, pauses=True)
+        """Run the clock after a move."""
+        self.run_until(now + TURN_TIMEOUT, has_turn, pauses=True)
 
     def finish(self, now: int) -> None:
         """End the search: its condition holds."""
@@ -241,24 +195,3 @@ class Playback:
     def leave_past(self) -> None:
         if self.resumes:
             self.is_paused = self.resumes = False
-
-    def hold(self, now: int, *, is_halted: bool, speed: float | None, is_read_only: bool = False) -> None:
-        """Let an instructor control the clock. With `speed` None it keeps its speed. An approach continues
-        when the clock is no longer halted."""
-        self.target, self.search = now, None
-        self.is_held, self.is_halted, self.is_read_only = True, is_halted, is_read_only
-        self.speed = self.speed if speed is None else speed
-
-    def release(self, now: int) -> None:
-        self.target = now
-        self.is_held = self.is_halted = self.is_read_only = False
-
-    def reserve(self, instant: int | None) -> None:
-        """Do not pass `instant`; None removes the limit."""
-        self.limit = instant
-
-    def recover(self, now: int) -> None:
-        """Continue after a scheduled fault was undone."""
-        self.play(now)
-        if not self.is_held:
-            self.speed = 1.0

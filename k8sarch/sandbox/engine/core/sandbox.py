@@ -40,7 +40,6 @@ from k8sarch.sandbox.projection.turning_points import Named
 from k8sarch.sandbox.protocol.messages import Difference, Notice, PrintedMessage
 from k8sarch.sandbox.protocol.requests import RequestError, ShowScene
 from k8sarch.sandbox.protocol.rows import TurningPointRow
-from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.timeline.messages import Ring
 from k8sarch.sandbox.timeline.timeline import Timeline
@@ -100,8 +99,6 @@ class Sandbox:
     network: str = ""  # only of a visitor who is in no class
     attempt: int = 1  # counts the restarts; results of an earlier attempt are dropped
     task: OpenTask | None = None
-    fault: ScheduledFault | None = None
-    is_fault_running: bool = False  # the scheduled fault is being saved and carried out
     is_saving: bool = False  # a command is being saved: the clock does not run
     stopped: str = ""  # why it cannot run any more, as a sentence
     failed_at: Place | None = None  # the step that failed, until the host has undone its command
@@ -167,13 +164,8 @@ class Sandbox:
         return (self.now // FIRST_COMMAND_STEP + 1) * FIRST_COMMAND_STEP
 
     def wait_for_first_command(self) -> None:
-        """Pause the clock of a lesson that has not begun. A held clock runs instead: the learner could not
-        start it, and an instructor can only go to events that follow a command."""
-        if not self.is_stepped or self.tape.lines or self.is_past:
-            return
-        if self.playback.is_held:
-            self.playback.play(self.now)
-        else:
+        """Pause the clock of a lesson that has not begun."""
+        if self.is_stepped and not self.tape.lines and not self.is_past:
             self.playback.pause(self.now)
 
     @property
@@ -202,10 +194,8 @@ class Sandbox:
 
     @property
     def is_moving(self) -> bool:
-        """Whether its clock may run: somebody watches, or it follows a class."""
-        if self.stopped:
-            return False
-        return self.viewers > 0 or self.fault is not None or self.playback.runs_unwatched
+        """Whether its clock may run, because somebody watches."""
+        return self.viewers > 0 and not self.stopped
 
     @property
     def is_steady(self) -> bool:
@@ -238,12 +228,6 @@ class Sandbox:
                     _("The cluster is still moving to another moment. Try again when it has arrived.")
                 )
             await asyncio.sleep(FRAME_PERIOD)
-
-    def schedule(self, fault: ScheduledFault | None) -> None:
-        """Carry out `fault` at its instant; see scheduled_faults.py. None changes nothing."""
-        if fault is not None:
-            self.fault = fault
-            self.playback.reserve(fault.at)
 
     def absorb(self) -> bool:
         """Apply the new changes to the projection and the evidence. Returns whether the condition of a search

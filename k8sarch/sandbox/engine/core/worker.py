@@ -118,9 +118,6 @@ class Worker:
         is_paused: bool = False,
         branches: dict[str, Branch] | None = None,
         letter: str = FIRST,
-        is_held: bool = False,
-        is_halted: bool = False,
-        is_read_only: bool = False,
         network: str = "",
     ) -> Generator[None, None, Sandbox]:
         """Replay a sandbox in steps of some milliseconds, and return it. It starts from the checkpoint, or
@@ -147,10 +144,8 @@ class Worker:
             branch.snapshots.add(self_disposing(cluster), world)
         timeline = Timeline(branch, cluster, projection, branches, is_past)
         has_just_arrived = not is_past and position == spec.arrival
-        is_paused = is_paused or (spec.waits_for_learner and has_just_arrived and not is_held)
-        playback = Playback(
-            position, speed, is_paused, is_held=is_held, is_halted=is_halted, is_read_only=is_read_only
-        )
+        is_paused = is_paused or (spec.waits_for_learner and has_just_arrived)
+        playback = Playback(position, speed, is_paused)
         sandbox = Sandbox(sandbox_id, timeline, playback, network=network)
         steps = play_in_steps(cluster, projection, branch, position)
         has_arrived: bool | None = False
@@ -287,7 +282,7 @@ class Worker:
         command could print at the same instant, and the parts of a task compare instants. In a lesson it
         always moves, so that Back and Undo can show a step without its command."""
         cluster, playback = sandbox.cluster, sandbox.playback
-        if not playback.is_paused or playback.limit is not None or sandbox.is_past:
+        if not playback.is_paused or sandbox.is_past:
             return
         changes = takewhile(lambda change: change.at == cluster.now, cluster.world.journal.backwards())
         has_printed = any(isinstance(change.fact, TerminalPrinted | TerminalWrote) for change in changes)
@@ -384,9 +379,7 @@ class Worker:
         now = time.perf_counter()
         turns = self.choose_sandboxes_to_run(real_seconds, now)
         for sandbox in turns:
-            sandbox.playback.grant(
-                sandbox.now, sandbox.waited, is_moving=sandbox.is_moving, is_past=sandbox.is_past
-            )
+            sandbox.playback.grant(sandbox.now, sandbox.waited, is_moving=sandbox.is_moving)
             sandbox.waited = 0.0
             dormancy.wake_if_changed(sandbox)
         awake = [sandbox for sandbox in turns if not sandbox.is_dormant]
@@ -755,4 +748,4 @@ class Worker:
         elif has_arrived and stretch is not None and cluster.now == stretch.end:
             sandbox.absorb()
             branch.snapshots.adopt(stretch.snapshots, cluster.now + 1)
-            playback.arrive(cluster.now)
+            playback.pause(cluster.now)

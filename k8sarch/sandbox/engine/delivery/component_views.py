@@ -51,7 +51,7 @@ class ComponentFeed:
     def record_messages(self, sandbox: Sandbox) -> None:
         """Record the cluster's messages if the clock is slow enough."""
         playback, output = sandbox.playback, sandbox.output
-        if playback.speed > MESSAGES_SPEED_MAX and not (playback.stands and playback.search is None):
+        if playback.speed > MESSAGES_SPEED_MAX and not (playback.is_paused and playback.search is None):
             output.messages = None
         elif output.messages is None or output.messages.cluster is not sandbox.cluster:
             output.messages = Ring(sandbox.cluster, sandbox.branch)

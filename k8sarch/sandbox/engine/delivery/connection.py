@@ -20,8 +20,9 @@ Close = Callable[[int], Awaitable[None]]
 
 CLOSER: DetailLevel = "closer"  # all messages
 MAP: DetailLevel = "map"  # no routine messages
+CROWD: DetailLevel = "crowd"  # like MAP, but at most a few frames a second
 HIDDEN: DetailLevel = "hidden"  # a hidden tab
-LEVELS = (CLOSER, MAP, HIDDEN)
+LEVELS = (CLOSER, MAP, CROWD, HIDDEN)
 
 
 @dataclass(eq=False, slots=True)

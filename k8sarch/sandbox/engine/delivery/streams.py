@@ -1,10 +1,10 @@
-"""The frames of one sandbox on their way to its viewers, at three levels of detail. Recent ones are kept for
+"""The frames of one sandbox on their way to its viewers, at four levels of detail. Recent ones are kept for
 reconnects.
 
 A frame contains the changes after number `after`, up to `number`; several frames can be merged into one
 without loss. The closest level gets every frame at once. The map gets news at once, and routine changes
-(served visitors, rates, lease renewals, the clock) every second or two. A hidden tab gets a frame every few
-seconds. Each text is encoded once for all viewers of a level.
+(served visitors, rates, lease renewals, the clock) every second or two. A crowd gets the same in fewer
+frames, and a hidden tab a frame every few seconds. Each text is encoded once for all viewers of a level.
 """
 
 import secrets
@@ -18,8 +18,9 @@ from typing import NamedTuple, cast
 import orjson
 
 from k8sarch.sandbox.engine.core.frames import Frame
-from k8sarch.sandbox.engine.delivery.connection import CLOSER, HIDDEN, LEVELS, MAP
+from k8sarch.sandbox.engine.delivery.connection import CLOSER, CROWD, HIDDEN, LEVELS, MAP
 from k8sarch.sandbox.limits import (
+    CROWD_PERIOD,
     HIDDEN_PERIOD,
     KEPT_ROWS_MAX,
     KEPT_SECONDS,
@@ -188,9 +189,10 @@ class Streams:
                 self.pending[level] = Pending()
         if CLOSER in levels:
             self.pending[CLOSER].add({**frame, "messages": [*frame["messages"], *chatter]}, 0.0)
-        if MAP in levels:
-            quiet_seconds = now - self.pending[MAP].sent_at
-            self.pending[MAP].add(frame, 0.0 if has_new_state else _waiting_time(frame, quiet_seconds))
+        for level, period in ((MAP, 0.0), (CROWD, CROWD_PERIOD)):
+            if level in levels:
+                wait = max(period, _waiting_time(frame, now - self.pending[level].sent_at))
+                self.pending[level].add(frame, 0.0 if has_new_state else wait)
         if HIDDEN in levels:
             self.pending[HIDDEN].add({**frame, "messages": []}, HIDDEN_PERIOD)
         self._note_due()

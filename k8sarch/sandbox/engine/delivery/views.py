@@ -36,7 +36,7 @@ class View:
         return (
             now - self.renewed_at >= VIEW_PERIOD
             or self.stamp[:1] != (_history_of(sandbox),)
-            or (playback.stands and playback.search is None and self.stamp != _stamp_of(sandbox))
+            or (playback.is_paused and playback.search is None and self.stamp != _stamp_of(sandbox))
         ) and any(connection.level != HIDDEN for connection in self.connections)
 
 

@@ -8,14 +8,13 @@ import asyncio
 import contextvars
 import logging
 import time
-from collections.abc import Coroutine
-from contextlib import nullcontext, suppress
+from collections.abc import Coroutine, Iterator
+from contextlib import contextmanager, nullcontext, suppress
 from typing import Any, cast
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
 from django.db import DatabaseError
-from django.dispatch import Signal
 from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext as _
 
@@ -37,7 +36,6 @@ from k8sarch.sandbox.engine.host.lifecycle import TAPE_MAY_DIFFER, Lifecycle, Se
 from k8sarch.sandbox.engine.host.saving import Saver
 from k8sarch.sandbox.engine.host.slicer import Slicer
 from k8sarch.sandbox.limits import (
-    APPROACH_SECONDS,
     CLOCK_PERIOD,
     FRAME_PERIOD,
     IDLE_TICK_PERIOD,
@@ -50,7 +48,6 @@ from k8sarch.sandbox.limits import (
     TICK_BUDGET_IN_FAILOVER,
 )
 from k8sarch.sandbox.metrics import COMMANDS, LATENESS
-from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.protocol.messages import ErrorMessage
 from k8sarch.sandbox.protocol.requests import (
     DetailLevel,
@@ -77,9 +74,6 @@ from k8sarch.site.fair_queue import FairQueue
 
 log = logging.getLogger(__name__)
 
-ticked = Signal()
-"""Sent in the event loop after each tick of the clocks. The sender is the host."""
-
 
 class Host:
     """Carries out requests for sandboxes, and runs their clocks. It belongs to one event loop."""
@@ -96,9 +90,8 @@ class Host:
         self.admission = Admission(self.worker, self.lifecycle)
         self.failover = Failover(self.worker, self.lifecycle, self.spawn_with_clocks)
         self.collector = Collector()
-        self.fault_lock = asyncio.Lock()  # scheduled faults compute one at a time
-        self.moment_queue = FairQueue(1)  # so do moments
-        self.drawing_queue = FairQueue(1)  # and the drawings of visitors
+        self.moment_queue = FairQueue(1)  # moments are computed one at a time
+        self.drawing_queue = FairQueue(1)  # so are the drawings of visitors
         self.background_tasks: set[asyncio.Task[None]] = set()
         self._unloading: asyncio.Task[None] | None = None
         self._memory_checked_at = 0.0  # real clock
@@ -203,12 +196,9 @@ class Host:
         async with self.lifecycle.locked(sandbox_id) as sandbox:
             await sandbox.wait_for_arrival()
             await self.wait_for_turn(sandbox)
-            is_change = not is_read_only(command.line())
             _check_running(sandbox)
             if isinstance(command, ApiCall | HangUp):
                 _check_client(sandbox)
-            if is_change:
-                _check_writable(sandbox)
             _check_tape_length(sandbox)
             self.worker.answer(sandbox, command.check, sandbox.cluster)
             fork = travel_requests.make_fork(sandbox) if sandbox.is_past else None
@@ -229,10 +219,7 @@ class Host:
                 number = self.worker.change(sandbox, self.worker.execute, sandbox, command, request_id)
             finally:
                 sandbox.is_saving = False
-            if is_change and sandbox.playback.is_held and not isinstance(command, ApiCall):
-                # The page may not ask for this, and the first events would be over before the class goes on.
-                sandbox.playback.run_to_next(sandbox.now, APPROACH_SECONDS[0], is_for_class=True)
-            elif approach is not None and not sandbox.playback.is_held:
+            if approach is not None:
                 sandbox.playback.run_to_next(sandbox.now, approach)
             COMMANDS.inc()
             await self.publisher.send_result(sandbox)
@@ -388,11 +375,10 @@ class Host:
     async def start_over(self, sandbox_id: UUID) -> None:
         """Restart with the same machines and seed, and an empty tape."""
         async with self.lifecycle.locked(sandbox_id) as sandbox:
-            _check_writable(sandbox)
             await self.wait_for_turn(sandbox)
             await asyncio.sleep(max(0.0, sandbox.opened_at + START_OVER_PERIOD - time.monotonic()))
             attempt = await sync_to_async(store.start_over)(sandbox_id)
-            spec, network, playback = sandbox.tape.spec, sandbox.network, sandbox.playback
+            spec, network = sandbox.tape.spec, sandbox.network
             try:
                 await self.slicer.run(self.worker.warm_up_in_steps(sandbox_id, spec, network), network)
             except StepFailed as error:
@@ -401,13 +387,8 @@ class Host:
                 raise RequestError(_(stop_reason_for(error))) from error
             self.lifecycle.discard(sandbox_id)
             empty_tape = Tape(spec, lines=(), release=release())
-            restarted = self.worker.open(
-                sandbox_id, empty_tape, position=0, is_held=playback.is_held, network=network
-            )
+            restarted = self.worker.open(sandbox_id, empty_tape, position=0, network=network)
             restarted.attempt = attempt
-            if playback.is_held:  # the instructor keeps holding the clock
-                restarted.playback.hold(restarted.now, is_halted=playback.is_halted, speed=playback.speed)
-            restarted.schedule(sandbox.fault)
             self._transfer_viewers(sandbox, restarted)
             self.saver.opened(restarted)
         await self.publisher.send_everything(sandbox_id)
@@ -459,7 +440,7 @@ class Host:
 
     @property
     def _is_needed(self) -> bool:
-        """Whether the clocks have to run: somebody watches or waits, or a fault is scheduled."""
+        """Whether the clocks have to run: somebody watches or waits."""
         is_moving = any(sandbox.is_moving or sandbox.failed_at for sandbox in self.worker.sandboxes.values())
         return (
             is_moving or bool(self.connections) or self.admission.has_waiting or bool(self.background_tasks)
@@ -472,6 +453,18 @@ class Host:
         task.add_done_callback(self.background_tasks.discard)
         self.start()
         return task
+
+    @contextmanager
+    def running_clocks(self) -> Iterator[None]:
+        """Keep the clocks running until the block ends, even if no page is connected."""
+        task = asyncio.current_task()
+        assert task is not None, "a coroutine runs in a task"
+        self.background_tasks.add(task)
+        self.start()
+        try:
+            yield
+        finally:
+            self.background_tasks.discard(task)
 
     async def run(self) -> None:
         """Run the clocks until nobody needs them: frames at each tick, and saves once a second."""
@@ -504,7 +497,6 @@ class Host:
                 sandbox_id, update = result
                 await self.publisher.send_frame(sandbox_id, update, now)
         self._undo_failed_commands()
-        ticked.send(self)
         await self.publisher.send_due(now)
 
     async def _wind_down(self) -> None:
@@ -554,20 +546,12 @@ def _check_tape_length(sandbox: Sandbox) -> None:
         raise LimitReached(message.format(count=TAPE_LINES_MAX))
 
 
-def _check_writable(sandbox: Sandbox) -> None:
-    """Raise RequestError if an instructor has made the sandbox read-only."""
-    if sandbox.playback.is_read_only:
-        raise RequestError(_("Your instructor asks the class to wait. Until then, you can only look."))
-
-
 def _check_client(sandbox: Sandbox) -> None:
-    """Raise RequestError if the command of an API client would open a branch, or could get no response."""
+    """Raise RequestError if the command of an API client would open a branch."""
     if sandbox.is_past:
         raise RequestError(
             _("The page shows the past, where programs outside can only read. Go back to now.")
         )
-    if sandbox.playback.is_halted:
-        raise RequestError(_("The instructor has paused the clock of this cluster. Until then, only read."))
 
 
 # A proxy, like Django's `default_storage`, so that each test can put a new host behind it.

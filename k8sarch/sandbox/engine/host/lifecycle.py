@@ -8,7 +8,7 @@ import asyncio
 import logging
 import time
 from collections.abc import AsyncIterator
-from contextlib import ExitStack, asynccontextmanager, suppress
+from contextlib import asynccontextmanager, suppress
 from uuid import UUID
 from weakref import WeakValueDictionary
 
@@ -39,7 +39,7 @@ from k8sarch.sandbox.limits import (
     UNUSED_MAX,
 )
 from k8sarch.sandbox.protocol.requests import RequestError
-from k8sarch.sandbox.storage import fault_rows, store
+from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
 from k8sarch.sharding.process import process
 from k8sarch.site.fair_queue import FairQueue
@@ -105,11 +105,6 @@ class Lifecycle:
         async with self.lock(sandbox_id):
             yield self._worker.sandboxes.get(sandbox_id) or await self._open(sandbox_id, since, network)
 
-    async def wait_until_unlocked(self, sandbox_id: UUID) -> None:
-        """Wait for the task that is opening or changing the sandbox, if there is one."""
-        async with self.lock(sandbox_id):
-            pass
-
     # Opening
 
     async def reopen(self, sandbox: Sandbox) -> Sandbox:
@@ -128,13 +123,8 @@ class Lifecycle:
             sandbox = None
             while sandbox is None:
                 sandbox = await self._load(sandbox_id, since, network)
-            with ExitStack() as undo:
-                undo.callback(self._worker.close, sandbox_id)  # it must not stay half open
-                fault = await sync_to_async(fault_rows.load_scheduled_fault)(sandbox_id)
-                undo.pop_all()
         finally:
             self.opening.discard(sandbox_id)
-        sandbox.schedule(fault)
         self._saver.opened(sandbox)
         self._connections.streams[sandbox_id] = Streams()
         # Unless a page joins, it was opened for one response, and its place is free at once.
@@ -171,9 +161,6 @@ class Lifecycle:
             is_paused=saved.paused,
             branches=saved.branches,
             letter=saved.letter,
-            is_held=saved.held,
-            is_halted=saved.halted,
-            is_read_only=saved.read_only,
             network=network,
         )
         sandbox = await self._slicer.run(steps, network)

@@ -34,12 +34,9 @@ export function parseDeepLink(search) {
 export function followDeepLink(page, link, select) {
   const selectTarget = () => link.of && select(link.of);
   const onFirstProjection = () => {
-    // While an instructor controls the clock, the link can only select the thing.
-    if (!page.playback.isHeld) {
-      if (link.branch && link.branch !== page.branches.current)
-        page.send({ do: 'branch', branch: link.branch });
-      page.send({ do: 'go', at: link.at });
-    }
+    if (link.branch && link.branch !== page.branches.current)
+      page.send({ do: 'branch', branch: link.branch });
+    page.send({ do: 'go', at: link.at });
     selectTarget();
     page.events.on('projection', selectTarget, { once: true });
     history.replaceState(history.state, '', location.pathname + location.hash);

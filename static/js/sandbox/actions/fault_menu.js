@@ -14,7 +14,7 @@ import { rowOf } from '../state/projection.js';
  * @param {Element | null} [origin]
  */
 export function openMenu(page, machine, origin = null) {
-  if (!page.mayChange || !page.hasProjection || !rowOf(page.projection, 'machines', machine))
+  if (!page.mayAct || !page.hasProjection || !rowOf(page.projection, 'machines', machine))
     return closeMenu(page);
   const { selection } = page;
   const menu = page.part('menu');

@@ -1,9 +1,7 @@
 /** What the keyboard shortcuts do. keyboard.js and keymap.js map keys to the names used here. */
 import { areBothShown } from '../compare/comparison.js';
 import { leaveDepth } from '../components/depth.js';
-import { t } from '../i18n.js';
 import { placeCard } from '../panels/frame.js';
-import { showToast } from '../panels/notices.js';
 import { SPEEDS } from '../panels/transport.js';
 import { findCurrentTurningPoint } from '../state/turning_points.js';
 import { rowOf } from '../state/projection.js';
@@ -41,7 +39,7 @@ export function runShortcut(page, name) {
     case 'timers':
       return openTab(page, name);
     default:
-      return page.mayMove && controlClock(page, name);
+      return page.mayTravel && controlClock(page, name);
   }
 }
 
@@ -65,7 +63,6 @@ function closeTopmost(page) {
  * @param {string} name
  */
 function controlClock(page, name) {
-  if (page.playback.isHeld) return showToast(page, t('Your instructor controls the clock.'));
   const { paused, speed } = page.playback.playhead;
   /** @param {number} step */
   const speedAction = (step) => {

@@ -1,13 +1,14 @@
 /**
  * How much the server sends to this page: `closer` includes the routine traffic of an idle cluster, `map`
- * omits it, `hidden` is for tabs in the background.
+ * omits it, `crowd` is for the pages that follow a lecture, and `hidden` is for tabs in the background.
  */
 
 /** @import { Page } from '../state/page.js' */
 
 /** @param {Page} page */
-function detailLevelOf({ depths, playback, selection }) {
+function detailLevelOf({ depths, playback, root, selection }) {
   if (document.hidden) return 'hidden';
+  if ('crowd' in root.dataset) return 'crowd';
   const isCloser =
     depths.isOpen ||
     playback.playhead.speed < 1 ||

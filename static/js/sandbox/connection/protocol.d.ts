@@ -486,8 +486,6 @@ export interface ClockState {
   judging?: boolean;
   over?: boolean;
   past?: boolean;
-  held?: boolean;
-  read_only?: boolean;
   undone?: string;
   stopped?: string;
 }
@@ -505,8 +503,6 @@ export interface ProjectionMessage {
   judging?: boolean;
   over?: boolean;
   past?: boolean;
-  held?: boolean;
-  read_only?: boolean;
   undone?: string;
   stopped?: string;
   kind: "projection";
@@ -538,8 +534,6 @@ export interface FrameMessage {
   judging?: boolean;
   over?: boolean;
   past?: boolean;
-  held?: boolean;
-  read_only?: boolean;
   undone?: string;
   stopped?: string;
   kind: "frame";
@@ -1385,7 +1379,7 @@ export type ServerMessage =
 export type Request =
   | { do: "hello"; since?: number | null; stream?: string | null; printed?: number | null }
   | { do: "seen"; number: number }
-  | { do: "attend"; level: "closer" | "map" | "hidden" }
+  | { do: "attend"; level: "closer" | "map" | "crowd" | "hidden" }
   | { do: "inject"; approach?: number | null; fault: string; machine?: string | null; process?: string | null; controller?: string | null }
   | { do: "heal"; approach?: number | null; fault: string; machine?: string | null; process?: string | null; controller?: string | null }
   | { do: "kubectl"; approach?: number | null; line: string; id?: string; action?: string }

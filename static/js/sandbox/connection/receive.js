@@ -78,7 +78,7 @@ export function receive(page, message, effects) {
     case 'stopped':
       page.playback.stopped = message.message;
       page.mayAct = false;
-      page.mayMove = false;
+      page.mayTravel = false;
       return;
     case 'error':
       return receiveError(page, message, effects);
@@ -114,7 +114,7 @@ function receiveProjection(page, message) {
   // Only the first projection on a socket states the rights.
   if (message.rights) {
     page.mayAct = !page.isWatching && message.rights === 'drive';
-    page.mayMove = !page.isWatching && message.rights !== 'watch';
+    page.mayTravel = !page.isWatching && message.rights !== 'watch';
     adoptNewSocket(page);
   }
   if (message.resumed) showCaughtUpNotice(page, message.at - previous.at, message.resumed);

@@ -44,7 +44,7 @@ export function drawPanels(page, wall, now, sizes) {
   refreshCauses(page, wall);
   drawFrame(page);
   render(part('counter'), counter.draw(projection, now));
-  if (part('ideas')) render(part('ideas'), page.mayChange ? ideas.draw(projection) : []);
+  if (part('ideas')) render(part('ideas'), page.mayAct ? ideas.draw(projection) : []);
   if (part('metrics')) render(part('metrics'), metrics.draw(projection));
   const timerLimit = isPhone
     ? Infinity

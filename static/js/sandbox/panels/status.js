@@ -17,7 +17,7 @@ const UNDONE_LENGTH_MAX = 80; // characters shown of an undone command
  * @param {Page} page
  * @param {number} wall
  */
-export function describeStatus({ branches, connection, playback, hasProjection, isStill, mayMove }, wall) {
+export function describeStatus({ branches, connection, playback, hasProjection, isStill, mayTravel }, wall) {
   const isRunning = playback.isSearching || playback.isApproaching;
   /** @type {(kind: string, message: string) => {kind: string, message: string}} */
   const withBranch = (kind, message) => ({
@@ -38,8 +38,7 @@ export function describeStatus({ branches, connection, playback, hasProjection, 
   const lag = describeLag(connection, wall);
   if (lag) return { kind: 'away', message: lag };
   const kind = playback.playhead.paused ? 'paused' : 'live';
-  if (!mayMove) return { kind, message: t('Watching') };
-  if (playback.isHeld) return { kind, message: t('Your instructor has the clock') };
+  if (!mayTravel) return { kind, message: t('Watching') };
   return withBranch(kind, playback.playhead.paused ? t('Paused') : isRunning ? t('Running') : t('Live'));
 }
 

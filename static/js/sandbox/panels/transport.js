@@ -146,9 +146,9 @@ const menuItem = (action, label, disabled, attributes = {}) =>
  * @param {Page} page
  */
 function drawTimeMenu(page) {
-  const { playback, timeline, mayMove } = page;
-  const disabled = !page.mayTravel;
-  const mayDelete = !mayMove || page.mayChange; // an instructor's copy keeps its branches
+  const { playback, timeline, mayTravel } = page;
+  const disabled = !mayTravel;
+  const mayDelete = !mayTravel || page.mayAct; // an instructor's copy keeps its branches
   return tag(
     'details',
     { key: 'more', class: 'menu', 'data-more': '' },
@@ -171,11 +171,11 @@ function drawTimeMenu(page) {
         : menuItem('axis:whole', t('Show the whole history'), false),
       mayDelete &&
         (playback.confirmUntil
-          ? menuItem('start-over-yes', t('Delete all branches and start over?'), !mayMove, {
+          ? menuItem('start-over-yes', t('Delete all branches and start over?'), !mayTravel, {
               key: 'start-over',
               class: 'sure',
             })
-          : menuItem('start-over', t('Start over'), !mayMove)),
+          : menuItem('start-over', t('Start over'), !mayTravel)),
       drawBranches(page, { mayDelete }),
     ),
   );
@@ -187,14 +187,14 @@ function drawTimeMenu(page) {
  * @param {Page} page
  * @param {{mayDelete: boolean}} rights
  */
-const drawBranches = ({ branches, mayMove, mayTravel }, { mayDelete }) =>
+const drawBranches = ({ branches, mayTravel }, { mayDelete }) =>
   branches.all
     .filter(({ letter }) => letter !== branches.current)
     .flatMap(({ letter, first }) => [
       tag('h3', { key: letter }, [t('Branch {letter}', { letter }), first].filter(Boolean).join(': ')),
       menuItem(`branch:${letter}`, t('Switch to branch {letter}', { letter }), !mayTravel),
       letter === branches.compared?.letter
-        ? menuItem('compare:', t('Stop comparing with branch {letter}', { letter }), !mayMove)
-        : menuItem(`compare:${letter}`, t('Compare with branch {letter}', { letter }), !mayMove),
-      mayDelete && menuItem(`drop-branch:${letter}`, t('Delete branch {letter}', { letter }), !mayMove),
+        ? menuItem('compare:', t('Stop comparing with branch {letter}', { letter }), !mayTravel)
+        : menuItem(`compare:${letter}`, t('Compare with branch {letter}', { letter }), !mayTravel),
+      mayDelete && menuItem(`drop-branch:${letter}`, t('Delete branch {letter}', { letter }), !mayTravel),
     ]);

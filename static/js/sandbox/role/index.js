@@ -40,7 +40,7 @@ export async function setUpRole(page) {
     if (line) sendMove(line);
     if (undoAt && send(page, { do: 'undo', at: Number(undoAt) })) lastSent.turn = '';
   });
-  listenInScene(page, () => (page.mayChange && container.checkVisibility() ? role?.turn : null), sendMove);
+  listenInScene(page, () => (page.mayAct && container.checkVisibility() ? role?.turn : null), sendMove);
 
   return () => {
     const { tables } = page.scene;

@@ -18,14 +18,14 @@ const GRADES = {
 /**
  * @param {RoleRow} role
  * @param {MoveRow[]} moves
- * @param {{mayChange: boolean, mayTravel: boolean}} rights
+ * @param {{mayAct: boolean, mayTravel: boolean}} rights
  */
-export function drawPanel(role, moves, { mayChange, mayTravel }) {
+export function drawPanel(role, moves, { mayAct, mayTravel }) {
   const { turn, state } = role;
   const lastMove = moves.at(-1)?.round === role.round && state !== 'settling' ? moves.at(-1) : null;
   /** @type {(attributes: Attributes, ...content: Children[]) => Tree} */
   const button = (attributes, ...content) =>
-    tag('button', { type: 'button', disabled: !mayChange, ...attributes }, ...content);
+    tag('button', { type: 'button', disabled: !mayAct, ...attributes }, ...content);
   /** @type {(option: RoleOption, attributes: Attributes, keyHint?: Tree) => Tree} */
   const optionButton = ({ move, label, target }, attributes, keyHint) =>
     button(

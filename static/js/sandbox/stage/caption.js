@@ -2,7 +2,6 @@
  * The caption of the turning point at which the clock is paused. It is placed in free space near its subject,
  * and points at it. If there is no such space, it is a subtitle in a row below the picture.
  */
-import { t } from '../i18n.js';
 import { findFreeRoom, findPointer, findSubject } from './free_room.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
@@ -41,8 +40,6 @@ export function showCaption(page, point) {
       { key: 'message', class: 'message-text', lang: 'en' },
       point.message.replace(/\b-(?=\d)/g, '\u2011'), // do not break a name such as worker-2
     ),
-    page.playback.isHeld &&
-      tag('p', { key: 'held', class: 'held' }, t('Your instructor continues with the whole class.')),
   ]);
   return isNew;
 }

@@ -210,7 +210,7 @@ const describeViewer = (page, namedReferences) => ({
   named: namedReferences,
   picks: findLearnerProgram(page.scene) ? null : page.selection.picks, // they would look like hints
   isAsked: Boolean(page.selection.picks?.scene && page.selection.picks.among.length),
-  mayAct: page.mayChange && page.hasProjection,
+  mayAct: page.mayAct && page.hasProjection,
   showsSystem: page.scene.system || page.scene.isSystemFixed,
 });
 

@@ -112,7 +112,7 @@ export class Page {
     /** Whether the user may give commands. */
     this.mayAct = !this.isWatching;
     /** Whether the user has the right to move in time, which a read-only copy also gives. */
-    this.mayMove = !this.isWatching;
+    this.mayTravel = !this.isWatching;
     this.scene.set(root.dataset.lessonScene ?? 'cluster', root.dataset.lessonFocus ?? '');
     this.projection = createPlaceholderProjection(root.dataset);
   }
@@ -130,16 +130,6 @@ export class Page {
   resetPanel() {
     this.drawer.tab = this.isWorkbench && this.hasText ? 'kubectl' : '';
     this.drawer.showsTask = this.isWorkbench && this.hasText;
-  }
-
-  /** Whether the user can move in time now: they have the right, and no instructor controls the clock. */
-  get mayTravel() {
-    return this.mayMove && !this.playback.isHeld;
-  }
-
-  /** Whether the user can change the cluster now: they have the right, and no instructor holds the class. */
-  get mayChange() {
-    return this.mayAct && !this.playback.isReadOnly;
   }
 
   /**

@@ -22,10 +22,6 @@ export class Playback {
   isOver = false;
   /** Whether a new verdict on the steps of a lesson follows. */
   isJudging = false;
-  /** Whether an instructor controls the clock. */
-  isHeld = false;
-  /** Whether an instructor lets nobody change their cluster. */
-  isReadOnly = false;
   /** Why the cluster has stopped, or empty. */
   stopped = '';
   /** The last command, if the server could not finish it. */
@@ -50,8 +46,7 @@ export class Playback {
   readProjection(message, wall) {
     this.playhead = startPlayhead(message.at, wall, message.speed ?? 1, message.paused ?? false);
     this.end = message.end ?? message.at;
-    this.isSearching = this.isApproaching = this.isOver = this.isPast = this.isHeld = false;
-    this.isReadOnly = this.isJudging = false;
+    this.isSearching = this.isApproaching = this.isOver = this.isPast = this.isJudging = false;
     this.stopped = this.undone = '';
     this.differs = message.differs ?? null;
     this.#update(message);
@@ -73,8 +68,6 @@ export class Playback {
     this.isJudging = state.judging ?? this.isJudging;
     this.isOver = state.over ?? this.isOver;
     this.isPast = state.past ?? this.isPast;
-    this.isHeld = state.held ?? this.isHeld;
-    this.isReadOnly = state.read_only ?? this.isReadOnly;
     this.stopped = state.stopped ?? this.stopped;
     this.undone = state.undone ?? this.undone;
     this.seekTarget = null;

@@ -97,7 +97,7 @@ export class Session {
   /** Why the user cannot type, or an empty string. */
   get refusal() {
     if (this.page.mayAct) return '';
-    return this.page.mayMove
+    return this.page.mayTravel
       ? t('This copy is read-only. Work in a fork to type commands.')
       : t('Watching. Only the owner can type here.');
   }

@@ -1,0 +1,36 @@
+"""Add the results of a lecture to the progress of its followers.
+
+A lecture only marks its attendances as due, so that no slide waits for hundreds of learners, and a restart
+loses nothing.
+"""
+
+from django.db import transaction
+
+from courses import catalogue
+from courses.catalogue.lesson import Lesson
+from courses.catalogue.tour import tour_of
+from courses.learning import progress
+from courses.models import Attendance, Lecture
+
+
+def give_due() -> None:
+    """Give all credits that are due, each in its own transaction. The server calls this regularly."""
+    due = Attendance.objects.filter(is_credit_due=True)
+    for attendance_id in list(due.values_list("pk", flat=True)):
+        with transaction.atomic():
+            if due.filter(pk=attendance_id).update(is_credit_due=False):  # else another process was faster
+                attendance = Attendance.objects.select_related("lecture", "membership").get(pk=attendance_id)
+                if lesson := catalogue.current().numbered(attendance.lecture.lesson):
+                    _give(attendance.membership.learner_id, attendance.lecture, lesson)
+
+
+def _give(owner: str, lecture: Lecture, lesson: Lesson) -> None:
+    if tour := tour_of(lesson):
+        progress.save_block(owner=owner, lesson=lesson, block=tour)
+        return
+    progress.record_act(owner=owner, lesson=lesson)  # whoever has seen a result can no longer predict it
+    progress.score_prediction(owner=owner, lesson=lesson, measured=lecture.measured)
+    if lecture.is_passed and lesson.task is not None:
+        progress.pass_task(
+            owner=owner, lesson=lesson, task=lesson.task.name, cards=lecture.cards, with_class=True
+        )

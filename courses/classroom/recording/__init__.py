@@ -1,1 +1,0 @@
-"""Recorded sessions of a class and their replay."""

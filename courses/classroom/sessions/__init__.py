@@ -1,0 +1,1 @@
+"""The sessions of a class, and their summaries."""

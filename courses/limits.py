@@ -19,14 +19,23 @@ INSTRUCTORS_MAX = 20
 LINK_DAYS = 14
 """How long a one-time link works: it may be sent a week before the term, and read a week late."""
 
-ROSTER_BYTES_MAX = 512 * 1024
+ROSTER_BYTES_MAX = 1024 * 1024
 """Size of a roster file. An export from an LMS also has a column for each grade."""
 
-ROSTER_LINES_MAX = 2000
-"""Lines of a roster file. Spreadsheets append empty rows."""
+ROSTER_LINES_MAX = 4 * LEARNERS_MAX
+"""Lines of a roster file, and addresses in it. Spreadsheets append empty rows, and exports repeat addresses."""
 
 ROSTER_COLUMNS_MAX = 1000
 """Columns of a roster file."""
+
+PEOPLE_PER_PAGE = 50
+"""Learners on one page of People."""
+
+PEOPLE_SELECTED_MAX = 500
+"""Learners that can be selected for removal at once. Django accepts a form with up to 1,000 fields."""
+
+MERGE_CHOICES_SHOWN = 20
+"""Learners that are offered for a merge. A search finds the others."""
 
 VISIT_SAVE_SECONDS = 600
 """The last visit of a member is stored at most this often."""
@@ -260,8 +269,8 @@ WALL_MESSAGE_CHARACTERS_MAX = 100
 WALL_ACKNOWLEDGE_SECONDS = 60
 """A console that acknowledges nothing for this long is disconnected. Its page reconnects by itself."""
 
-NOTES_MAX = 500
-"""Notes of one class. Nobody would read more."""
+NOTES_MAX = 100
+"""Notes about one learner. Nobody would read more."""
 
 NOTE_CHARACTERS_MAX = 1_000
 """Length of a note; the database column is as long."""

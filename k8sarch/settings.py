@@ -350,7 +350,8 @@ CONTENT_SECURITY_POLICY = {
     },
 }
 # Limit for the fields of a form, without its file. A megabyte took a quarter of a second and 3 MB of memory.
-DATA_UPLOAD_MAX_MEMORY_SIZE = 64 * 1024
+# The largest form is a pasted roster of 1,000 learners.
+DATA_UPLOAD_MAX_MEMORY_SIZE = 192 * 1024
 
 LANGUAGE_CODE = "en"
 LANGUAGES = [("en", "English")]

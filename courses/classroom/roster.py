@@ -4,18 +4,21 @@ An entry is a Membership. Until somebody claims it, it has a Learner that no bro
 is never derived from the name, because the projector shows nicknames.
 """
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from itertools import count
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import notices
+from courses.classroom.groups import list_groups
 from courses.errors import Refused
-from courses.limits import LEARNERS_MAX, VISIT_SAVE_SECONDS
+from courses.limits import GROUPS_MAX, LEARNERS_MAX, VISIT_SAVE_SECONDS
 from courses.models import Classroom, Learner, Membership
 from k8sarch.sandbox.web.identity import new_owner
 
@@ -46,6 +49,35 @@ class BadLine(Refused):
         )
 
 
+class _Index:
+    """Finds members by the value of a field, ignoring case."""
+
+    KEYS = ("learner_id", "name", "email", "student_number")
+
+    def __init__(self, members: Iterable[Membership]) -> None:
+        self._members: dict[tuple[str, str], list[Membership]] = defaultdict(list)
+        for member in members:
+            self.add(member)
+
+    def add(self, member: Membership) -> None:
+        for field in self.KEYS:
+            self._members[field, getattr(member, field).lower()].append(member)
+
+    def find(self, field: str, entry: Entry) -> list[Membership]:
+        """The members that have the value of the entry. An empty value matches nobody."""
+        value = getattr(entry, field).lower()
+        return self._members[field, value] if value else []
+
+    def apply(self, member: Membership, values: dict[str, str]) -> None:
+        """Set fields of a member, so that it is found by their new values."""
+        for field, value in values.items():
+            if field in self.KEYS:
+                if old_value := getattr(member, field).lower():
+                    self._members[field, old_value].remove(member)
+                self._members[field, value.lower()].append(member)
+            setattr(member, field, value)
+
+
 @transaction.atomic
 def update(*, classroom: Classroom, entries: Sequence[Entry]) -> list[Membership]:
     """Add or update all entries, and return their memberships in the same order. Nobody is removed.
@@ -53,26 +85,34 @@ def update(*, classroom: Classroom, entries: Sequence[Entry]) -> list[Membership
     Raises Refused, and then changes nothing.
     """
     Classroom.objects.select_for_update().get(pk=classroom.pk)
-    members = list(classroom.memberships.select_related("learner", "lms_member").order_by("pk"))
+    group_count = len(list_groups(classroom))
+    free_places = LEARNERS_MAX - classroom.memberships.count()
     listed_ids = {entry.learner_id for entry in entries}
-    lines: dict[int, int] = {}
-    result = []
+    index = _Index(_load_candidates(classroom, listed_ids))
+    lines: dict[str, int] = {}  # by the id of the learner
+    members, new_members = [], []
     for entry in entries:
-        member = (
-            _find_learner(entry, members, listed_ids) if entry.learner_id else _find_person(entry, members)
-        )
+        member = _find_learner(entry, index, listed_ids) if entry.learner_id else _find_person(entry, index)
         if member is None:
-            member = _add(classroom, entry, members)
-            members.append(member)
-        elif entry.line and member.pk in lines:
-            raise BadLine(
-                entry.line, _("This person is already in line %(line)d.") % {"line": lines[member.pk]}
+            if len(new_members) >= free_places:
+                reason = _("A class has at most %(count)d learners.") % {"count": LEARNERS_MAX}
+                raise BadLine(entry.line, reason)
+            member = Membership(
+                classroom=classroom, learner_id=entry.learner_id or new_owner(), last_visited_at=None
             )
-        _save(member, entry)
-        lines[member.pk] = entry.line
-        result.append(member)
+            index.add(member)
+            new_members.append(member)
+        elif entry.line and member.learner_id in lines:
+            reason = _("This person is already in line %(line)d.") % {"line": lines[member.learner_id]}
+            raise BadLine(entry.line, reason)
+        _apply(entry, member, index)
+        lines[member.learner_id] = entry.line
+        members.append(member)
+    if new_members:
+        _insert(classroom, new_members)
+    _check_groups(classroom, count_before=group_count)
     transaction.on_commit(lambda: notices.refresh_consoles([classroom.pk]))
-    return result
+    return members
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,11 +132,12 @@ def preview(*, classroom: Classroom, entries: Sequence[Entry]) -> Preview:
     after = update(classroom=classroom, entries=entries)
     transaction.set_rollback(True)
     existing = [member for member in after if member.pk in before]
+    listed = set(after)
     return Preview(
         added=[member for member in after if member.pk not in before],
         changed=[member for member in existing if values_of(member) != values_of(before[member.pk])],
         unchanged=[member for member in existing if values_of(member) == values_of(before[member.pk])],
-        missing=[member for member in before.values() if member.is_on_roster and member not in existing],
+        missing=[member for member in before.values() if member.is_on_roster and member not in listed],
     )
 
 
@@ -104,51 +145,66 @@ def values_of(member: Membership) -> dict[str, str]:
     return {field: getattr(member, field) for field in FIELDS}
 
 
+@transaction.atomic
 def edit(*, membership: Membership, entry: Entry) -> None:
     """Replace all fields of an entry, also by empty ones. Raises Refused."""
-    others = list(membership.classroom.memberships.exclude(pk=membership.pk))
-    if duplicates := _filter_same("student_number", entry, others) or _filter_same("email", entry, others):
+    classroom = membership.classroom
+    others = _Index(classroom.memberships.exclude(pk=membership.pk))
+    if duplicates := others.find("student_number", entry) or others.find("email", entry):
         message = _("%(name)s has this student number or address. If that is the same person, merge the two.")
         raise Refused(message % {"name": duplicates[0].display_name})
     if membership.email and membership.email != entry.email:  # they may have gone to the wrong address
         membership.links.all().delete()
+    group_count = len(list_groups(classroom))
     Membership.objects.filter(pk=membership.pk).update(**{field: getattr(entry, field) for field in FIELDS})
-    notices.refresh_consoles([membership.classroom_id])
+    _check_groups(classroom, count_before=group_count)
+    transaction.on_commit(lambda: notices.refresh_consoles([classroom.pk]))
 
 
-def _filter_same(field: str, entry: Entry, members: Sequence[Membership]) -> list[Membership]:
-    value = getattr(entry, field).lower()
-    return [member for member in members if value and getattr(member, field).lower() == value]
+def _check_groups(classroom: Classroom, *, count_before: int) -> None:
+    """Raise Refused if a change has made too many groups. A class that already had more may keep them."""
+    group_count = len(list_groups(classroom))
+    if group_count > max(GROUPS_MAX, count_before):
+        message = _("This would make %(count)d groups, and a class has at most %(limit)d.")
+        raise Refused(message % {"count": group_count, "limit": GROUPS_MAX})
 
 
-def _find_learner(entry: Entry, members: Sequence[Membership], listed_ids: set[str]) -> Membership | None:
-    own = [member for member in members if member.learner_id == entry.learner_id]
-    unclaimed = [member for member in members if member.is_unclaimed and member.learner_id not in listed_ids]
-    # An entry that the LMS has listed waits for that person. Others may have typed the same address there.
-    unclaimed = [member for member in unclaimed if not hasattr(member, "lms_member")]
-    return next(
-        iter(
-            own or _filter_same("student_number", entry, unclaimed) or _filter_same("email", entry, unclaimed)
-        ),
-        None,
-    )
+def _load_candidates(classroom: Classroom, listed_ids: set[str]) -> Iterable[Membership]:
+    """The members that entries with these learner ids can match. Each launch from an LMS brings one entry,
+    and should not load the whole class."""
+    members = classroom.memberships.select_related("learner", "lms_member").order_by("pk")
+    if "" in listed_ids:
+        return members
+    listed = members.filter(learner__in=listed_ids)
+    if len(listed) == len(listed_ids):
+        return listed
+    is_free = Q(last_visited_at=None, learner__user=None, lms_member=None)
+    return members.filter(Q(learner__in=listed_ids) | is_free)
 
 
-def _find_person(entry: Entry, members: Sequence[Membership]) -> Membership | None:
+def _find_learner(entry: Entry, index: _Index, listed_ids: set[str]) -> Membership | None:
+    """The learner's own entry, or else an unclaimed one with the same student number or address."""
+    if own := index.find("learner_id", entry):
+        return own[0]
+    for member in (*index.find("student_number", entry), *index.find("email", entry)):
+        # An entry that the LMS has listed waits for that person. Others may have typed the same address there.
+        is_reserved = member.pk is None or member.learner_id in listed_ids or hasattr(member, "lms_member")
+        if not is_reserved and member.is_unclaimed:
+            return member
+    return None
+
+
+def _find_person(entry: Entry, index: _Index) -> Membership | None:
     """Match by student number, then by address, then by name unless a number or an address differs."""
 
     def differs(field: str, member: Membership) -> bool:
-        return bool(
-            getattr(entry, field) and getattr(member, field) and not _filter_same(field, entry, [member])
-        )
+        listed, stored = getattr(entry, field).lower(), getattr(member, field).lower()
+        return bool(listed and stored and listed != stored)
 
-    by_number, by_email = (
-        _filter_same("student_number", entry, members),
-        _filter_same("email", entry, members),
-    )
+    by_number, by_email = index.find("student_number", entry), index.find("email", entry)
     by_name = [
         member
-        for member in _filter_same("name", entry, members)
+        for member in index.find("name", entry)
         if not differs("student_number", member) and not differs("email", member)
     ]
     matches = by_number or by_email or by_name
@@ -160,33 +216,32 @@ def _find_person(entry: Entry, members: Sequence[Membership]) -> Membership | No
     return matches[0] if matches else None
 
 
-def _add(classroom: Classroom, entry: Entry, members: Sequence[Membership]) -> Membership:
-    if len(members) >= LEARNERS_MAX:
-        reason = _("A class has at most %(count)d learners. Make a class for each group.")
-        raise BadLine(entry.line, reason % {"count": LEARNERS_MAX})
-    taken = {member.nickname.lower() for member in members}
-    nicknames = (_("Learner %(number)d") % {"number": number} for number in count(len(members) + 1))
-    return Membership(
-        classroom=classroom,
-        learner=Learner.objects.get_or_create(id=entry.learner_id or new_owner())[0],
-        nickname=next(nickname for nickname in nicknames if nickname.lower() not in taken),
-        last_visited_at=None,
-    )
-
-
-def _save(member: Membership, entry: Entry) -> None:
+def _apply(entry: Entry, member: Membership, index: _Index) -> None:
+    """Give a member the values of an entry. A new member is saved later, together with the others."""
     values = {field: getattr(entry, field)[:length] for field, length in FIELDS.items()}
-    changed = [field for field, value in values.items() if value and value != getattr(member, field)]
-    if member.email and "email" in changed:
+    values["learner_id"] = entry.learner_id
+    changed = {field: value for field, value in values.items() if value and value != getattr(member, field)}
+    old_email, old_learner_id = member.email, member.learner_id
+    index.apply(member, changed)
+    if member.pk is None or not changed:
+        return
+    if "learner_id" in changed or (old_email and "email" in changed):
         member.links.all().delete()
-    for field in changed:
-        setattr(member, field, values[field])
-    member.save(update_fields=changed if member.pk else None)
-    if entry.learner_id not in ("", member.learner_id):
-        unused, member.learner = member.learner_id, Learner.objects.get_or_create(id=entry.learner_id)[0]
-        member.save(update_fields=["learner"])
-        member.links.all().delete()
-        Learner.objects.filter(pk=unused, memberships=None).delete()
+    if "learner_id" in changed:
+        Learner.objects.get_or_create(id=member.learner_id)
+    member.save(update_fields=changed)
+    if "learner_id" in changed:
+        Learner.objects.filter(pk=old_learner_id, memberships=None).delete()
+
+
+def _insert(classroom: Classroom, members: Sequence[Membership]) -> None:
+    """Save new members, with their learners and with nicknames that are free."""
+    taken = {nickname.lower() for nickname in classroom.memberships.values_list("nickname", flat=True)}
+    nicknames = (_("Learner %(number)d") % {"number": number} for number in count(len(taken) + 1))
+    for member in members:
+        member.nickname = next(nickname for nickname in nicknames if nickname.lower() not in taken)
+    Learner.objects.bulk_create([Learner(id=member.learner_id) for member in members], ignore_conflicts=True)
+    Membership.objects.bulk_create(members)
 
 
 def record_visit(membership: Membership) -> None:

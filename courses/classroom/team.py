@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from courses import notices
 from courses.classroom import pace
 from courses.classroom.classes import copies_for_help
+from courses.classroom.groups import list_groups
 from courses.errors import Refused
 from courses.identity import links
 from courses.limits import INSTRUCTORS_MAX
@@ -53,9 +54,21 @@ def remove(*, classroom: Classroom, user_id: int) -> None:
             raise Refused(_("The leader of a class has to hand it over first. Nothing was changed."))
         classroom.instructors.remove(user_id)
         classroom.assistants.remove(user_id)
+        classroom.tutors.filter(user=user_id).delete()
         classroom.links.filter(made_by=user_id).delete()
         transaction.on_commit(lambda: open_sockets.end([open_sockets.account_name(user_id)]))
         transaction.on_commit(lambda: notices.refresh_consoles([classroom.pk]))
+
+
+@transaction.atomic
+def set_tutor(*, classroom: Classroom, group: str, user_id: int, is_tutor: bool) -> None:
+    """Let a member of the team look after a group, or end that. Raises Refused."""
+    if not is_tutor:
+        classroom.tutors.filter(group=group, user=user_id).delete()
+    elif group in list_groups(classroom) and classroom.instructors.filter(pk=user_id).exists():
+        classroom.tutors.get_or_create(group=group, user_id=user_id)
+    else:
+        raise Refused(_("Choose a group of the roster, and a member of the team. Nothing was changed."))
 
 
 def hand_over(*, classroom: Classroom, user_id: int) -> User:

@@ -234,7 +234,7 @@ def test_refused_requests_are_not_logged():
     try:
         responses = [
             Client().get("/no/such/page"),
-            Client().post("/join/", {"code": "x" * 64 * 1024}),
+            Client().post("/join/", {"code": "x" * 192 * 1024}),
             Client(enforce_csrf_checks=True).post("/join/", {}),
         ]
     finally:

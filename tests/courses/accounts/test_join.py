@@ -198,7 +198,7 @@ def test_leaving_keeps_the_progress(room, join):
 
 
 def test_a_long_form_is_refused_before_its_fields_are_read():
-    response = Client().post("/join/", {"code": "x" * 64 * 1024, "nickname": "Amara"})
+    response = Client().post("/join/", {"code": "x" * 192 * 1024, "nickname": "Amara"})
 
     assert response.status_code == 400
     assert b"xxx" not in response.content

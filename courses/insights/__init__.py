@@ -1,1 +1,1 @@
-"""The Insights tab of a class: what to repeat, and who is behind. docs/how-to/insights.md has the rules."""
+"""The Overview of a class, with its detail pages. docs/how-to/insights.md has the rules."""

@@ -1,100 +1,53 @@
-"""Finds the learners who are behind, and says why."""
+"""Finds the learners who are behind, and where they are stuck."""
 
-from collections import defaultdict
-from collections.abc import Iterator
-from datetime import datetime
-from itertools import chain
-from statistics import median
-from typing import NamedTuple
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 
-from django.utils.translation import gettext as _
+from django.db.models import Count, Q
 
-from courses.insights.subjects import ClassWork, state_of
-from courses.models import Assignment, Membership
-from courses.term.assignments import title_of
+from courses.gradebook.scores import Score, Scores
+from courses.models import Assignment, Membership, Try
 
 STUCK_FAILURES = 3
-AWAY_DAYS = 14
-LOW_ANSWERS_MIN = 10
-LOW_POINTS = 25  # percentage points below the median of the class
-EXAM_SHARE_MIN = 0.5
-URGENT = 4  # a reason other than overdue work weighs as much as this many overdue assignments
 
 
-class Reason(NamedTuple):
-    kind: str
-    label: str
-    message: str
-    weight: int = URGENT
+@dataclass(slots=True)
+class Behind:
+    """A learner with `overdue` work. `stuck_in` is None until `mark_stuck` finds such an assignment."""
 
-
-class Behind(NamedTuple):
     membership: Membership
-    reasons: list[Reason]
+    overdue: list[Score]
+    stuck_in: Assignment | None = None
 
 
-Found = Iterator[tuple[str, Reason]]  # with the id of the learner
+def select_overdue(scores: Iterable[Score]) -> list[Score]:
+    """Work is no longer overdue once an instructor has set its score, or has excused it."""
+    return [score for score in scores if score.is_overdue and not score.change and not score.is_excused]
 
 
-def behind_in(work: ClassWork, now: datetime) -> list[Behind]:
-    """The most urgent first. Those who never came are not among them."""
-    reasons: dict[str, list[Reason]] = defaultdict(list)
-    for owner, reason in chain(_overdue(work, now), _stuck(work), _often_wrong(work), _low_in_exams(work)):
-        reasons[owner].append(reason)
-    found = [
-        Behind(each, reasons[each.learner_id])
-        for each in work.scores.memberships
-        if each.last_visited_at and each.learner_id in reasons
+def find_behind(scores: Scores) -> list[Behind]:
+    """Those with the most overdue work come first. Those who never came are not among them."""
+    learners = [
+        Behind(member, overdue)
+        for member in scores.memberships
+        if member.last_visited_at and (overdue := select_overdue(scores.of_learner(member)))
     ]
-    return sorted(found, key=lambda each: -sum(reason.weight for reason in each.reasons))
+    return sorted(learners, key=lambda learner: -len(learner.overdue))
 
 
-def _overdue(work: ClassWork, now: datetime) -> Found:
-    for member in work.scores.memberships:
-        overdue = [each for each in work.scores.of_learner(member) if state_of(each) == "overdue"]
-        if not overdue or member.last_visited_at is None:
-            continue
-        if (days := (now - member.last_visited_at).days) >= AWAY_DAYS:
-            message = _("Last here %(days)d days ago") % {"days": days}
-            yield member.learner_id, Reason("away", _("Away"), message)
-        message = title_of(overdue[-1].assignment)
-        if len(overdue) > 1:
-            message = _("%(count)d assignments") % {"count": len(overdue)}
-        yield member.learner_id, Reason("overdue", _("Overdue"), message, len(overdue))
-
-
-def _stuck(work: ClassWork) -> Found:
-    """Only the last such item of each learner."""
-    found = {}
-    for subject in work.subjects:
-        settled = {owner for owner, effort in subject.efforts.items() if effort.finished_at}
-        settled |= {each.membership.learner_id for each in subject.scores if each.finished_at or each.change}
-        for item in subject.all_items:
-            for owner, count in item.failures.items():
-                if count >= STUCK_FAILURES and owner not in item.solved and owner not in settled:
-                    values = {"count": count, "title": subject.title, "kind": item.kind.lower()}
-                    message = _("%(count)d failures in “%(title)s” (%(kind)s)") % values
-                    found[owner] = Reason("stuck", _("Stuck"), message)
-    yield from found.items()
-
-
-def _often_wrong(work: ClassWork) -> Found:
-    percents = {
-        owner: round(100 * work.totals.right[owner] / answered)
-        for owner, answered in work.totals.answered.items()
-        if answered >= LOW_ANSWERS_MIN
-    }
-    usual = median(percents.values()) if percents else 0
-    for owner, percent in percents.items():
-        if percent <= usual - LOW_POINTS:
-            message = _("%(own)d%% right at the first try; the median is %(usual)d%%")
-            yield owner, Reason("low", _("Often wrong"), message % {"own": percent, "usual": usual})
-
-
-def _low_in_exams(work: ClassWork) -> Found:
-    for exam in (each for each in work.scores.assignments if each.kind == Assignment.EXAM):
-        for score in work.scores.of_assignment(exam):
-            if score.finished_at and score.points is not None and score.points < EXAM_SHARE_MIN * exam.points:
-                values = {"percent": 100 * score.points / exam.points, "title": exam.title}
-                message = _("%(percent)d%% of the points in %(title)s") % values
-                yield score.membership.learner_id, Reason("low", _("Exam"), message)
+def mark_stuck(learners: Sequence[Behind]) -> None:
+    """Set `stuck_in` to the last overdue assignment with a question that the learner fails again and again."""
+    owners = [learner.membership.learner_id for learner in learners]
+    stuck = set(
+        Try.objects.filter(learner__in=owners, is_review=False)
+        .values("learner", "subject", "question")
+        .annotate(count=Count("pk"), right=Count("pk", filter=Q(is_right=True)))
+        .filter(count__gte=STUCK_FAILURES, right=0)
+        .values_list("learner", "subject", "question")
+    )
+    subjects = {(owner, subject) for owner, subject, _question in stuck}
+    for learner in learners:
+        for score in learner.overdue:
+            assignment = score.assignment
+            if (learner.membership.learner_id, assignment.lesson or assignment.exercise) in subjects:
+                learner.stuck_in = assignment

@@ -1,14 +1,15 @@
 """Item analysis: how a class did on each question, and on each part of a task."""
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
 from math import sqrt
 from statistics import StatisticsError, correlation, median
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
+from django.db.models import Count, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from courses import formats
@@ -19,16 +20,16 @@ from courses.catalogue.point import Point
 from courses.catalogue.questions import Choice, Predict, Question, Quiz
 from courses.learning import tries
 from courses.learning.reports import describe_prediction
-from courses.models import Try
+from courses.models import Membership, QuizAnswer, Try
 
 CORRELATION_LEARNERS_MIN = 20
-WEAK_PERCENT = 70
+WEAK_PERCENT = 60
 WRONG_ANSWERS_SHOWN = 6
 Z = 1.96  # for a confidence of 95 %
 
 
 class TryRow(NamedTuple):
-    """A row of Try. A term has tens of thousands, which are too many for model instances."""
+    """A row of Try. A class has too many of them for model instances."""
 
     learner: str
     subject: str
@@ -39,6 +40,21 @@ class TryRow(NamedTuple):
     misconception: str
     seconds: int | None
     created_at: datetime
+
+
+class Tally(NamedTuple):
+    """Of `answered` questions, so many were `right` at the first try."""
+
+    right: int = 0
+    answered: int = 0
+
+    @property
+    def percent(self) -> int | None:
+        return round(100 * self.right / self.answered) if self.answered else None
+
+    @property
+    def is_weak(self) -> bool:
+        return self.percent is not None and self.percent < WEAK_PERCENT
 
 
 class WrongAnswer(NamedTuple):
@@ -53,8 +69,7 @@ class Item:
 
     `misconceptions` are those behind its wrong answers. `is_exploratory`: it is made to go wrong at first,
     as a prediction is. `is_guided`: the learner only follows an instruction. `is_askable`: it can be asked in
-    class, without a cluster. `previous` is the part before it. `first` has the first try of each learner, and
-    `failures` counts the wrong ones.
+    class, without a cluster. `previous` is the part before it. `first` has the first try of each learner.
     """
 
     key: str
@@ -69,7 +84,6 @@ class Item:
     predicted: Question | None = None
     wrong_label: str = ""
     first: dict[str, TryRow] = field(default_factory=dict)
-    failures: Counter[str] = field(default_factory=Counter)
     solved: set[str] = field(default_factory=set)
     correlation: float | None = None
 
@@ -77,8 +91,6 @@ class Item:
         self.first.setdefault(tried.learner, tried)
         if tried.is_right:
             self.solved.add(tried.learner)
-        else:
-            self.failures[tried.learner] += 1
 
     @property
     def anchor(self) -> str:
@@ -104,18 +116,12 @@ class Item:
         return not self.is_exploratory and not self.is_guided
 
     @property
-    def percent(self) -> int | None:
-        return percent_right([self])
+    def tally(self) -> Tally:
+        return Tally(self.right, self.answered)
 
     @property
     def is_weak(self) -> bool:
-        return not self.is_exploratory and self.percent is not None and self.percent < WEAK_PERCENT
-
-    @property
-    def difficulty(self) -> float:
-        """The lower Wilson bound of the share of wrong first tries, so that 40 of 60 rank above 3 of 3."""
-        count, wrong = self.answered, self.answered - self.right
-        return (wrong + Z**2 / 2 - Z * sqrt(wrong * self.right / count + Z**2 / 4)) / (count + Z**2)
+        return not self.is_exploratory and self.tally.is_weak
 
     @property
     def is_misleading(self) -> bool:
@@ -164,10 +170,16 @@ def _group_wrong_numbers(question: Question, wrong: Iterable[TryRow]) -> Iterato
         yield WrongAnswer(describe_prediction(question, span), tag, len(numbers))
 
 
-def load_tries(owners: Collection[str]) -> list[TryRow]:
-    """All tries of these learners, the oldest first."""
-    rows = Try.objects.filter(learner__in=owners).order_by("created_at", "pk")
-    return list(map(TryRow._make, rows.values_list(*TryRow._fields)))
+def load_tries(rows: QuerySet[Try]) -> list[TryRow]:
+    """Load tries, the oldest first."""
+    return list(map(TryRow._make, rows.order_by("created_at", "pk").values_list(*TryRow._fields)))
+
+
+def tally_quizzes(members: QuerySet[Membership], *, by: Literal["lesson", "learner"]) -> dict[str, Tally]:
+    """Count the answers of these members to quizzes, by the number of the lesson or the id of the learner."""
+    answers = QuizAnswer.objects.filter(learner__in=members.values("learner")).values_list(by)
+    rows = answers.annotate(right=Count("tries", filter=Q(is_right=True, tries=1)), answered=Count("tries"))
+    return {key: Tally(right, answered) for key, right, answered in rows}
 
 
 def items_in(lesson: Lesson) -> Iterator[Item]:
@@ -218,14 +230,15 @@ def _prediction_item(question: Question) -> Item:
     tags |= {tag for _answer, tag in (*question.misconceptions, *question.wrong)}
     key = tries.prediction_key(question.kind)
     return Item(
-        key, _("Prediction"), question.ask, question.choices, tags, is_exploratory=True, predicted=question
+        key,
+        _("Prediction"),
+        question.ask,
+        question.choices,
+        tags,
+        is_exploratory=True,
+        is_askable=bool(question.choices),
+        predicted=question,
     )
-
-
-def percent_right(items: Collection[Item]) -> int | None:
-    """The percentage of right first tries, or None if there was no try."""
-    answered = sum(item.answered for item in items)
-    return round(100 * sum(item.right for item in items) / answered) if answered else None
 
 
 def median_time(seconds: Iterable[int | None]) -> str:
@@ -240,27 +253,21 @@ def median_time(seconds: Iterable[int | None]) -> str:
     )
 
 
-class Totals:
-    """How many of these items each learner has answered, and how many of them right at the first try."""
+def correlate(item: Item, totals: Mapping[str, Tally]) -> float | None:
+    """The point-biserial correlation of an item with the share right in all other quizzes.
 
-    def __init__(self, items: Collection[Item]) -> None:
-        counted = [tried for item in items if item.is_counted for tried in item.first.values()]
-        self.answered = Counter(tried.learner for tried in counted)
-        self.right = Counter(tried.learner for tried in counted if tried.is_right)
-
-    def correlation_of(self, item: Item) -> float | None:
-        """The point-biserial correlation of an item with the share right in all others. Returns None for too
-        few learners, or if all did equally well."""
-        own_count = int(item.is_counted)
-        first_tries = [tried for tried in item.first.values() if self.answered[tried.learner] > own_count]
-        if len(first_tries) < CORRELATION_LEARNERS_MIN:
-            return None
-        rest_scores = [
-            (self.right[tried.learner] - own_count * tried.is_right)
-            / (self.answered[tried.learner] - own_count)
-            for tried in first_tries
-        ]
-        try:
-            return correlation([float(tried.is_right) for tried in first_tries], rest_scores)
-        except StatisticsError:
-            return None
+    `totals` are the quizzes of each learner. Returns None for too few learners, or if all did equally well.
+    """
+    own_count = int(item.key.startswith("quiz/"))
+    outcomes, rest_scores = [], []
+    for owner, tried in item.first.items():
+        right, answered = totals.get(owner, Tally())
+        if answered > own_count:
+            outcomes.append(float(tried.is_right))
+            rest_scores.append((right - own_count * tried.is_right) / (answered - own_count))
+    if len(outcomes) < CORRELATION_LEARNERS_MIN:
+        return None
+    try:
+        return correlation(outcomes, rest_scores)
+    except StatisticsError:
+        return None

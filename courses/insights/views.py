@@ -1,93 +1,125 @@
-"""The overview of a class, and the questions of one lesson or exercise."""
+"""The Overview of a class, and its detail pages: the lessons, their questions, and the misconceptions."""
 
-from collections import Counter
 from math import ceil
-from typing import Any, NamedTuple
+from typing import Any
 
 from django.contrib import messages
+from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue
+from courses.classroom import plans
 from courses.classroom.access import Role, class_view
+from courses.classroom.groups import select_group
 from courses.errors import Refused
-from courses.insights import behind, misconceptions, questions, subjects
-from courses.insights.subjects import ClassWork, Segment
-from courses.models import Classroom, PreparedQuestion, Week
+from courses.gradebook.scores import scores_of
+from courses.insights import behind, figures, misconceptions, questions, subjects
+from courses.models import Classroom, Membership, PreparedQuestion, Week
 from courses.term.weeks import save_question
 
-ALL = "all"
-RECENT_WEEKS = 2
-LEARNERS_SHOWN = 5
-MISCONCEPTIONS_SHOWN = 8
+ROWS_SHOWN = 4  # in a card of the Overview
+MISCONCEPTIONS_SHOWN = 12
 SHADES = 4
-
-
-class WeekRow(NamedTuple):
-    week: Week
-    segments: list[Segment]
-    percent: int | None
 
 
 @never_cache
 @require_safe
 @class_view(role=Role.ASSISTANT)
 def overview(request: HttpRequest, classroom: Classroom) -> HttpResponse:
-    work, context = _load_work(request, classroom)
-    requested_week = request.GET.get("week", "")
-    weeks = [week for week in work.weeks if str(week.number) == requested_week]
-    period = requested_week if weeks or requested_week == ALL else ""
-    if not period:
-        weeks = work.weeks[-RECENT_WEEKS:]
-    shown = [subject for subject in work.subjects if not weeks or subject.week in weeks]
-    learners = behind.behind_in(work, timezone.now())
-    context |= {
-        "period": period,
-        "weeks": weeks,
-        "subjects": shown,
-        "has_answers": any(subject.tested for subject in shown),
-        "repeats": subjects.to_repeat(shown),
-        "behind": learners[:LEARNERS_SHOWN],
-        "more_behind": learners[LEARNERS_SHOWN:],
-        "absent": [member for member in work.scores.memberships if member.last_visited_at is None],
-        "week_rows": [_build_week_row(work, week) for week in work.weeks],
-        "states": subjects.STATES,
+    members, week = _select_members(request, classroom), plans.current_week(classroom)
+    scores = scores_of(classroom, members.all())
+    learners = behind.find_behind(scores)
+    behind.mark_stuck(learners[:ROWS_SHOWN])
+    components = subjects.tally_components(members)
+    repeats = misconceptions.find_common(members, ROWS_SHOWN)
+    in_class = [row.lesson for row in scores.assignments if week and row.week == week and row.is_in_class]
+    context = {
+        "classroom": classroom,
+        "week": week,
+        "week_count": classroom.weeks.count(),
+        "lesson": in_class[0] if in_class else "",
+        "actions": list(figures.find_actions(classroom)),
+        "figures": figures.build_figures(classroom, week, scores, len(learners)) if scores.rows else [],
+        "has_roster": figures.has_roster(classroom),
+        "has_work": bool(learners or repeats or any(tally.answered for _component, tally in components)),
+        "components": components,
+        "repeats": repeats,
+        "behind": learners[:ROWS_SHOWN],
+        "behind_count": len(learners),
+        **_load_next_class(classroom),
     }
-    with timezone.override(classroom.zone):
-        context |= _build_heat_map(work, is_complete=request.GET.get("misconceptions") == ALL)
     return render(request, "courses/insights/overview.html", context)
 
 
 @never_cache
 @require_safe
 @class_view(role=Role.ASSISTANT)
+def subjects_page(request: HttpRequest, classroom: Classroom) -> HttpResponse:
+    """List all lessons and exercises that were begun, or the lessons of the `component` in the query."""
+    members = _select_members(request, classroom)
+    rows = subjects.list_subjects(classroom, members)
+    component = catalogue.current().course.components.get(request.GET.get("component", ""))
+    if component:
+        numbers = {lesson.number for lesson in component.lessons}
+        rows = [row for row in rows if row.key in numbers]
+    context = {"classroom": classroom, "rows": rows, "component": component, "learners": members.count()}
+    return render(request, "courses/insights/subjects.html", context)
+
+
+@never_cache
+@require_safe
+@class_view(role=Role.ASSISTANT)
 def subject_page(request: HttpRequest, classroom: Classroom, subject: str) -> HttpResponse:
-    work, context = _load_work(request, classroom, only=subject)
-    selected = next((candidate for candidate in work.subjects if candidate.key == subject), None)
+    members = _select_members(request, classroom)
+    selected = subjects.load_subject(classroom, members, subject)
     if selected is None:
         raise Http404("This class has no such lesson or exercise.")
-    for item in selected.all_items:
-        item.correlation = work.totals.correlation_of(item)
-    context |= {"subject": selected, "correlation_learners": questions.CORRELATION_LEARNERS_MIN}
+    context = {
+        "classroom": classroom,
+        "subject": selected,
+        "items": list(selected.items.values()),
+        "learners": members.count(),
+        "correlation_learners": questions.CORRELATION_LEARNERS_MIN,
+        **_load_next_class(classroom),
+    }
     return render(request, "courses/insights/subject.html", context)
+
+
+@never_cache
+@require_safe
+@class_view(role=Role.ASSISTANT)
+def misconceptions_page(request: HttpRequest, classroom: Classroom) -> HttpResponse:
+    """Show the most common misconceptions, each with its holders and their shade in each period."""
+    members = _select_members(request, classroom)
+    tags = [common.tag for common in misconceptions.find_common(members, MISCONCEPTIONS_SHOWN)]
+    tries = misconceptions.load_evidence(members, tags)
+    periods = misconceptions.list_periods(classroom, tries[0].created_at if tries else timezone.now())
+    traced = misconceptions.trace(tries, periods)
+    shown = [traced[tag] for tag in tags if tag in traced]
+    max_holders = max((count for entry in shown for count in entry.holders), default=1)
+    rows = [
+        (entry, [(count, ceil(SHADES * count / max_holders)) for count in entry.holders]) for entry in shown
+    ]
+    context = {"classroom": classroom, "periods": periods, "misconceptions": rows}
+    return render(request, "courses/insights/misconceptions.html", context)
 
 
 @require_POST
 @class_view(role=Role.INSTRUCTOR)
 def ask_again(request: HttpRequest, classroom: Classroom) -> HttpResponse:
-    """Put a quiz at the beginning of the next week's plan."""
-    week = classroom.weeks.filter(starts_at__gt=timezone.now()).first()
+    """Put a question at the beginning of the plan of the next class."""
+    week = _find_next_class(classroom)
     lesson = catalogue.current().numbered(request.POST.get("lesson", ""))
     items = {item.key: item for item in questions.items_in(lesson) if item.is_askable} if lesson else {}
     item = items.get(request.POST.get("item", ""))
     try:
         if week is None or item is None:
-            raise Refused(_("There is no such question, or no later week. Nothing was changed."))
+            raise Refused(_("There is no such question, or the class has no weeks. Nothing was changed."))
         if not week.questions.filter(text=item.ask).exists():
             wrong = "\n".join(choice.text for choice in item.choices if not choice.is_right)
             save_question(PreparedQuestion(week=week, text=item.ask, right=item.right_answer, wrong=wrong))
@@ -96,46 +128,23 @@ def ask_again(request: HttpRequest, classroom: Classroom) -> HttpResponse:
         )
     except Refused as error:
         messages.error(request, str(error))
-    return redirect(reverse("courses:class", args=[classroom.pk], query=request.GET))
+    return redirect("courses:class", class_id=classroom.pk)
 
 
-def _load_work(
-    request: HttpRequest, classroom: Classroom, only: str = ""
-) -> tuple[ClassWork, dict[str, Any]]:
-    """The work of the chosen group, and what both pages show. Simulated learners count only while alone."""
-    everybody = sorted(classroom.memberships.all(), key=lambda member: member.display_name.casefold())
-    members = [member for member in everybody if not member.is_rehearsal] or everybody
-    groups = sorted({member.group for member in members} - {""})
-    group = request.GET["group"] if request.GET.get("group") in groups else ""
-    members = [member for member in members if group in ("", member.group)]
-    work = subjects.work_of(classroom, members, timezone.now(), only)
-    return work, {
-        "classroom": classroom,
-        "members": members,
-        "groups": groups,
-        "group": group,
-        "next_week": work.next_week,
-        "planned": {question.text for question in work.next_week.questions.all()} if work.next_week else (),
-    }
+def _select_members(request: HttpRequest, classroom: Classroom) -> QuerySet[Membership]:
+    """The learners of the chosen group, without simulated ones."""
+    members = classroom.memberships.filter(is_rehearsal=False).order_by("pk")
+    group = select_group(request, classroom)
+    return members.filter(group=group) if group else members
 
 
-def _build_week_row(work: ClassWork, week: Week) -> WeekRow:
-    week_subjects = [subject for subject in work.subjects if subject.week == week]
-    states = sum((subject.states for subject in week_subjects), Counter[str]())
-    percent = questions.percent_right([item for subject in week_subjects for item in subject.tested])
-    return WeekRow(week, subjects.segments_of(states), percent)
+def _find_next_class(classroom: Classroom) -> Week | None:
+    """The first week that starts today or later, or else the current one."""
+    today = timezone.now().astimezone(classroom.zone).replace(hour=0, minute=0, second=0, microsecond=0)
+    return classroom.weeks.filter(starts_at__gte=today).first() or plans.current_week(classroom)
 
 
-def _build_heat_map(work: ClassWork, *, is_complete: bool) -> dict[str, Any]:
-    """Each misconception with its holders and their shade in each period."""
-    periods = misconceptions.periods_of(work, timezone.now())
-    all_misconceptions = misconceptions.misconceptions_in(work, periods)
-    max_holders = max(
-        [1, *(count for misconception in all_misconceptions for count in misconception.holders)]
-    )
-    shown = all_misconceptions if is_complete else all_misconceptions[:MISCONCEPTIONS_SHOWN]
-    rows = [
-        (misconception, [(count, ceil(SHADES * count / max_holders)) for count in misconception.holders])
-        for misconception in shown
-    ]
-    return {"periods": periods, "misconceptions": rows, "misconception_count": len(all_misconceptions)}
+def _load_next_class(classroom: Classroom) -> dict[str, Any]:
+    """The context of `_ask.html`."""
+    week = _find_next_class(classroom)
+    return {"next_week": week, "planned": set(week.questions.values_list("text", flat=True)) if week else ()}

@@ -31,8 +31,15 @@ class Pace(models.TextChoices):
     LOCKED = "locked", _("Locked to me")
 
 
+class DemoState(models.TextChoices):
+    """Whether the demo class has got its made-up term. See `rehearsal/demo_term.py`."""
+
+    PENDING = "pending"
+    FILLED = "filled"
+
+
 class Classroom(models.Model):
-    """A class that learns together.
+    """A class that learns together. `demo` is a `DemoState` for the demo class, and "" for all others.
 
     The team:
 
@@ -75,6 +82,7 @@ class Classroom(models.Model):
         on_delete=models.SET_NULL,
         related_name="led_classrooms",
     )
+    demo = models.CharField(max_length=8, choices=DemoState, blank=True, default="", db_default="")
     is_open = models.BooleanField(default=True)
     grades_predictions = models.BooleanField(default=True, db_default=True)
     requires_sign_in = models.BooleanField(default=False, db_default=False)

@@ -115,6 +115,8 @@ class QuizAnswer(models.Model):
         constraints = [
             models.UniqueConstraint(fields=["learner", "lesson", "quiz"], name="one_answer_a_quiz")
         ]
+        # The Overview counts the first tries of a class from this index alone.
+        indexes = [models.Index(fields=["learner", "lesson", "is_right", "tries"], name="first_tries")]
 
     def __str__(self) -> str:
         return f"{self.learner} on {self.quiz} of {self.lesson}: {'right' if self.is_right else 'wrong'}"
@@ -202,7 +204,10 @@ class Try(models.Model):
 
     class Meta:
         verbose_name_plural = "tries"
-        indexes = [models.Index(fields=["learner", "subject"], name="tries_of_a_subject")]
+        indexes = [
+            models.Index(fields=["learner", "subject"], name="tries_of_a_subject"),
+            models.Index(fields=["learner", "misconception"], name="tries_with_a_misconception"),
+        ]
 
     def __str__(self) -> str:
         return f"{self.learner} on {self.question} of {self.subject}: {'right' if self.is_right else 'wrong'}"

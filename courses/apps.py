@@ -31,11 +31,13 @@ def start_periodic_jobs(**kwargs: object) -> None:
     from courses import limits, preview
     from courses.accounts import retention
     from courses.exams import background as exams
+    from courses.gradebook import summaries
     from courses.lti import worker as lms
 
     every(limits.EXAM_CHECK_SECONDS, exams.collect_all)
     every(limits.EXAM_CHECK_SECONDS, exams.judge_all)
     every(limits.EXAM_CHECK_SECONDS, exams.prove_all)
+    every(limits.SUMMARY_CHECK_SECONDS, summaries.refresh_all)
     every(limits.LMS_CHECK_SECONDS, lms.start_deliveries)
     every(limits.VISITOR_CHECK_SECONDS, retention.remove_idle_visitors)
     every(limits.VISITOR_CHECK_SECONDS, retention.remove_surplus_visitors)

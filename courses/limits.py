@@ -223,6 +223,12 @@ DUE_DAYS_MAX = 730
 CERTIFICATES_PER_LEARNER = 50
 """Certificates of one learner, so that they fit on one page."""
 
+SUMMARY_CHECK_SECONDS = 20
+"""How often a process stores the summaries of new work. Until then, each gradebook computes them."""
+
+SUMMARIES_PER_BATCH = 10
+"""Learners whose summaries are stored in one transaction, for which other writers may have to wait."""
+
 SCORE_FEEDBACK_MAX = 50
 """Changes of one score, and also comments on it."""
 

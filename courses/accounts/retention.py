@@ -54,6 +54,7 @@ from courses.models import (
     ExerciseVersion,
     Extension,
     FaultOutcome,
+    GroupDates,
     Hand,
     Help,
     KnownModule,
@@ -89,6 +90,8 @@ from courses.models import (
     Try,
     UsedNonce,
     Week,
+    WorkChange,
+    WorkSummary,
 )
 from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox import api as sandboxes
@@ -144,11 +147,13 @@ def classes_in_term_since(before: datetime) -> QuerySet[Classroom]:
     before = min(before, timezone.now() - timedelta(days=TERM_GRACE_DAYS))
     assignments = Assignment.objects.filter(classroom=OuterRef("pk"))
     visits = Membership.objects.filter(classroom=OuterRef("pk"), last_visited_at__gte=before)
+    group_dates = GroupDates.objects.filter(Q(starts_at__gte=before) | Q(due_at__gte=before))
     is_later = (
         Q(created_at__gte=before)
         | Q(starts_at__gte=before)
         | Q(due_at__gte=before)
         | Q(extensions__due_at__gte=before)
+        | Q(pk__in=group_dates.values("assignment"))
     )
     has_no_end = Exists(assignments) & ~Exists(assignments.exclude(due_at=None))
     return Classroom.objects.filter(Exists(assignments.filter(is_later)) | (has_no_end & Exists(visits)))
@@ -467,6 +472,7 @@ RULES = (
             Week,
             PreparedQuestion,
             Assignment,
+            GroupDates,
             ClassExam,
         ),
     ),
@@ -477,6 +483,7 @@ RULES = (
         (
             *(Learner, MergedLearner, LessonProgress, TaskPass, QuizAnswer, Prediction, ChainAttempt),
             *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission),
+            *(WorkSummary, WorkChange),
         ),
     ),
     Rule("certificates", _("A certificate, after it was issued"), old_certificates, (Certificate,)),

@@ -87,12 +87,16 @@ class LessonWork:
     chain_made: datetime | None = None
 
 
-def load_lesson_work(owners: Collection[str], lessons: Collection[str]) -> dict[tuple[str, str], LessonWork]:
-    """By owner and lesson number. A lesson that was not opened has no entry."""
+def load_lesson_work(
+    owners: Collection[str], lessons: Collection[str] | None
+) -> dict[tuple[str, str], LessonWork]:
+    """The work in these lessons or in all, by owner and number. One that was not opened has no entry."""
     work_by_key: dict[tuple[str, str], LessonWork] = defaultdict(LessonWork)
 
     def rows(model: Any, *names: str) -> Iterator[tuple[LessonWork, Any]]:
-        queryset = model.objects.filter(learner__in=owners, lesson__in=lessons)
+        queryset = model.objects.filter(learner__in=owners)
+        if lessons is not None:
+            queryset = queryset.filter(lesson__in=lessons)
         return ((work_by_key[row[:2]], row[2:]) for row in queryset.values_list("learner", "lesson", *names))
 
     columns = "progressed_at", "finished_at", "blocks", "prediction_excused", "scored_steps"
@@ -118,7 +122,7 @@ def lesson_items(lesson: Lesson | None, work: LessonWork, *, grades_predictions:
     """The items of the steps with which the learner began, and of newer ones that the learner did. So an edit
     of the lesson changes no score. `lesson` is None if it was merged into another one.
     """
-    parts, asked = _find_steps(lesson) if lesson else ({}, [])
+    parts, asked = find_steps(lesson) if lesson else ({}, [])
     steps = work.steps or asked
     # Who answers the quizzes before the cluster opens can finish without the cards.
     had_cards = work.chain_made and work.finished_at and work.chain_made <= work.finished_at
@@ -136,7 +140,7 @@ def lesson_items(lesson: Lesson | None, work: LessonWork, *, grades_predictions:
 
 
 @lru_cache(maxsize=256)  # a gradebook asks for each of its cells
-def _find_steps(lesson: Lesson) -> tuple[dict[str, Part], list[str]]:
+def find_steps(lesson: Lesson) -> tuple[dict[str, Part], list[str]]:
     return lesson.scored_parts, lesson.scored_steps
 
 
@@ -203,12 +207,13 @@ def _improvements(state: dict[str, Any]) -> Iterator[tuple[datetime, float]]:
             best = counted
 
 
-def exercise_items(owners: Collection[str], slugs: Collection[str]) -> dict[tuple[str, str], Item]:
-    """By owner and slug. An exercise that was not opened has no entry."""
-    rows = (
-        ExerciseAttempt.objects.filter(learner__in=owners, exercise__in=slugs, exam=None)
-        .values_list("learner", "exercise")
-        .annotate(Min("passed_at"), Min("solved_at"), Min("solution_seen_at"))
+def exercise_items(owners: Collection[str], slugs: Collection[str] | None) -> dict[tuple[str, str], Item]:
+    """The work in these exercises or in all, by owner and slug. One that was not opened has no entry."""
+    attempts = ExerciseAttempt.objects.filter(learner__in=owners, exam=None)
+    if slugs is not None:
+        attempts = attempts.filter(exercise__in=slugs)
+    rows = attempts.values_list("learner", "exercise").annotate(
+        Min("passed_at"), Min("solved_at"), Min("solution_seen_at")
     )
     return {
         (owner, slug): exercise_item(passed_at, solved_at, seen_at)

@@ -52,6 +52,7 @@ from courses.models.links import LinkKind, OneTimeLink
 from courses.models.lti import LineItem, LmsCourse, LmsIdentity, LmsMember, UsedNonce
 from courses.models.people import Learner, MergedLearner
 from courses.models.scores import ScoreChange, ScoreComment, ScoreDelivery, ScoreSync
+from courses.models.summaries import WorkChange, WorkSummary
 from courses.models.term import Assignment, Extension, GroupDates, PreparedQuestion, Week
 
 __all__ = [
@@ -111,4 +112,6 @@ __all__ = [
     "Try",
     "UsedNonce",
     "Week",
+    "WorkChange",
+    "WorkSummary",
 ]

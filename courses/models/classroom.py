@@ -59,6 +59,8 @@ class Classroom(models.Model):
     Grading:
 
     - `grades_predictions`: a wrong or skipped prediction lowers correctness
+    - `weights`: {kind of assignment: its per cent of the final grade}, or {} if all points count alike
+    - `drops`: {kind of assignment: how many of a learner's lowest scores do not count}; only with `weights`
     - `time_zone`: the name of the zone of its deadlines, or "" for that of the site
     """
 
@@ -77,6 +79,8 @@ class Classroom(models.Model):
     )
     is_open = models.BooleanField(default=True)
     grades_predictions = models.BooleanField(default=True, db_default=True)
+    weights = models.JSONField(default=dict, db_default={}, blank=True)
+    drops = models.JSONField(default=dict, db_default={}, blank=True)
     requires_sign_in = models.BooleanField(default=False, db_default=False)
     closes_at = models.DateTimeField(null=True, blank=True)
     unlock_expires_at = models.DateTimeField(null=True, blank=True)

@@ -5,11 +5,12 @@ from django.urls import reverse
 
 from courses.models.exams import Sitting
 from courses.models.people import Learner
+from courses.models.summaries import ScoredWork
 
 EXAM_KEY_PREFIX = "exam-"
 
 
-class ExerciseAttempt(models.Model):
+class ExerciseAttempt(ScoredWork):
     """A learner's work on an exercise, for practice or as a task of the sitting `exam`.
 
     - `exercise`, `variant`: the slug of the exercise, and the number of its current variant
@@ -22,6 +23,8 @@ class ExerciseAttempt(models.Model):
     - `passed_at`: when any variant was first passed, with or without its solution
     - `solution_seen_at`: when the solution of any variant was first shown
     """
+
+    subject_field = "exercise"
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="exercise_attempts")
     exercise = models.CharField(max_length=80)

@@ -7,6 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from courses.limits import TRY_CHARACTERS_MAX
 from courses.models.people import Learner
+from courses.models.summaries import ScoredWork
 
 
 class Step(models.IntegerChoices):
@@ -33,7 +34,7 @@ class MarkKind(models.TextChoices):
     EXPLAINED = "explained", _("explained")
 
 
-class LessonProgress(models.Model):
+class LessonProgress(ScoredWork):
     """How far a learner is in one lesson.
 
     - `acted`: the learner, or a fault for the whole class, has changed the cluster
@@ -72,7 +73,7 @@ class LessonProgress(models.Model):
         return f"{self.learner} in {self.lesson}: {self.get_step_display()}"
 
 
-class TaskPass(models.Model):
+class TaskPass(ScoredWork):
     """A learner has passed a task, according to the history of the learner's own cluster.
 
     - `sandbox`, `attempt`, `branch`, `at`: where, if that is known
@@ -99,7 +100,7 @@ class TaskPass(models.Model):
         return f"{self.learner} passed {self.task} of {self.lesson}"
 
 
-class QuizAnswer(models.Model):
+class QuizAnswer(ScoredWork):
     """A learner's latest answer to a quiz. `misconception` names the error behind a wrong answer."""
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="quiz_answers")
@@ -120,7 +121,7 @@ class QuizAnswer(models.Model):
         return f"{self.learner} on {self.quiz} of {self.lesson}: {'right' if self.is_right else 'wrong'}"
 
 
-class Prediction(models.Model):
+class Prediction(ScoredWork):
     """What a learner predicted before the experiment. This is what is scored, and what the class sees.
 
     - `choice`, `number`, `shape`: the answer to each kind of question; at least one is set
@@ -154,7 +155,7 @@ class Prediction(models.Model):
         return f"{self.learner} on {self.lesson}: {self.choice or self.shape or self.number}"
 
 
-class ChainAttempt(models.Model):
+class ChainAttempt(ScoredWork):
     """The causal chain of a learner's cluster as cards to put in order, and the latest answer.
 
     - `cards`: from `k8sarch.sandbox.checks.question`; stored, so that neither a reload nor a new text of the

@@ -27,7 +27,7 @@ class Feedback(models.Model):
 class ScoreChange(Feedback):
     """Points that an instructor has set by hand. Rows are only added, and the latest counts.
 
-    - `points`: None makes the computed points count again
+    - `points`: None makes the computed points count again, unless the learner `is_excused`
     - `possible`: the points of the assignment at that time
     - `before`: the points that counted until then
     """
@@ -35,6 +35,7 @@ class ScoreChange(Feedback):
     points = models.DecimalField(max_digits=7, decimal_places=2, null=True, blank=True)
     possible = models.PositiveSmallIntegerField(null=True, blank=True)
     before = models.DecimalField(max_digits=7, decimal_places=2, null=True, blank=True)
+    is_excused = models.BooleanField(default=False, db_default=False)
     reason = models.CharField(max_length=500)
 
     def __str__(self) -> str:

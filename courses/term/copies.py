@@ -28,6 +28,7 @@ def copy_class(*, classroom: Classroom, by: User, name: str, begins: date | None
     days = (begins - first).days if begins and first else 0
     new = classes.create(instructor=by, name=name)
     new.grades_predictions = classroom.grades_predictions
+    new.weights, new.drops = classroom.weights, classroom.drops
     new.time_zone, new.requires_sign_in = classroom.time_zone, classroom.requires_sign_in
     new.save()
 

@@ -1,5 +1,6 @@
 """The dates that count for a learner, and calendar arithmetic in the time zone of a class."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta, tzinfo
 from math import ceil
@@ -60,9 +61,13 @@ def group_dates_of(classroom: Classroom) -> dict[tuple[str, int], GroupDates]:
     return {(row.group, row.assignment_id): row for row in rows}
 
 
-def extensions_of(classroom: Classroom) -> dict[tuple[int, int], Extension]:
-    """All extensions in a class, by the ids of membership and assignment."""
+def extensions_of(
+    classroom: Classroom, members: Iterable[Membership] | None = None
+) -> dict[tuple[int, int], Extension]:
+    """The extensions in a class, of these members or of all, by the ids of membership and assignment."""
     rows = Extension.objects.filter(assignment__classroom=classroom)
+    if members is not None:
+        rows = rows.filter(membership__in=[member.pk for member in members])
     return {(row.membership_id, row.assignment_id): row for row in rows}
 
 

@@ -99,7 +99,7 @@ def test_old_work_keeps_its_points_and_its_pages(amara, browser, signed_in, numb
     assert certificates.standings_of(amara.learner_id)[0].is_earned == is_finished
     for url in ("/grades/", "/certificates/", "/lessons/", catalogue.current().find_successor(number).url):
         assert browser.get(url).status_code == 200
-    for url in (f"gradebook/?learner={amara.pk}&column={number}", "insights/", "term/", ""):
+    for url in (f"gradebook/?learner={amara.pk}&column={number}", "term/", ""):
         assert signed_in.get(f"/teach/classes/{amara.classroom_id}/{url}").status_code == 200
 
 

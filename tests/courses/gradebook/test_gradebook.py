@@ -199,15 +199,16 @@ def test_query_count_is_independent_of_class_size(room, graded, signed_in, numbe
             assert signed_in.get(f"/teach/classes/{room.pk}/gradebook{page}").status_code == 200
         return len(queries)
 
+    classes.join(owner="f" * 32, code=room.join_code, nickname="Bo")  # a single learner needs fewer queries
     count()  # fills the caches
-    alone = count()
+    with_two = count()
     assign(classroom=room, by=None, lesson=number_lesson.number, week=room.weeks.create(title="Nodes"))
     for number in range(10):
         member = classes.join(owner=f"{number:032x}", code=room.join_code, nickname=f"Learner {number}")
         progress.open_lesson(owner=member.learner_id, lesson=number_lesson)
         ScoreChange.objects.create(membership=member, assignment=graded, points=1)
 
-    assert count() == alone
+    assert count() == with_two
 
 
 def test_the_learners_of_a_rehearsal_have_a_gradebook_of_their_own(room, amara, signed_in, choice_lesson):

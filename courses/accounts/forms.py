@@ -1,5 +1,6 @@
 """Forms about people: signing in, joining a class, personal codes, members and instructors."""
 
+from collections.abc import Iterable
 from typing import Any
 
 from django import forms
@@ -81,26 +82,23 @@ class ConfirmForm(forms.Form):
     )
 
 
-class LearnerChoiceField(forms.ModelChoiceField):  # type: ignore[type-arg]  # generic only in the stubs
-    """Shows learners by name, and by student number because two can have the same name."""
-
-    def label_from_instance(self, obj: Membership) -> str:
-        return f"{obj.display_name} {obj.student_number}".strip()
-
-
 class MergeForm(ConfirmForm):
-    """The other nickname of the same person in the class."""
+    """The other nickname of the same person in the class. Any of `others` is valid, but only those `offered`
+    are listed, because a class can have a thousand."""
 
-    into = LearnerChoiceField(
-        label=_("The same person as"), queryset=Membership.objects.none(), empty_label=_("Choose a learner")
-    )
+    into = forms.ModelChoiceField(label=_("The same person as"), queryset=Membership.objects.none())
     field_order = ("into", "is_sure")
 
-    def __init__(self, *args: Any, others: QuerySet[Membership], **kwargs: Any) -> None:
+    def __init__(
+        self, *args: Any, others: QuerySet[Membership], offered: Iterable[Membership], **kwargs: Any
+    ) -> None:
         super().__init__(*args, **kwargs)
         field = self.fields["into"]
-        assert isinstance(field, LearnerChoiceField), "declared above"
+        assert isinstance(field, forms.ModelChoiceField), "declared above"
         field.queryset = others
+        # The student number tells apart two learners with the same name.
+        choices = [(member.pk, f"{member.display_name} {member.student_number}") for member in offered]
+        field.widget.choices = [("", _("Choose a learner")), *choices]
 
 
 class LearnersField(forms.ModelMultipleChoiceField):  # type: ignore[type-arg]  # generic only in the stubs

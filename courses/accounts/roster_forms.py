@@ -11,7 +11,7 @@ from courses.classroom.roster import FIELDS, Entry
 from courses.errors import Refused
 from courses.form_fields import printable_text
 from courses.identity import users
-from courses.limits import ROSTER_BYTES_MAX
+from courses.limits import NOTE_CHARACTERS_MAX, ROSTER_BYTES_MAX
 from courses.models import LinkKind
 
 EXAMPLE = (
@@ -85,6 +85,25 @@ class InvitationForm(forms.Form):
 
     def clean_note(self) -> str:
         return printable_text(self.cleaned_data["note"])
+
+
+class TutorForm(forms.Form):
+    group = forms.CharField(max_length=FIELDS["group"])
+    user = forms.IntegerField(min_value=1, max_value=2**31)
+
+
+class SearchForm(forms.Form):
+    search = forms.CharField(max_length=FIELDS["email"], required=False)
+
+    def read_text(self) -> str:
+        """The text to search for; "" if it is invalid."""
+        return self.cleaned_data["search"] if self.is_valid() else ""
+
+
+class NoteForm(forms.Form):
+    text = forms.CharField(
+        label=_("New note"), max_length=NOTE_CHARACTERS_MAX, widget=forms.Textarea(attrs={"rows": 2})
+    )
 
 
 class LinkForm(forms.Form):

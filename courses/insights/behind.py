@@ -22,7 +22,7 @@ class Behind:
 
 def select_overdue(scores: Iterable[Score]) -> list[Score]:
     """Work is no longer overdue once an instructor has set its score, or has excused it."""
-    return [score for score in scores if score.is_overdue and not score.change and not score.is_excused]
+    return [score for score in scores if score.is_overdue and not score.change]
 
 
 def find_behind(scores: Scores) -> list[Behind]:

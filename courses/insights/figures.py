@@ -65,8 +65,7 @@ def _describe_week(classroom: Classroom, week: Week | None, scores: Scores) -> F
         count = len(scores.memberships)
         return Figure(str(count), ngettext("learner", "learners", count), url)
     finished = sum(
-        all(row[index].is_finished or row[index].change or row[index].is_excused for index in columns)
-        for row in scores.rows.values()
+        all(row[index].is_finished or row[index].change for index in columns) for row in scores.rows.values()
     )
     if week is None:
         caption = _("have finished all assignments")
@@ -135,7 +134,9 @@ def find_actions(classroom: Classroom) -> Iterator[Action]:
             yield Action(message % {"count": count}, _("See why"), url)
     elif classroom.assignments.exists() and not has_roster(classroom):
         url = reverse("courses:people_import", args=[classroom.pk])
-        yield Action(_("The class has no roster, so its grades carry nicknames."), _("Import the roster"), url)
+        yield Action(
+            _("The class has no roster, so its grades carry nicknames."), _("Import the roster"), url
+        )
 
 
 def has_roster(classroom: Classroom) -> bool:

@@ -92,7 +92,9 @@ def find_common(members: QuerySet[Membership], count: int) -> list[Common]:
     tries = Try.objects.filter(learner__in=members.values("learner"))
     shown = tries.filter(misconception__gt="").values_list("misconception")
     common: list[Common] = []
-    for tag, bound in shown.annotate(bound=Count("learner", distinct=True)).order_by("-bound", "misconception"):
+    for tag, bound in shown.annotate(bound=Count("learner", distinct=True)).order_by(
+        "-bound", "misconception"
+    ):
         if len(common) == count and bound <= common[-1].holders:
             break
         if tag in sources and (held := _count_holders(tries, tag, sources[tag])):

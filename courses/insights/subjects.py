@@ -65,7 +65,9 @@ def load_subject(classroom: Classroom, members: QuerySet[Membership], key: str) 
         item = questions.exercise_item()
         subject = Subject(key, assignment.title, assignments.url_of(assignment), {item.key: item})
         attempts = ExerciseAttempt.objects.filter(learner__in=owners, exercise=key, exam=None)
-        for _owner, passes, hints in attempts.values_list("learner").annotate(Count("passed_at"), Max("hints")):
+        for _owner, passes, hints in attempts.values_list("learner").annotate(
+            Count("passed_at"), Max("hints")
+        ):
             subject.finished += passes > 0
             subject.hinted += hints > 0
     else:

@@ -15,6 +15,7 @@ from django.db import models
 from courses import catalogue
 from courses.catalogue import shapes
 from courses.catalogue.challenges import PASS_SCORE, Challenge
+from courses.catalogue.exercises import Exercise
 from courses.catalogue.lesson import Lesson, Task
 from courses.catalogue.questions import Choice, Predict, Question, Quiz
 from courses.catalogue.variant import Variant
@@ -44,13 +45,16 @@ def cards_of(lesson: Lesson) -> list[Card]:
 
 @dataclass
 class InventedLearner:
-    """`ability` is that of the Rasch model: at 0, the learner gets half of the average questions right."""
+    """`ability` is that of the Rasch model: at 0, the learner gets half of the average questions right.
+    `last_seen_at` is None until the learner has done something.
+    """
 
     owner: str
     ability: float
     rng: Random
     now: datetime
     rows: list[models.Model] = field(default_factory=list)
+    last_seen_at: datetime | None = None
 
     def knows(self, question: str, bonus: float = 0) -> bool:
         difficulty = crc32(question.encode()) % 100 / 30 - 1.65
@@ -72,6 +76,15 @@ class InventedLearner:
             wrong = list(shapes.choices_for(question, catalogue.current().clusters[lesson.cluster]))
             true_value = min(wrong, key=lambda shape: shapes.why_wrong(question.wrong, shape))
         return true_value if self.knows(question.ask, -1) else self.rng.choice(wrong), true_value
+
+    def do_all(self, subjects: Sequence[Lesson | Exercise], *, gives_up: bool) -> None:
+        """Do lessons and exercises one after the other."""
+        for subject in subjects:
+            if isinstance(subject, Lesson):
+                self.do_lesson(subject, gives_up=gives_up)
+            else:
+                self.do_exercise(subject.slug, subject.variant(0), gives_up=gives_up)
+            self.last_seen_at = max(self.now, self.last_seen_at or self.now)
 
     def do_lesson(self, lesson: Lesson, *, gives_up: bool) -> None:
         row_keys = {"learner_id": self.owner, "lesson": lesson.number}

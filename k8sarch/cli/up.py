@@ -10,8 +10,6 @@ import asyncio
 import errno
 import faulthandler
 import gc
-import io
-import json
 import os
 import sqlite3
 import sys
@@ -23,12 +21,16 @@ from contextlib import closing, suppress
 from hashlib import sha256
 from ipaddress import IPv4Address
 from pathlib import Path
-from typing import TypedDict
+from threading import Thread
+from typing import TYPE_CHECKING
 
 from k8sarch import frontend, paths
 from k8sarch.cli import addresses, backup, programs, running
 from k8sarch.cli.progress import report_progress
 from k8sarch.site import env
+
+if TYPE_CHECKING:
+    from courses.rehearsal.demo_term import DemoLogin
 
 # Real seconds after which a computing thread (a page, a wall) yields to the event loop of the clusters. With
 # Python's default of 5 ms, each of the loop's many short system calls would wait that long for a busy thread.
@@ -45,14 +47,6 @@ FREE_BYTES_MIN = 1024 * 1024  # in the data folder
 
 LOOPBACK = "127.0.0.1"
 ALL_INTERFACES = "0.0.0.0"
-
-
-class DemoClass(TypedDict):
-    """How to use the demo class, as `seed_demo` prints it."""
-
-    instructor: str | None  # None if the account is disabled
-    password: str | None  # None if it was changed
-    join_code: str
 
 
 def run(arguments: list[str]) -> int:
@@ -86,18 +80,19 @@ def run(arguments: list[str]) -> int:
         if missing := programs.install([programs.GRAPHVIZ]):
             print(f"Figures need Graphviz; {programs.describe_installation(missing)}", file=sys.stderr)
         with build_thread:
-            demo = prepare_site(build_thread, preloads=options.warm_up)
+            demo = prepare_site(build_thread, options)
         return serve(options, demo)
 
 
-def prepare_site(build_thread: ThreadPoolExecutor, *, preloads: bool) -> DemoClass | None:
+def prepare_site(build_thread: ThreadPoolExecutor, options: argparse.Namespace) -> "DemoLogin | None":
     """Check and migrate the database, while `build_thread` builds the static files. Exits after an error.
 
-    With `preloads`, the views and lessons are loaded now. Returns the demo class, or None with PostgreSQL.
+    With a warm-up, the views and lessons are loaded now. Returns the demo login, or None with PostgreSQL.
     """
     from django.conf import settings
     from django.core.management import call_command
 
+    from courses.rehearsal import demo_term
     from k8sarch.database import schema
 
     if settings.IS_SHARDED:
@@ -113,14 +108,14 @@ def prepare_site(build_thread: ThreadPoolExecutor, *, preloads: bool) -> DemoCla
         with report_progress("Preparing the database"):
             call_command("migrate", verbosity=0, interactive=False)
     prepare_release(settings.DATA_DIR)
-    demo = None if settings.IS_SHARDED else seed_demo_class()
-    if preloads or settings.IS_SHARDED:
+    demo = None if settings.IS_SHARDED else demo_term.seed(has_term=not options.empty_demo)
+    if options.warm_up or settings.IS_SHARDED:
         load_site()
     build.result()
     return demo
 
 
-def serve(options: argparse.Namespace, demo: DemoClass | None) -> int:
+def serve(options: argparse.Namespace, demo: "DemoLogin | None") -> int:
     """Run Daphne and the background work until the server stops. Return 1 if it could not listen."""
     from django.conf import settings
 
@@ -140,6 +135,8 @@ def serve(options: argparse.Namespace, demo: DemoClass | None) -> int:
     def start_background_work() -> None:
         background.server_started.send(Server)
         background.spawn(warm_up(warm_up_steps))
+        if demo is not None:
+            Thread(target=fill_demo_class, name="demo", daemon=True).start()
 
     def on_listening() -> None:
         # Twisted's access log: nobody reads it, and it takes 2 % of the computing for a class
@@ -215,6 +212,9 @@ def parse_arguments(arguments: list[str]) -> argparse.Namespace:
         action="store_false",
         dest="warm_up",
         help="do not prepare the first lesson and the lessons of active classes after the start",
+    )
+    parser.add_argument(
+        "--empty-demo", action="store_true", help="in a new data folder, leave the demo class empty"
     )
     options = parser.parse_args(arguments)
     options.name = [name.lower() for name in options.name]
@@ -327,16 +327,17 @@ def load_site() -> None:
         sys.exit(f"The lessons cannot be read: {error}")
 
 
-def seed_demo_class() -> DemoClass:
-    """Create the demo class if it does not exist."""
-    from django.core.management import call_command
+def fill_demo_class() -> None:
+    """Give a new demo class its term. If the server stops first, the next start continues."""
+    from django.db import connection
 
-    output = io.StringIO()
-    call_command("seed_demo", stdout=output)
-    return json.loads(output.getvalue())
+    from courses.rehearsal import demo_term
+
+    with closing(connection):
+        demo_term.fill()
 
 
-def announce_ready(port: int, demo: DemoClass, *, is_classroom: bool) -> None:
+def announce_ready(port: int, demo: "DemoLogin", *, is_classroom: bool) -> None:
     """Print `Ready` with the URLs of the site, or with that of the lesson that is previewed."""
     from django.conf import settings
 
@@ -350,7 +351,7 @@ def announce_ready(port: int, demo: DemoClass, *, is_classroom: bool) -> None:
     print(message, flush=True)
 
 
-def format_welcome(port: int, network_hosts: list[str], demo: DemoClass, public_url: str) -> str:
+def format_welcome(port: int, network_hosts: list[str], demo: "DemoLogin", public_url: str) -> str:
     """Return the message for a started server.
 
     `network_hosts` are its names in the local network. `public_url` is the URL of a proxy in front, or "".
@@ -363,8 +364,9 @@ def format_welcome(port: int, network_hosts: list[str], demo: DemoClass, public_
     lines = [
         f"Ready. Learner     {url}   ({remark})",
         f"       Instructor  {url}teach/   sign in as {account}",
-        f"       Demo class  {url}join/   join code {demo['join_code']}",
     ]
+    if demo["join_code"]:
+        lines.append(f"       Demo class  {url}join/   join code {demo['join_code']}")
     if network_hosts and not public_url:
         lines.append("       From the local network, only under these names:")
         lines += [f"                   http://{host}:{port}/join/" for host in network_hosts]

@@ -289,6 +289,8 @@ PAGES: dict[str, Page] = {
     ),
     "courses:class": Page(get=TEACHES),
     "courses:insights_ask": Page(post=MANAGES),
+    "courses:insights_misconceptions": Page(get=TEACHES),
+    "courses:insights_subjects": Page(get=TEACHES),
     "courses:insights_subject": Page(get=TEACHES),
     "courses:revoke": Page(post=LEADS),
     "courses:certificates": Page(get=EVERYBODY),
@@ -455,6 +457,11 @@ PAGES: dict[str, Page] = {
     "courses:people_import": Page(get=MANAGES, post=MANAGES, sends={"text": "Yaw Mensah"}),
     "courses:people_links": Page(post=MANAGES),
     "courses:people_sign_in": Page(post=MANAGES),
+    "courses:people_tutor": Page(post=MANAGES),
+    "courses:member_note": Page(post=TEACHES, sends={"text": "asks good questions"}),
+    "courses:member_note_delete": Page(
+        post=TEACHES, fills={"note_id": lambda world: world.room.notes.create(text="x").pk}
+    ),
     "courses:member_edit": Page(post=MANAGES),
     "courses:member_link": Page(post=MANAGES),
     "courses:claim": Page(post=SIGNED_IN),

@@ -45,10 +45,12 @@ def fill(data: Path) -> None:
 class Server:
     """`manage.py up`, from `start` to `stop`; `output` holds the lines that it printed until it was ready."""
 
-    def __init__(self, data: Path, *options: str, warm_up: bool = False) -> None:
+    def __init__(self, data: Path, *options: str, warm_up: bool = False, demo_term: bool = False) -> None:
         self.data = data
         # The warm-up takes CPU time for a lesson that most tests never open.
         self.options = options if warm_up else (*options, "--no-warm-up")
+        if not demo_term:
+            self.options += ("--empty-demo",)
         self.port = 0
         self.output: list[str] = []
         self.process: subprocess.Popen[str] | None = None

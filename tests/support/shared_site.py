@@ -101,7 +101,7 @@ class SharedSite:
             self.valkey.start()
             self.postgresql.start()
             self.python("manage.py", "migrate", "--skip-checks")
-            self.demo = json.loads(self.python("manage.py", "seed_demo", "--skip-checks"))
+            self.demo = json.loads(self.python("manage.py", "seed_demo", "--empty-demo", "--skip-checks"))
             if self.static is None:
                 self.python("-c", COLLECTS)
             static = self.static or self.folder / "commands"

@@ -64,7 +64,7 @@ def test_wheel_has_two_packages_and_the_dependencies_of_the_site(site_packages):
 
 @pytest.mark.needs("Graphviz")
 def test_up_serves_a_lesson_and_keeps_its_data_in_the_home_folder(start, tmp_path):
-    with start("up", "--port", "0", "--no-warm-up", stdout=subprocess.PIPE) as server:
+    with start("up", "--port", "0", "--no-warm-up", "--empty-demo", stdout=subprocess.PIPE) as server:
         try:
             url = next(line for line in server.stdout if line.startswith("Ready.")).split()[2]
             page = fetch(urljoin(url, LESSON))

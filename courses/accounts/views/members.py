@@ -1,26 +1,30 @@
-"""An instructor's page about one learner: edit, merge or remove them, and let them back in."""
+"""An instructor's page about one learner: their work and the notes about them. It also edits, merges or
+removes them, and lets them back in.
+"""
 
 from contextlib import suppress
 
 from django.contrib import messages
 from django.contrib.auth.models import User
-from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
+from django.http import HttpRequest, HttpResponse, QueryDict
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from courses.accounts import claims, merging
+from courses.accounts import claims, merging, notes
 from courses.accounts.forms import ConfirmForm, MergeForm, NicknameForm
-from courses.accounts.roster_forms import EntryForm
+from courses.accounts.roster_forms import EntryForm, NoteForm, SearchForm
 from courses.accounts.views.invitations import url_of
 from courses.classroom import classes, roster
 from courses.classroom.access import Role, class_view, member_or_404
 from courses.errors import Refused
 from courses.identity import links, personal_codes
+from courses.insights import learner_work
+from courses.limits import MERGE_CHOICES_SHOWN
 from courses.models import Classroom, Membership
+from courses.practice import attempts
 from courses.qr import qr_svg
 
 
@@ -36,16 +40,22 @@ def page(request: HttpRequest, membership: Membership, **refused: object) -> Htt
     assert isinstance(request.user, User), "login_required lets nobody else in"
     link = links.valid().filter(membership=membership, made_by=request.user).first()
     url = url_of(request, link) if link else ""
+    owner, classroom = membership.learner_id, membership.classroom
     context = {
+        "work": learner_work.load_work(membership),
+        "has_cluster": owner in attempts.load_visible_summaries([classroom], [owner]),
+        "notes": membership.notes.select_related("by").order_by("-pk"),
+        "note": NoteForm(),
+        "search": SearchForm(request.GET).read_text(),
         "link": link,
         "url": url,
         "qr": url and qr_svg(url),
         "link_refusal": claims.link_refusal(membership, request.user),
         "entry": EntryForm(initial=roster.values_of(membership)),
         "membership": membership,
-        "classroom": membership.classroom,
+        "classroom": classroom,
         "rename": NicknameForm(initial={"nickname": membership.nickname}),
-        "merge": MergeForm(others=merge_candidates(membership), auto_id="merge_%s"),
+        "merge": _build_merge_form(request, membership),
         "remove": ConfirmForm(auto_id="remove_%s"),
         "has_code": membership.learner.user_id is None
         and membership.last_visited_at
@@ -55,13 +65,48 @@ def page(request: HttpRequest, membership: Membership, **refused: object) -> Htt
     return render(request, "courses/people/member.html", context, status=400 if refused else 200)
 
 
-def merge_candidates(membership: Membership) -> QuerySet[Membership]:
-    """Other members who may be the same person; not simulated learners."""
-    return (
-        membership.classroom.memberships.exclude(pk=membership.pk)
-        .filter(is_rehearsal=False)
-        .order_by("name", "nickname")
+def _build_merge_form(
+    request: HttpRequest, membership: Membership, data: QueryDict | None = None
+) -> MergeForm:
+    """Offer those who match the search. The likely ones come first: a roster entry that nobody has claimed
+    goes with a learner who is not on the roster."""
+    others = membership.classroom.memberships.exclude(pk=membership.pk).filter(is_rehearsal=False)
+    matches = roster.search(others, SearchForm(request.GET).read_text())
+    matches.sort(
+        key=lambda other: (
+            other.is_on_roster == membership.is_on_roster,
+            other.is_on_roster and other.last_visited_at is not None,
+            other.display_name.casefold(),
+        )
     )
+    return MergeForm(data, others=others, offered=matches[:MERGE_CHOICES_SHOWN], auto_id="merge_%s")
+
+
+@require_POST
+@class_view(role=Role.ASSISTANT)
+def add_note(request: HttpRequest, classroom: Classroom, member_id: int) -> HttpResponse:
+    membership = member_or_404(classroom, member_id)
+    form = NoteForm(request.POST)
+    if form.is_valid():
+        assert isinstance(request.user, User), "class_view lets nobody else in"
+        try:
+            notes.write(membership=membership, by=request.user, text=form.cleaned_data["text"])
+        except Refused as refusal:
+            form.add_error("text", str(refusal))
+    if form.errors:
+        return page(request, membership, note=form)
+    return redirect(reverse("courses:member", args=[classroom.pk, member_id], fragment="notes"))
+
+
+@require_POST
+@class_view(role=Role.ASSISTANT)
+def delete_note(request: HttpRequest, classroom: Classroom, note_id: int) -> HttpResponse:
+    """Delete a note about a learner, or one about the class, and return to the page that showed it."""
+    note = get_object_or_404(classroom.notes, pk=note_id)
+    note.delete()
+    if note.membership_id is None:
+        return redirect("courses:people", class_id=classroom.pk)
+    return redirect(reverse("courses:member", args=[classroom.pk, note.membership_id], fragment="notes"))
 
 
 @require_POST
@@ -77,7 +122,7 @@ def edit(request: HttpRequest, classroom: Classroom, member_id: int) -> HttpResp
     if form.errors:
         return page(request, membership, entry=form)
     messages.success(request, _("The entry was saved."))
-    return redirect("courses:people", class_id=classroom.pk)
+    return redirect("courses:member", class_id=classroom.pk, member_id=member_id)
 
 
 @require_POST
@@ -94,7 +139,7 @@ def rename(request: HttpRequest, classroom: Classroom, member_id: int) -> HttpRe
         return page(request, membership, rename=form)
     names = {"old": membership.nickname, "new": form.cleaned_data["nickname"]}
     messages.success(request, _("%(old)s is now called %(new)s.") % names)
-    return redirect("courses:people", class_id=classroom.pk)
+    return redirect("courses:member", class_id=classroom.pk, member_id=member_id)
 
 
 @require_POST
@@ -137,7 +182,7 @@ def personal_link(request: HttpRequest, classroom: Classroom, member_id: int) ->
 @class_view(role=Role.INSTRUCTOR)
 def merge(request: HttpRequest, classroom: Classroom, member_id: int) -> HttpResponse:
     membership = member_or_404(classroom, member_id)
-    form = MergeForm(request.POST, others=merge_candidates(membership), auto_id="merge_%s")
+    form = _build_merge_form(request, membership, request.POST)
     if form.is_valid():
         assert isinstance(request.user, User), "class_view lets nobody else in"
         try:

@@ -1,12 +1,15 @@
-"""The People tab: the roster, its import, and who may join."""
+"""The People tab: the learners and their groups, the import of the roster, and who may join."""
 
-from collections.abc import Callable
-from typing import Any
+from collections import Counter, defaultdict
+from collections.abc import Callable, Sequence
+from typing import Any, NamedTuple
 
+from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.models import User
+from django.core.paginator import Paginator
 from django.db import transaction
-from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q
+from django.db.models import Exists, OuterRef
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
@@ -17,20 +20,26 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from courses import notices
 from courses.accounts import claims
 from courses.accounts.forms import ConfirmForm, RemoveMembersForm
-from courses.accounts.roster_forms import ImportForm, InvitationForm
+from courses.accounts.roster_forms import ImportForm, InvitationForm, SearchForm
 from courses.accounts.views.invitations import url_of
 from courses.classroom import classes, roster, roster_files
 from courses.classroom.access import Role, class_view
 from courses.classroom.forms import JoiningForm
+from courses.classroom.groups import select_group
 from courses.errors import Refused
 from courses.gradebook import sheets
+from courses.gradebook.scores import scores_of
 from courses.identity import join_limits, links
-from courses.models import Classroom, LessonProgress, Membership
+from courses.insights.behind import find_behind
+from courses.limits import PEOPLE_PER_PAGE, PEOPLE_SELECTED_MAX
+from courses.models import Classroom, LessonProgress, Membership, Tutor
 
-FILTERS: dict[str, tuple[object, Callable[[Membership], bool]]] = {
-    "all": (gettext_lazy("All"), lambda member: True),
-    "absent": (gettext_lazy("Never came"), lambda member: member.last_visited_at is None),
-    "unlisted": (gettext_lazy("Not on the roster"), lambda member: not member.is_on_roster),
+OTHER_FIELDS_BYTES = 1024
+FILTERS = {
+    "all": gettext_lazy("All"),
+    "behind": gettext_lazy("Behind"),
+    "absent": gettext_lazy("Never came"),
+    "unlisted": gettext_lazy("Not on the roster"),
 }
 ORDERS: dict[str, Callable[[Membership], Any]] = {
     "name": lambda member: member.display_name.casefold(),
@@ -38,6 +47,12 @@ ORDERS: dict[str, Callable[[Membership], Any]] = {
     "visit": lambda member: member.last_visited_at.timestamp() if member.last_visited_at else 0,
     "joined": lambda member: member.pk,
 }
+
+
+class Group(NamedTuple):
+    name: str
+    size: int
+    tutors: list[Tutor]
 
 
 @never_cache
@@ -49,17 +64,15 @@ def people(request: HttpRequest, classroom: Classroom) -> HttpResponse:
 
 def page(request: HttpRequest, classroom: Classroom, **refused: object) -> HttpResponse:
     """The page, with a form that was refused if there is one."""
-    members = members_of(classroom, request.GET.get("select", ""))
-    show = next((key for key in FILTERS if key == request.GET.get("show")), "all")
-    order = next((key for key in ORDERS if key == request.GET.get("order")), "name")
+    members = list(classroom.memberships.filter(is_rehearsal=False).select_related("learner"))
     is_lead = classroom.is_led_by(request.user)
     invitations = links.valid().filter(classroom=classroom, membership=None).order_by("expires_at")
     context = {
         "classroom": classroom,
-        "members": sorted(filter(FILTERS[show][1], members), key=ORDERS[order]),
-        "filters": [(key, label, sum(map(test, members))) for key, (label, test) in FILTERS.items()],
-        "show": show,
-        "order": order,
+        **_list_learners(request, classroom, members),
+        "groups": _list_groups(classroom, members),
+        "notes": classroom.notes.filter(membership=None).select_related("by").order_by("-pk"),
+        "has_learners": bool(members),
         "has_roster": any(member.is_on_roster for member in members),
         "unclaimed": sum(member.is_unclaimed for member in members),
         "instructors": classroom.instructors.order_by("username"),
@@ -76,18 +89,63 @@ def page(request: HttpRequest, classroom: Classroom, **refused: object) -> HttpR
     return render(request, "courses/people/page.html", context, status=400 if refused else 200)
 
 
-def members_of(classroom: Classroom, select: str) -> list[Membership]:
-    """The real members, annotated with `is_selected`. `select` is "idle" for those who have opened no lesson,
-    or the id of the first member to select. Neither selects anybody on the roster.
+def _list_learners(
+    request: HttpRequest, classroom: Classroom, members: Sequence[Membership]
+) -> dict[str, Any]:
+    """The context of `_roster.html`: one page of the learners that the query asks for."""
+    group, search = select_group(request, classroom), SearchForm(request.GET).read_text()
+    show = request.GET["show"] if request.GET.get("show") in FILTERS else "all"
+    order = request.GET["order"] if request.GET.get("order") in ORDERS else ""
+    listed = roster.search((member for member in members if group in ("", member.group)), search)
+    listed.sort(key=ORDERS[order or "name"])
+    overdue = {}
+    if show == "behind":
+        behind = find_behind(scores_of(classroom, listed))
+        overdue = {learner.membership.pk: len(learner.overdue) for learner in behind}
+        listed = [learner.membership for learner in behind]
+        if order:
+            listed.sort(key=ORDERS[order])
+    elif show == "absent":
+        listed = [member for member in listed if member.last_visited_at is None]
+    elif show == "unlisted":
+        listed = [member for member in listed if not member.is_on_roster]
+    selected = _select_suspects(classroom, request.GET.get("select", ""))
+    if selected is not None:
+        listed = [member for member in listed if member.pk in selected]
+    paginator = Paginator(listed, PEOPLE_PER_PAGE if selected is None else PEOPLE_SELECTED_MAX)
+    current_page = paginator.get_page(request.GET.get("page"))
+    return {
+        "members": current_page,
+        "rows": [(member, overdue.get(member.pk)) for member in current_page],
+        "are_selected": selected is not None,
+        "filters": FILTERS.items(),
+        "group": group,
+        "search": search,
+        "show": show,
+        "order": order if order or show == "behind" else "name",
+    }
+
+
+def _select_suspects(classroom: Classroom, select: str) -> set[int] | None:
+    """The ids of the members that a script may have added; never anybody on the roster.
+
+    `select` is "idle" for those who have opened no lesson, or the id of the first member to select. Anything
+    else gives None.
     """
-    selected = Q(pk__isnull=True)
+    unlisted = classroom.memberships.filter(name="", email="", student_number="").values_list("pk", flat=True)
     if select == "idle":
-        selected = ~Q(Exists(LessonProgress.objects.filter(learner=OuterRef("learner"))))
-    elif select.isascii() and select.isdigit() and len(select) < 10:
-        selected = Q(pk__gte=int(select))
-    selected &= Q(name="", email="", student_number="")
-    members = classroom.memberships.filter(is_rehearsal=False).select_related("learner")
-    return list(members.annotate(is_selected=ExpressionWrapper(selected, output_field=BooleanField())))
+        return set(unlisted.exclude(Exists(LessonProgress.objects.filter(learner=OuterRef("learner")))))
+    if select.isascii() and select.isdigit() and len(select) < 10:
+        return set(unlisted.filter(pk__gte=int(select)))
+    return None
+
+
+def _list_groups(classroom: Classroom, members: Sequence[Membership]) -> list[Group]:
+    sizes = Counter(member.group for member in members if member.group)
+    tutors = defaultdict(list)
+    for tutor in classroom.tutors.select_related("user").order_by("pk"):
+        tutors[tutor.group].append(tutor)
+    return [Group(name, sizes[name], tutors[name]) for name in sorted(sizes, key=str.casefold)]
 
 
 @never_cache
@@ -107,8 +165,14 @@ def import_roster(request: HttpRequest, classroom: Classroom) -> HttpResponse:
                 )
                 messages.success(request, message % {"count": count})
                 return redirect("courses:people", class_id=classroom.pk)
-            context["preview"] = roster.preview(classroom=classroom, entries=entries)
-            context["text"] = roster_files.as_text(entries)
+            preview, text = (
+                roster.preview(classroom=classroom, entries=entries),
+                roster_files.as_text(entries),
+            )
+            # The preview sends the list back in a field, together with a few small ones.
+            if len(text.encode()) > settings.DATA_UPLOAD_MAX_MEMORY_SIZE - OTHER_FIELDS_BYTES:
+                raise Refused(_("The list is too long for one import. Import it in two parts."))
+            context |= {"preview": preview, "text": text}
         except Refused as refusal:
             form.add_error(None, str(refusal))
     return render(request, "courses/people/import.html", context, status=400 if form.errors else 200)

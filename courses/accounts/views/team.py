@@ -12,13 +12,13 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from courses.accounts.forms import ConfirmForm, InstructorForm
-from courses.accounts.roster_forms import InvitationForm, LinkForm
+from courses.accounts.roster_forms import InvitationForm, LinkForm, TutorForm
 from courses.accounts.views.people import page
 from courses.classroom import team
 from courses.classroom.access import Role, class_view
 from courses.errors import Refused
 from courses.models import Classroom
-from courses.rehearsal import rehearsals
+from courses.rehearsal import demo_term, rehearsals
 
 
 @require_POST
@@ -55,6 +55,23 @@ def set_role(request: HttpRequest, classroom: Classroom) -> HttpResponse:
             team.set_role(classroom=classroom, user=user, is_assistant="is_assistant" in request.POST)
 
     return change_team(request, InstructorForm(request.POST), change, classroom)
+
+
+@require_POST
+@class_view(role=Role.INSTRUCTOR)
+def set_tutor(request: HttpRequest, classroom: Classroom) -> HttpResponse:
+    """Give a group a tutor, or with `remove` take one away."""
+    form = TutorForm(request.POST)
+    try:
+        if not form.is_valid():
+            raise Refused(_("Choose a group of the roster, and a member of the team. Nothing was changed."))
+        group, user_id = form.cleaned_data["group"], form.cleaned_data["user"]
+        team.set_tutor(
+            classroom=classroom, group=group, user_id=user_id, is_tutor="remove" not in request.POST
+        )
+    except Refused as refusal:
+        messages.error(request, str(refusal))
+    return redirect(reverse("courses:people", args=[classroom.pk], fragment="groups"))
 
 
 @require_POST
@@ -98,11 +115,16 @@ def change_team(
 @require_POST
 @class_view(role=Role.LEAD)
 def end(request: HttpRequest, classroom: Classroom) -> HttpResponse:
+    """Delete the class. The demo class needs no confirmation, unless real people have joined it."""
     form = ConfirmForm(request.POST)
-    if not form.is_valid():
+    is_made_up = classroom.demo and not demo_term.has_real_members(classroom)
+    if not is_made_up and not form.is_valid():
         return page(request, classroom, confirm=form)
     # This comes first, because only the class knows its simulated learners.
     rehearsals.remove(classroom=classroom)
-    team.end(classroom=classroom)
+    if classroom.demo:
+        demo_term.remove(classroom)
+    else:
+        team.end(classroom=classroom)
     messages.success(request, _("The class %(name)s is deleted.") % {"name": classroom.name})
     return redirect("courses:teach")

@@ -95,7 +95,7 @@ class Command(BaseCommand):
                 "K8SARCH_DATA": data,
                 "K8SARCH_DEBUG": "1",  # no template is cached
             }
-            command = [sys.executable, "-m", "k8sarch", "up", "--no-warm-up", "--port", port]
+            command = [sys.executable, "-m", "k8sarch", "up", "--no-warm-up", "--empty-demo", "--port", port]
             process = subprocess.Popen(command, cwd=settings.BASE_DIR, env={**os.environ, **variables})
             while True:
                 try:

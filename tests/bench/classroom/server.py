@@ -40,7 +40,7 @@ class Served:
 async def serve(folder: Path) -> AsyncIterator[Served]:
     """Run `up` without its warm-up, with its data in `folder`. Raises BenchError if it does not start."""
     log = folder / "log"
-    command = [sys.executable, "manage.py", "up", "--port", "0", "--no-warm-up"]
+    command = [sys.executable, "manage.py", "up", "--port", "0", "--no-warm-up", "--empty-demo"]
     environment = {"K8SARCH_DATA": str(folder), "K8SARCH_NO_VENV": "1", "K8SARCH_CLUSTERS": str(CLUSTERS)}
     with log.open("w") as stderr:
         process = await asyncio.create_subprocess_exec(

@@ -23,7 +23,8 @@ ROSTER_BYTES_MAX = 1024 * 1024
 """Size of a roster file. An export from an LMS also has a column for each grade."""
 
 ROSTER_LINES_MAX = 4 * LEARNERS_MAX
-"""Lines of a roster file, and addresses in it. Spreadsheets append empty rows, and exports repeat addresses."""
+"""Lines of a roster file, and addresses in it. Spreadsheets append empty rows, and exports repeat
+addresses."""
 
 ROSTER_COLUMNS_MAX = 1000
 """Columns of a roster file."""

@@ -8,7 +8,7 @@ from datetime import timedelta
 
 from django.contrib.auth.models import AnonymousUser, User
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
@@ -18,7 +18,7 @@ from courses.classroom import roster
 from courses.errors import Refused
 from courses.identity import links, personal_codes
 from courses.limits import LINK_DAYS
-from courses.models import Learner, LinkKind, Membership, OneTimeLink
+from courses.models import Classroom, Learner, LinkKind, Membership, OneTimeLink
 
 UNCLAIMED = Membership.objects.filter(last_visited_at=None, learner__user=None)
 
@@ -74,6 +74,27 @@ def get_or_create_link(membership: Membership, by: User) -> OneTimeLink:
     return own_links.first() or links.create(
         kind=LinkKind.LEARNER, made_by=by, classroom=membership.classroom, membership=membership
     )
+
+
+@transaction.atomic
+def link_unclaimed(classroom: Classroom, by: User) -> list[tuple[Membership, OneTimeLink]]:
+    """Like `get_or_create_link`, for all unclaimed entries of a class that `link_refusal` allows."""
+    elsewhere = Membership.objects.filter(learner=OuterRef("learner"))
+    elsewhere = elsewhere.exclude(classroom__in=rights.managed_by(by).values("id"))
+    entries = UNCLAIMED.filter(~Exists(elsewhere), classroom=classroom, is_rehearsal=False).order_by("pk")
+    expires_at = timezone.now() + timedelta(days=LINK_DAYS)
+    own_links = links.valid().filter(membership__in=entries, made_by=by)
+    own_links.update(expires_at=expires_at)
+    by_entry = {link.membership_id: link for link in own_links}
+    new_links = OneTimeLink.objects.bulk_create(
+        OneTimeLink(
+            kind=LinkKind.LEARNER, made_by=by, classroom=classroom, membership=entry, expires_at=expires_at
+        )
+        for entry in entries
+        if entry.pk not in by_entry
+    )
+    by_entry |= {link.membership_id: link for link in new_links}
+    return [(entry, by_entry[entry.pk]) for entry in entries]
 
 
 def find_link(token: str) -> OneTimeLink | None:

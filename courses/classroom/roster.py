@@ -198,7 +198,7 @@ def _find_learner(entry: Entry, index: _Index, listed_ids: set[str]) -> Membersh
     if own := index.find("learner_id", entry):
         return own[0]
     for member in (*index.find("student_number", entry), *index.find("email", entry)):
-        # An entry that the LMS has listed waits for that person. Others may have typed the same address there.
+        # An entry that the LMS has listed waits for that person. Others may have given it the same address.
         is_reserved = member.pk is None or member.learner_id in listed_ids or hasattr(member, "lms_member")
         if not is_reserved and member.is_unclaimed:
             return member

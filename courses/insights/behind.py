@@ -36,7 +36,7 @@ def find_behind(scores: Scores) -> list[Behind]:
 
 
 def mark_stuck(learners: Sequence[Behind]) -> None:
-    """Set `stuck_in` to the last overdue assignment with a question that the learner fails again and again."""
+    """Set `stuck_in` to the last overdue assignment with a question that the learner keeps failing."""
     owners = [learner.membership.learner_id for learner in learners]
     stuck = set(
         Try.objects.filter(learner__in=owners, is_review=False)

@@ -10,7 +10,7 @@ from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.gradebook.final_grades import compute_final_grades
 from courses.gradebook.scores import Score, scores_of
-from courses.insights import behind, misconceptions, questions, subjects
+from courses.insights import behind, misconceptions, questions
 from courses.insights.misconceptions import Misconception
 from courses.insights.questions import Tally
 from courses.models import Assignment, LessonProgress, Membership, Week
@@ -38,6 +38,7 @@ class LearnerWork:
     - `grade`: the final grade so far, from 0 to 1, or None
     - `weeks`: the lessons and exercises that have started, or that the learner has begun early
     - `unassigned`: the lessons that the learner has opened although they are not assigned
+    - `answers`: the predictions and the first tries at quizzes
     """
 
     grade: float | None
@@ -45,7 +46,7 @@ class LearnerWork:
     exams: list[Score]
     overdue: list[Score]
     unassigned: list[tuple[Lesson, LessonProgress]]
-    quizzes: Tally
+    answers: Tally
     beliefs: list[Misconception]
 
     @property
@@ -67,7 +68,7 @@ def load_work(member: Membership) -> LearnerWork:
     ]
     assigned = {assignment.lesson for assignment in scores.assignments}
     progress = {entry.lesson: entry for entry in member.learner.progress.exclude(lesson__in=assigned)}
-    quizzes = questions.tally_quizzes(Membership.objects.filter(pk=member.pk), by="learner")
+    tallies = questions.tally_lessons(Membership.objects.filter(pk=member.pk))
     return LearnerWork(
         grade=compute_final_grades(scores)[member.pk],
         weeks=[
@@ -81,6 +82,6 @@ def load_work(member: Membership) -> LearnerWork:
             for lesson in catalogue.current().lessons
             if lesson.number in progress
         ],
-        quizzes=subjects.add_tallies(quizzes.values()),
+        answers=questions.add_tallies(tallies.values()),
         beliefs=misconceptions.find_held(member),
     )

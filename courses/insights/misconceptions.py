@@ -23,6 +23,7 @@ from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.insights import questions
 from courses.insights.questions import Item, TryRow
+from courses.learning.tries import prediction_key
 from courses.models import Classroom, Membership, Try
 
 PERIODS_SHOWN = 16
@@ -37,7 +38,7 @@ class Source(NamedTuple):
 
 
 class Common(NamedTuple):
-    """A misconception that `holders` learners still have. `source` is the question that showed it most often."""
+    """A misconception that `holders` learners still have. `source` showed it most often."""
 
     tag: str
     holders: int
@@ -89,8 +90,8 @@ def find_common(members: QuerySet[Membership], count: int) -> list[Common]:
     few need that.
     """
     sources = list_sources()
-    tries = Try.objects.filter(learner__in=members.values("learner"))
-    shown = tries.filter(misconception__gt="").values_list("misconception")
+    tries = Try.objects.filter(learner__in=members.values("learner")).exclude(misconception="")
+    shown = tries.values_list("misconception")
     common: list[Common] = []
     for tag, bound in shown.annotate(bound=Count("learner", distinct=True)).order_by(
         "-bound", "misconception"
@@ -111,7 +112,8 @@ def _count_holders(tries: QuerySet[Try], tag: str, sources: Sequence[Source]) ->
         is_review=False,
         created_at__lt=OuterRef("created_at"),
     )
-    counts = Q(is_review=True) | ~Exists(earlier)
+    is_prediction = Q(question__startswith=prediction_key(""))  # it has no second try
+    counts = Q(is_review=True) | is_prediction | ~Exists(earlier)
     corrections = Try.objects.filter(
         _match_sources(sources),
         counts,
@@ -129,8 +131,12 @@ def _count_holders(tries: QuerySet[Try], tag: str, sources: Sequence[Source]) ->
 
 
 def _match_sources(sources: Collection[Source]) -> Q:
-    subjects = Q(subject__in={lesson.number for lesson, _item in sources})  # lets the database use its index
-    return subjects & reduce(or_, (Q(subject=lesson.number, question=item.key) for lesson, item in sources))
+    # The two lists repeat the pairs, in a form for which the database uses its index.
+    return Q(
+        reduce(or_, (Q(subject=lesson.number, question=item.key) for lesson, item in sources)),
+        subject__in={lesson.number for lesson, _item in sources},
+        question__in={item.key for _lesson, item in sources},
+    )
 
 
 def load_evidence(members: QuerySet[Membership], tags: Collection[str] | None = None) -> list[TryRow]:

@@ -20,10 +20,10 @@ from courses.catalogue.point import Point
 from courses.catalogue.questions import Choice, Predict, Question, Quiz
 from courses.learning import tries
 from courses.learning.reports import describe_prediction
-from courses.models import Membership, QuizAnswer, Try
+from courses.models import Membership, Prediction, QuizAnswer, Try
 
 CORRELATION_LEARNERS_MIN = 20
-WEAK_PERCENT = 60
+WEAK_PERCENT = 50
 WRONG_ANSWERS_SHOWN = 6
 Z = 1.96  # for a confidence of 95 %
 
@@ -111,11 +111,6 @@ class Item:
         return len({*self.first, *(self.previous.solved if self.previous else ())} - self.solved)
 
     @property
-    def is_counted(self) -> bool:
-        """Whether it shows what a learner has understood, and so is part of the totals."""
-        return not self.is_exploratory and not self.is_guided
-
-    @property
     def tally(self) -> Tally:
         return Tally(self.right, self.answered)
 
@@ -180,6 +175,20 @@ def tally_quizzes(members: QuerySet[Membership], *, by: Literal["lesson", "learn
     answers = QuizAnswer.objects.filter(learner__in=members.values("learner")).values_list(by)
     rows = answers.annotate(right=Count("tries", filter=Q(is_right=True, tries=1)), answered=Count("tries"))
     return {key: Tally(right, answered) for key, right, answered in rows}
+
+
+def tally_lessons(members: QuerySet[Membership]) -> dict[str, Tally]:
+    """Count the predictions and the answers to quizzes of these members, by the number of the lesson."""
+    tallies = tally_quizzes(members, by="lesson")
+    predictions = Prediction.objects.filter(learner__in=members.values("learner")).values_list("lesson")
+    rows = predictions.annotate(right=Count("lesson", filter=Q(is_right=True)), decided=Count("is_right"))
+    for number, right, decided in rows:
+        tallies[number] = add_tallies([tallies.get(number, Tally()), Tally(right, decided)])
+    return tallies
+
+
+def add_tallies(tallies: Iterable[Tally]) -> Tally:
+    return Tally(*map(sum, zip(Tally(), *tallies, strict=True)))
 
 
 def items_in(lesson: Lesson) -> Iterator[Item]:

@@ -1,6 +1,5 @@
 """How a class did in one lesson or exercise, and in the lessons of each component."""
 
-from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -8,7 +7,7 @@ from django.db.models import Count, Max, QuerySet
 
 from courses import catalogue
 from courses.insights import questions
-from courses.insights.questions import Item, Tally
+from courses.insights.questions import Item, Tally, add_tallies
 from courses.models import Classroom, ExerciseAttempt, LessonProgress, Membership, Try
 from courses.term import assignments
 from k8sarch.components import COMPONENTS, Component
@@ -34,21 +33,17 @@ class Subject:
 
     @property
     def percent(self) -> int | None:
-        """The percentage of right first tries at the items that show understanding."""
-        return add_tallies(item.tally for item in self.items.values() if item.is_counted).percent
+        """The percentage of right first tries, without the parts that only follow an instruction."""
+        return add_tallies(item.tally for item in self.items.values() if not item.is_guided).percent
 
 
 class SubjectRow(NamedTuple):
-    """A line in the list of lessons and exercises. `quizzes` is empty for an exercise."""
+    """A line in the list of lessons and exercises. `tally` is empty for an exercise."""
 
     key: str
     title: str
     finished: int
-    quizzes: Tally
-
-
-def add_tallies(tallies: Iterable[Tally]) -> Tally:
-    return Tally(*map(sum, zip(Tally(), *tallies, strict=True)))
+    tally: Tally
 
 
 def load_subject(classroom: Classroom, members: QuerySet[Membership], key: str) -> Subject | None:
@@ -82,8 +77,8 @@ def load_subject(classroom: Classroom, members: QuerySet[Membership], key: str) 
 
 
 def tally_components(members: QuerySet[Membership]) -> list[tuple[Component, Tally]]:
-    """The answers to the quizzes in the lessons of each component."""
-    by_lesson = questions.tally_quizzes(members, by="lesson")
+    """The predictions and quizzes in the lessons of each component."""
+    by_lesson = questions.tally_lessons(members)
     return [
         (COMPONENTS[key], add_tallies(by_lesson.get(lesson.number, Tally()) for lesson in page.lessons))
         for key, page in catalogue.current().course.components.items()
@@ -92,11 +87,11 @@ def tally_components(members: QuerySet[Membership]) -> list[tuple[Component, Tal
 
 def list_subjects(classroom: Classroom, members: QuerySet[Membership]) -> list[SubjectRow]:
     """The lessons that any of these members has opened, and the assigned exercises that any has begun."""
-    owners, quizzes = members.values("learner"), questions.tally_quizzes(members, by="lesson")
+    owners, tallies = members.values("learner"), questions.tally_lessons(members)
     progress = LessonProgress.objects.filter(learner__in=owners)
     finished = dict(progress.values_list("lesson").annotate(Count("finished_at")))
     rows = [
-        SubjectRow(number, f"{number} {lesson.title}", finished[number], quizzes.get(number, Tally()))
+        SubjectRow(number, f"{number} {lesson.title}", finished[number], tallies.get(number, Tally()))
         for lesson in catalogue.current().lessons
         if (number := lesson.number) in finished
     ]

@@ -152,6 +152,8 @@ class Prediction(ScoredWork):
                 name="a_prediction_says_something",
             ),
         ]
+        # The Overview counts the right predictions of a class from this index alone.
+        indexes = [models.Index(fields=["learner", "lesson", "is_right"], name="right_predictions")]
 
     def __str__(self) -> str:
         return f"{self.learner} on {self.lesson}: {self.choice or self.shape or self.number}"
@@ -205,9 +207,17 @@ class Try(models.Model):
 
     class Meta:
         verbose_name_plural = "tries"
+        # The Overview counts the misconceptions of a class from these indexes alone.
         indexes = [
-            models.Index(fields=["learner", "subject"], name="tries_of_a_subject"),
-            models.Index(fields=["learner", "misconception"], name="tries_with_a_misconception"),
+            models.Index(
+                fields=["learner", "subject", "question", "is_right", "is_review", "created_at"],
+                name="tries_of_a_question",
+            ),
+            models.Index(
+                fields=["learner", "misconception", "subject", "question", "is_review", "created_at"],
+                condition=~models.Q(misconception=""),
+                name="tries_with_a_misconception",
+            ),
         ]
 
     def __str__(self) -> str:

@@ -39,7 +39,7 @@ PASSWORD_FILE = "demo-instructor.txt"
 """
 
 LEARNERS = 48
-DAYS_PAST = 6 * 7 + 4
+DAYS_PAST = 8 * 7 + 4  # in the week "When a node fails", each component has had its lessons
 WORK_DAYS = timedelta(days=6, hours=13, minutes=59)  # from the class at 10:00 to the deadline at 23:59
 WEIGHTS = {Assignment.LESSON: 30, Assignment.EXERCISE: 20, Assignment.EXAM: 50}
 EXAM_TASKS = 4
@@ -49,8 +49,8 @@ LAST_NAMES = (
     *("Tanaka", "Costa", "O'Brien", "Rao", "Nguyen", "García"),
 )
 ABSENT, EXTENDED = 1, 2  # the indexes of those learners
-DAYS_AWAY = {3: 19, 16: 12}  # by the index of the learner
-STUCK, LATE = (4, 29), (5, 21, 40)
+DAYS_AWAY = {3: 17, 20: 10}  # by the index of the learner
+STUCK, LATE = (4, 30), (5, 21, 40)
 
 
 class DemoLogin(TypedDict):
@@ -71,16 +71,16 @@ class PlannedExam(NamedTuple):
 
 
 PAST_EXAM = PlannedExam(
-    "First exam",
-    day=4 * 7 + 2,
+    "Midterm exam",
+    day=5 * 7 + 2,
     points=40,
-    pool=("replicas-are-missing", "old-manifests", "canary-release", "access-for-a-colleague"),
+    pool=("busiest-pod", "old-manifests", "canary-release", "access-for-a-colleague"),
 )
 NEXT_EXAM = PlannedExam(
-    "Midterm exam",
-    day=DAYS_PAST + 9,
+    "Final exam",
+    day=11 * 7 + 2,
     points=60,
-    pool=("idle-node", "why-it-restarted", "static-pod-missing", "scaling-has-no-effect"),
+    pool=("idle-node", "node-loses-pods", "static-pod-missing", "scaling-has-no-effect"),
 )
 
 

@@ -121,9 +121,11 @@ class InventedLearner:
         self.rows.append(row)
 
     def review(self, lesson: Lesson) -> None:
-        for quiz in lesson.general_quizzes:
-            choice = self.choose(quiz.ask, quiz.choices, 1.5)
-            row = tries.build(self.owner, lesson.number, tries.quiz_key(quiz), choice, None, self.now)
+        asked = [(tries.quiz_key(quiz), quiz.ask, quiz.choices) for quiz in lesson.general_quizzes]
+        if lesson.predict and (question := lesson.predict.questions[0]).choices:
+            asked.append((tries.prediction_key(question.kind), question.ask, question.choices))
+        for key, ask, choices in asked:
+            row = tries.build(self.owner, lesson.number, key, self.choose(ask, choices, 1), None, self.now)
             row.is_review = True
             self.rows.append(row)
 

@@ -8,7 +8,6 @@ from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.models import User
 from django.core.paginator import Paginator
-from django.db import transaction
 from django.db.models import Exists, OuterRef
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -184,18 +183,10 @@ def import_roster(request: HttpRequest, classroom: Classroom) -> HttpResponse:
 def personal_links(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """A file for a mail merge, with a link for each entry that nobody has claimed."""
     assert isinstance(request.user, User), "class_view lets nobody else in"
-    entries = claims.UNCLAIMED.filter(classroom=classroom).select_related("learner", "classroom")
-    with transaction.atomic():
-        rows = [
-            (
-                entry.display_name,
-                entry.email,
-                entry.group,
-                url_of(request, claims.get_or_create_link(entry, request.user)),
-            )
-            for entry in entries.order_by("pk")
-            if not claims.link_refusal(entry, request.user)
-        ]
+    rows = [
+        (entry.display_name, entry.email, entry.group, url_of(request, link))
+        for entry, link in claims.link_unclaimed(classroom, request.user)
+    ]
     return HttpResponse(
         sheets.csv_of([_("Name"), _("Email"), _("Group"), _("Link")], rows),
         content_type="text/csv; charset=utf-8",

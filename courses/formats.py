@@ -22,9 +22,9 @@ def format_points(points: Decimal | float | None) -> str:
     return "–" if points is None else f"{points:.2f}".rstrip("0").removesuffix(".")
 
 
-def format_percent(share: float | None) -> str:
+def format_percent(share: float | None, decimals: int = 0) -> str:
     """Format a share from 0 to 1 as "67%"; a dash for None."""
-    return "–" if share is None else f"{share:.0%}"
+    return "–" if share is None else f"{share:.{decimals}%}"
 
 
 def in_seconds(at: int) -> str:

@@ -229,6 +229,12 @@ SUMMARY_CHECK_SECONDS = 20
 SUMMARIES_PER_BATCH = 10
 """Learners whose summaries are stored in one transaction, for which other writers may have to wait."""
 
+GRADEBOOK_PAGE_SIZE = 50
+"""Learners on one page of a gradebook."""
+
+EXPORT_BATCH_SIZE = 20
+"""Learners whose evidence an export holds in memory at once."""
+
 SCORE_FEEDBACK_MAX = 50
 """Changes of one score, and also comments on it."""
 
@@ -236,7 +242,7 @@ GRADED_CLASSES_SHOWN = 10
 """Classes on the page with a learner's points."""
 
 CERTIFICATES_SHOWN = 240
-"""Certificates listed beside a gradebook: twice as many as a class can have learners."""
+"""Certificates listed beside a gradebook."""
 
 # The console and its wall
 

@@ -8,10 +8,12 @@ from django.utils.translation import gettext as _
 from courses import catalogue
 from courses.gradebook import evidence, sheets
 from courses.gradebook.deliveries import Deliveries
-from courses.gradebook.grades import Gradebook, total_of
+from courses.gradebook.final_grades import CATEGORIES, explain_final_grades
+from courses.gradebook.grades import total_of
 from courses.gradebook.records import Records, load_records
-from courses.gradebook.scores import Score
 from courses.gradebook.sheets import Identifier, Value
+from courses.gradebook.scores import Score, Scores
+from courses.limits import EXPORT_BATCH_SIZE
 from courses.models import MarkKind, Membership, ScoreChange
 from courses.term.assignments import title_of
 from courses.term.dates import describe_delay
@@ -19,34 +21,34 @@ from courses.term.dates import describe_delay
 Sheet = tuple[list[str], list[list[Value]]]  # headings and rows
 
 
-def csv_of(book: Gradebook) -> bytes:
+def csv_of(scores: Scores) -> bytes:
     """One row for each learner."""
-    return sheets.csv_of(*_points(book))
+    return sheets.csv_of(*_points(scores))
 
 
-def xlsx_of(book: Gradebook) -> bytes:
+def xlsx_of(scores: Scores) -> bytes:
     return sheets.xlsx_of(
         [
-            (_("Points"), *_points(book)),
-            (_("Participation"), *_shares(book, lambda score: score.participation)),
-            (_("Correctness"), *_shares(book, lambda score: score.correctness)),
-            (_("Changes"), *_changes(book)),
+            (_("Points"), *_points(scores)),
+            (_("Participation"), *_shares(scores, lambda score: score.participation)),
+            (_("Correctness"), *_shares(scores, lambda score: score.correctness)),
+            (_("Changes"), *_changes(scores)),
         ]
     )
 
 
-def details_of(book: Gradebook) -> bytes:
+def details_of(scores: Scores) -> bytes:
     """A CSV file with one row for each learner and assignment, and the evidence."""
     parts = [*map(str, MarkKind.labels), _("again, in a different cluster")]
     headings = [
         *_person_headings(),
         *(_("Assignment"), _("Points"), _("Possible points"), _("Participation (%)"), _("Correctness (%)")),
         *(_("Finished"), _("Due"), _("Late by"), _("Late deduction")),
-        *(_("Computed points"), _("Changed by"), _("Reason"), _("LMS"), _("LMS: details")),
+        *(_("Computed points"), _("Left out"), _("Changed by"), _("Reason"), _("LMS"), _("LMS: details")),
         *(*parts, _("Active minutes"), _("Attempts"), _("Answers"), _("Hints")),
         *(_("%(mark)s: details") % {"mark": part} for part in parts),
     ]
-    return sheets.csv_of(headings, (row + [None] * (len(headings) - len(row)) for row in _details(book)))
+    return sheets.csv_of(headings, (row + [None] * (len(headings) - len(row)) for row in _details(scores)))
 
 
 def _person_headings() -> list[str]:
@@ -57,37 +59,52 @@ def _person(member: Membership) -> list[Value]:
     return [member.display_name, Identifier(member.student_number), member.email, Identifier(member.group)]
 
 
-def _points(book: Gradebook) -> Sheet:
+def _points(scores: Scores) -> Sheet:
     """The column of a lesson without points has its correctness, as on the page."""
-    columns = book.scores.assignments
+    columns = scores.assignments
     titles = [
         f"{title_of(each)} ({each.points})" if each.points else f"{title_of(each)}: {_('Correctness (%)')}"
         for each in columns
     ]
-    totals = [_("Points"), _("Possible so far"), _("Possible points")]
-    rows = []
-    for member in book.scores.memberships:
-        scores = book.scores.of_learner(member)
-        total = total_of(scores)
+    weights = scores.classroom.weights
+    totals = [
+        _("Final grade (%)"),
+        *(f"{label} (%)" for kind, label in CATEGORIES.items() if kind in weights),
+        *(
+            _("Points"),
+            _("Possible so far"),
+            _("Possible points"),
+            _("Participation (%)"),
+            _("Correctness (%)"),
+        ),
+    ]
+    rows, grades = [], explain_final_grades(scores)
+    for member in scores.memberships:
+        row, grade = scores.of_learner(member), grades[member.pk]
+        total = total_of(row)
+        possible = sum(score.assignment.points for score in row if not score.is_excused)
         rows.append(
             [
                 *_person(member),
-                *(float(total.points), total.possible, sum(each.points for each in columns)),
+                _percent(grade.share, digits=2),
+                *(_percent(part.share, digits=2) for part in grade.parts if weights and part.weight),
+                *(float(total.points), total.possible, possible),
                 *(_percent(total.participation), _percent(total.correctness)),
-                *map(_figure, scores),
+                *map(_figure, row),
             ]
         )
-    return [*_person_headings(), *totals, _("Participation (%)"), _("Correctness (%)"), *titles], rows
+    return [*_person_headings(), *totals, *titles], rows
 
 
-def _figure(score: Score) -> float | None:
+def _figure(score: Score) -> Value:
+    if score.is_excused:
+        return _("excused")
     if score.assignment.points or score.points is None:
         return _number(score.points)
     return _percent(score.correctness)
 
 
-def _shares(book: Gradebook, share_of: Callable[[Score], float | None]) -> Sheet:
-    scores = book.scores
+def _shares(scores: Scores, share_of: Callable[[Score], float | None]) -> Sheet:
     rows = [
         _person(member)
         + [None if each.points is None else _percent(share_of(each)) for each in scores.of_learner(member)]
@@ -96,17 +113,17 @@ def _shares(book: Gradebook, share_of: Callable[[Score], float | None]) -> Sheet
     return [*_person_headings(), *(f"{title_of(each)} (%)" for each in scores.assignments)], rows
 
 
-def _changes(book: Gradebook) -> Sheet:
+def _changes(scores: Scores) -> Sheet:
     changes = ScoreChange.objects.filter(
-        membership__in=book.scores.memberships,
-        assignment__in=[each for each in book.scores.assignments if each.pk],
+        membership__in=scores.memberships,
+        assignment__in=[each for each in scores.assignments if each.pk],
     )
     rows = [
         [
             *(*_person(each.membership), title_of(each.assignment), each.created_at, each.author),
             *(
                 _number(each.before),
-                _("computed") if each.points is None else float(each.points),
+                _describe_change(each),
                 each.reason,
             ),
         ]
@@ -116,28 +133,39 @@ def _changes(book: Gradebook) -> Sheet:
     return [*_person_headings(), *headings], rows
 
 
-def _details(book: Gradebook) -> Iterator[list[Value]]:
-    members = book.scores.memberships
-    records, deliveries = (
-        load_records([each.learner_id for each in members]),
-        Deliveries(book.classroom, members),
-    )
-    for member in members:
-        for score in book.scores.of_learner(member):
-            status = deliveries.status_of(score)
-            yield [
-                *(
-                    *_person(member),
-                    title_of(score.assignment),
-                    _number(score.points),
-                    score.assignment.points,
-                ),
-                *(_percent(score.participation), _percent(score.correctness)),
-                *(score.finished_at, score.due_at, describe_delay(score.due_at, score.last_done)),
-                *(float(score.late_deduction), _number(score.computed)),
-                *((score.change.author, score.change.reason) if score.change else (None, None)),
-                *(status.state, status.reason, *_lesson_details(score, records)),
-            ]
+def _describe_change(change: ScoreChange) -> Value:
+    if change.points is not None:
+        return float(change.points)
+    return _("excused") if change.is_excused else _("computed")
+
+
+def _details(scores: Scores) -> Iterator[list[Value]]:
+    """The evidence is loaded for a few learners at a time, because that of a class can fill the memory."""
+    grades = explain_final_grades(scores)
+    for start in range(0, len(scores.memberships), EXPORT_BATCH_SIZE):
+        members = scores.memberships[start : start + EXPORT_BATCH_SIZE]
+        records = load_records([member.learner_id for member in members])
+        deliveries = Deliveries(scores.classroom, members)
+        for member in members:
+            dropped = {score.assignment.pk for score in grades[member.pk].dropped}
+            for score in scores.of_learner(member):
+                status = deliveries.status_of(score)
+                yield [
+                    *_score_details(score, is_dropped=score.assignment.pk in dropped),
+                    *(status.state, status.reason, *_lesson_details(score, records)),
+                ]
+
+
+def _score_details(score: Score, *, is_dropped: bool) -> list[Value]:
+    left_out = _("excused") if score.is_excused else _("dropped") if is_dropped else None
+    return [
+        *_person(score.membership),
+        *(title_of(score.assignment), _number(score.points), score.assignment.points),
+        *(_percent(score.participation), _percent(score.correctness)),
+        *(score.finished_at, score.due_at, describe_delay(score.due_at, score.last_done)),
+        *(float(score.late_deduction), _number(score.computed), left_out),
+        *((score.change.author, score.change.reason) if score.change else (None, None)),
+    ]
 
 
 def _lesson_details(score: Score, records: Records) -> list[Value]:
@@ -158,5 +186,5 @@ def _number(points: Decimal | None) -> float | None:
     return None if points is None else float(points)
 
 
-def _percent(share: float | None) -> float | None:
-    return None if share is None else round(100 * share, 1)
+def _percent(share: float | None, *, digits: int = 1) -> float | None:
+    return None if share is None else round(100 * share, digits)

@@ -1,4 +1,4 @@
-"""Change a score with a reason, and comment on a learner's work. The learner reads both."""
+"""Change or excuse a score with a reason, and comment on a learner's work. The learner reads both."""
 
 from decimal import Decimal
 from typing import Any
@@ -34,6 +34,15 @@ def change(*, score: Score, points: Decimal | None, reason: str, by: User) -> No
         raise Refused(_("The computed points count already."))
     possible = score.assignment.points
     _add(changes_of(score), score, by, points=points, possible=possible, before=score.points, reason=reason)
+    deliveries.send_soon(score.assignment.classroom)
+
+
+@transaction.atomic
+def excuse(*, score: Score, reason: str, by: User) -> None:
+    """Leave the assignment out of the learner's totals, until the next change. Raises Refused."""
+    if score.is_excused:
+        raise Refused(_("The learner is excused already."))
+    _add(changes_of(score), score, by, is_excused=True, before=score.points, reason=reason)
     deliveries.send_soon(score.assignment.classroom)
 
 

@@ -6,7 +6,7 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.contrib.auth.models import User
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
@@ -18,17 +18,20 @@ from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue
 from courses.classroom.access import Role, class_view, is_assistant
+from courses.classroom.groups import select_group
 from courses.classroom.help.offer_targets import sandbox_url
 from courses.classroom.help.views import copy_url, own_help_or_404
 from courses.errors import Refused
 from courses.gradebook import certificates, deliveries, evidence, export, feedback
-from courses.gradebook.grade_forms import FIGURES, FILTERS, WHICH, ChangeForm, CommentForm, GradebookForm
-from courses.gradebook.grades import REHEARSAL, find_score, gradebook_of, total_of
+from courses.gradebook.final_grades import explain_final_grades
+from courses.gradebook.grade_forms import VIEW_FIELDS, ChangeForm, CommentForm, GradebookForm, WeightsForm
+from courses.gradebook.grades import find_score, load_gradebook, total_of
 from courses.gradebook.records import load_records
 from courses.gradebook.scores import Score, is_released, scores_of
-from courses.gradebook.table import Table
+from courses.gradebook.table import FINAL, Table
 from courses.limits import CERTIFICATES_SHOWN, GRADED_CLASSES_SHOWN
 from courses.models import Classroom, Membership, ScoreChange, ScoreComment
+from courses.term.views.class_pages import FORM_METHODS, post_data, term_view
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.site.htmx import HtmxRequest
@@ -48,28 +51,35 @@ FILES = {
 def gradebook(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """The gradebook. For htmx, only the details of the selected cell."""
     form = GradebookForm(request.GET)
-    score, query = _selected_score(request, classroom), urlencode(form.chosen(*FILTERS, "show"))
+    view = form.chosen(*VIEW_FIELDS)
     with timezone.override(classroom.zone):
         context = {
             "classroom": classroom,
-            "query": query,
-            **(_load_details(classroom, score) if score else {}),
+            "query": urlencode(view),
+            **_load_selected_cell(request, classroom),
         }
         if request.htmx:
             return render(request, "courses/gradebook/_grade_details.html", context)
-        book = gradebook_of(classroom, **form.chosen(*FILTERS))
+        scores = load_gradebook(classroom, group=select_group(request, classroom), **form.chosen("search"))
         issued = certificates.of_class(classroom)[:CERTIFICATES_SHOWN]
         context |= {
-            "book": book,
-            "table": Table(book, form.cleaned_data.get("show", ""), query, score),
-            "chosen": form.cleaned_data,
-            "weeks": classroom.weeks.all(),
-            "figures": FIGURES,
-            "which_there_are": [choice for choice in WHICH if book.is_rehearsed or choice[0] != REHEARSAL],
+            "table": Table(scores, view, **form.chosen("learner", "column")),
+            "search": view.get("search", ""),
             "certificates": [(certificate, certificates.token_of(certificate)) for certificate in issued],
             "leads": classroom.is_led_by(request.user),
         }
         return render(request, "courses/gradebook/gradebook.html", context)
+
+
+def _load_selected_cell(request: HtmxRequest, classroom: Classroom) -> dict[str, Any]:
+    cell = GradebookForm(request.GET).chosen("learner", "column")
+    if cell.get("column") != FINAL:
+        score = _selected_score(request, classroom)
+        return _load_details(classroom, score) if score else {}
+    member = classroom.memberships.filter(pk=cell.get("learner", 0)).first()
+    if member is None:
+        return {}
+    return {"member": member, "grade": explain_final_grades(scores_of(classroom, [member]))[member.pk]}
 
 
 def _selected_score(request: HtmxRequest, classroom: Classroom) -> Score | None:
@@ -80,6 +90,7 @@ def _selected_score(request: HtmxRequest, classroom: Classroom) -> Score | None:
 def _load_details(classroom: Classroom, score: Score) -> dict[str, Any]:
     owner, lesson = score.membership.learner_id, catalogue.current().numbered(score.assignment.lesson)
     details = {
+        "member": score.membership,
         "score": score,
         "delivery": deliveries.Deliveries(classroom, [score.membership]).status_of(score),
         "changes": feedback.changes_of(score),
@@ -96,13 +107,14 @@ def _load_details(classroom: Classroom, score: Score) -> dict[str, Any]:
 @require_safe
 @class_view(role=Role.ASSISTANT)
 def gradebook_file(request: HtmxRequest, classroom: Classroom, kind: str) -> HttpResponse:
-    """Download the rows and columns that the page shows. `kind` is a key of FILES."""
-    book = gradebook_of(classroom, **GradebookForm(request.GET).chosen(*FILTERS))
+    """Download all pages of the chosen group and search. `kind` is a key of FILES."""
+    search = GradebookForm(request.GET).chosen("search")
+    scores = load_gradebook(classroom, group=select_group(request, classroom), **search)
     export_as, content_type, ending = FILES[kind]
     with timezone.override(classroom.zone):
         name = f"gradebook-{slugify(classroom.name) or classroom.pk}-{timezone.localdate().isoformat()}"
         headers = {"Content-Disposition": f'attachment; filename="{name}{ending}"'}
-        return HttpResponse(export_as(book), content_type=content_type, headers=headers)
+        return HttpResponse(export_as(scores), content_type=content_type, headers=headers)
 
 
 @require_POST
@@ -111,7 +123,10 @@ def change_score(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     assert isinstance(request.user, User), "class_view lets nobody else in"
     try:
         score, data = _assigned_score(request, classroom), _validate(ChangeForm(request.POST))
-        feedback.change(score=score, points=data.get("points"), reason=data["reason"], by=request.user)
+        if data["excuse"]:
+            feedback.excuse(score=score, reason=data["reason"], by=request.user)
+        else:
+            feedback.change(score=score, points=data.get("points"), reason=data["reason"], by=request.user)
     except Refused as refusal:
         messages.error(request, _("%(reason)s Nothing was changed.") % {"reason": refusal})
     else:
@@ -180,6 +195,18 @@ def set_rule(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     return _redirect_to_gradebook(request, classroom)
 
 
+@term_view(*FORM_METHODS, role=Role.INSTRUCTOR)
+def set_weights(request: HttpRequest, classroom: Classroom) -> HttpResponse:
+    form = WeightsForm(post_data(request), classroom=classroom)
+    if form.is_valid():
+        Classroom.objects.filter(pk=classroom.pk).update(**form.cleaned_data)
+        deliveries.compare_all_soon(classroom.pk)
+        messages.success(request, _("The weights are saved."))
+        return redirect("courses:gradebook", classroom.pk)
+    context = {"classroom": classroom, "form": form}
+    return render(request, "courses/gradebook/weights.html", context, status=400 if form.errors else 200)
+
+
 def _assigned_score(request: HtmxRequest, classroom: Classroom) -> Score:
     score = _selected_score(request, classroom)
     if score is None or score.assignment.pk is None:
@@ -212,7 +239,11 @@ def my_grades(request: HtmxRequest) -> HttpResponse:
 
 def _load_own_grades(member: Membership) -> dict[str, Any]:
     """The row of an exam that is not released has only its assignment."""
-    scores, now = scores_of(member.classroom, [member]).of_learner(member), timezone.now()
+    own_scores, now = scores_of(member.classroom, [member]), timezone.now()
+    scores, grade = (
+        own_scores.of_learner(member),
+        explain_final_grades(own_scores, only_released=True)[member.pk],
+    )
     changes, comments = defaultdict(list), defaultdict(list)
     for change in ScoreChange.objects.filter(membership=member).order_by("pk"):
         changes[change.assignment_id].append(change)
@@ -226,7 +257,8 @@ def _load_own_grades(member: Membership) -> dict[str, Any]:
         if score.dates.has_started(now) or (score.is_released and score.points is not None)
     ]
     total = total_of(score for score in scores if score.is_released)
-    return {"classroom": member.classroom, "rows": rows, "total": total}
+    dropped = [score.assignment for score in grade.dropped]
+    return {"classroom": member.classroom, "rows": rows, "total": total, "grade": grade, "dropped": dropped}
 
 
 @require_POST

@@ -1,7 +1,6 @@
-"""The gradebook of a class: one row for each learner, one column for each assignment. It does not rank
-learners.
-"""
+"""The gradebook of a class: one row for each learner, one column for each assignment."""
 
+import unicodedata
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
@@ -12,11 +11,6 @@ from courses.classroom.recording import events
 from courses.gradebook.scores import Score, Scores, scores_of
 from courses.models import Assignment, Classroom, LessonProgress, Membership, SessionEvent
 from courses.term import assignments
-
-ASSIGNED, BEGUN, REHEARSAL = "assigned", "begun", "rehearsal"
-"""The columns are the assignments and the lessons that were taught in class, or also all lessons that anybody
-began. Simulated learners have a gradebook of their own.
-"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,19 +29,15 @@ class Total:
     def share(self) -> float | None:
         return float(self.points) / self.possible if self.possible else None
 
-    @property
-    def mean_points(self) -> Decimal | None:
-        return self.points / self.count if self.count else None
-
 
 def total_of(scores: Iterable[Score]) -> Total:
-    counted = [each for each in scores if each.points is not None]
+    counted = [score for score in scores if score.points is not None]
     return Total(
         count=len(counted),
-        points=sum((each.points or Decimal() for each in counted), Decimal()),
-        possible=sum(each.assignment.points for each in counted),
-        participation=_mean([each.participation for each in counted]),
-        correctness=_mean([each.correctness for each in counted if each.correctness is not None]),
+        points=sum((score.points or Decimal() for score in counted), Decimal()),
+        possible=sum(score.assignment.points for score in counted),
+        participation=_mean([score.participation for score in counted]),
+        correctness=_mean([score.correctness for score in counted if score.correctness is not None]),
     )
 
 
@@ -55,53 +45,35 @@ def _mean(shares: Sequence[float]) -> float | None:
     return fmean(shares) if shares else None
 
 
-@dataclass(frozen=True, slots=True)
-class Gradebook:
-    """A lesson that is not assigned has an unsaved assignment without points among the `scores`.
-    `is_rehearsed`: the class has simulated learners. `groups` are all those of the class.
+def load_gradebook(classroom: Classroom, *, group: str = "", search: str = "") -> Scores:
+    """The scores of the matching learners, sorted by last name.
+
+    Simulated learners are shown only while the class has no others. A lesson that was taught but is not
+    assigned gets an unsaved assignment without points. So does every begun lesson while nothing is assigned.
     """
-
-    classroom: Classroom
-    which: str
-    is_rehearsed: bool
-    groups: list[str]
-    taught: set[str]
-    scores: Scores
-
-
-def gradebook_of(
-    classroom: Classroom, which: str = "", *, week: int | None = None, group: str = "", search: str = ""
-) -> Gradebook:
-    """Build the gradebook, sorted by name. `week` is an id.
-
-    An empty `which` selects the rehearsal if the class has only simulated learners, else the assignments if
-    there are any, else all lessons that were begun.
-    """
-    everybody = sorted(classroom.memberships.all(), key=lambda each: each.display_name.casefold())
-    is_rehearsed = any(each.is_rehearsal for each in everybody)
-    columns, taught = assignments.of_class(classroom), _taught_lessons(classroom)
-    if not which:
-        is_alone = is_rehearsed and all(each.is_rehearsal for each in everybody)
-        which = REHEARSAL if is_alone else ASSIGNED if columns else BEGUN
-    members = [each for each in everybody if each.is_rehearsal == (which == REHEARSAL)]
-    if week:
-        columns = [each for each in columns if each.week_id == week]
-    else:
-        opened = LessonProgress.objects.filter(learner__in=[each.learner_id for each in members])
-        others = set(opened.values_list("lesson", flat=True).distinct()) - {each.lesson for each in columns}
-        columns += [
-            _unassigned(classroom, lesson.number)
-            for lesson in catalogue.current().lessons
-            if lesson.number in others and (which != ASSIGNED or lesson.number in taught)
-        ]
-    shown = [each for each in members if group in ("", each.group) and _matches(each, search)]
-    groups = sorted({each.group for each in members} - {""})
-    return Gradebook(classroom, which, is_rehearsed, groups, taught, scores_of(classroom, shown, columns))
+    everybody = list(classroom.memberships.all())
+    members = [member for member in everybody if not member.is_rehearsal] or everybody
+    columns = assignments.of_class(classroom)
+    opened = LessonProgress.objects.filter(learner__memberships__classroom=classroom)
+    if columns:
+        opened = opened.filter(lesson__in=_taught_lessons(classroom) - {"", *(row.lesson for row in columns)})
+    numbers = set(opened.values_list("lesson", flat=True).distinct())
+    lessons = [lesson for lesson in catalogue.current().lessons if lesson.number in numbers]
+    columns += [_unassigned(classroom, lesson.number) for lesson in lessons]
+    shown = [member for member in members if group in ("", member.group) and member.matches(search)]
+    return scores_of(classroom, sorted(shown, key=order_by_last_name), columns)
 
 
-def _matches(member: Membership, search: str) -> bool:
-    known_as = f"{member.name} {member.nickname} {member.email} {member.student_number}"
-    return search.casefold() in known_as.casefold()
+def order_by_first_name(member: Membership) -> list[str]:
+    """The words of the name, without case and accents. A roster may write "Okafor, Amara"."""
+    last, _comma, first = member.display_name.rpartition(",")
+    letters = unicodedata.normalize("NFKD", f"{first} {last}".casefold())
+    return "".join(letter for letter in letters if not unicodedata.combining(letter)).split()
+
+
+def order_by_last_name(member: Membership) -> list[str]:
+    words = order_by_first_name(member)
+    return words[-1:] + words
 
 
 def _taught_lessons(classroom: Classroom) -> set[str]:

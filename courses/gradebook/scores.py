@@ -4,14 +4,15 @@ Scores are not stored. The gradebook, its exports, the Overview and the LMS all 
 summaries of work, with a number of queries that does not depend on the size of the class.
 """
 
-import json
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from decimal import ROUND_HALF_UP, Decimal
-from functools import lru_cache
+from functools import partial
 from math import inf
+from typing import Any
 
+import orjson
 from django.utils import timezone
 
 from courses import catalogue
@@ -23,7 +24,8 @@ from courses.models import Assignment, ClassExam, Classroom, Membership, ScoreCh
 from courses.term.assignments import of_class
 from courses.term.dates import Dates, effective, extensions_of, group_dates_of
 
-HUNDREDTH = Decimal("0.01")
+HUNDREDTH, NO_POINTS = Decimal("0.01"), Decimal("0.00")
+_make_work = partial(tuple.__new__, Work)  # like `Work._make`, in half the time
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +36,7 @@ class Terms:
     - `merged_lesson`: the assigned lesson if it is now part of `subject`, or ""
     - `no_work`: the work of somebody who has not begun
     - `due`: the POSIX timestamp of the deadline, or infinity; `is_due` says whether it has passed
+    - `known_points`: the points of punctual work by its first five fields, which take few different values
     """
 
     assignment: Assignment
@@ -45,6 +48,7 @@ class Terms:
     is_due: bool
     is_released: bool
     grades_predictions: bool
+    known_points: dict[tuple[Any, ...], Decimal] = field(default_factory=dict)
 
 
 @dataclass(slots=True)
@@ -114,14 +118,14 @@ class Score:
 
     @property
     def last_done(self) -> datetime | None:
-        times = [at for at, done, _right in json.loads(self.work.timeline) if done]
+        times = [at for at, done, _right in orjson.loads(self.work.timeline) if done]
         return datetime.fromtimestamp(max(times), UTC) if times else None
 
     @property
     def is_late(self) -> bool:
         if self.work.latest <= self.terms.due:
             return False
-        return any(done and at > self.terms.due for at, done, _right in json.loads(self.work.timeline))
+        return any(done and at > self.terms.due for at, done, _right in orjson.loads(self.work.timeline))
 
     @property
     def late_deduction(self) -> Decimal:
@@ -210,8 +214,12 @@ def _load_terms(
     exams = ClassExam.objects.filter(assignment__classroom=classroom)
     released = set(exams.exclude(released_at=None).values_list("assignment", flat=True))
 
+    subjects = {row.lesson or row.exercise: _find_subject(row) for row in assigned}
+    no_work = {_find_subject(row): _summarize_no_work(row) for row in assigned}
+
     def build_terms(assignment: Assignment, dates: Dates) -> Terms:
-        subject, due = _find_subject(assignment), dates.due_at.timestamp() if dates.due_at else inf
+        subject = subjects[assignment.lesson or assignment.exercise]
+        due = dates.due_at.timestamp() if dates.due_at else inf
         return Terms(
             assignment=assignment,
             dates=dates,
@@ -224,7 +232,6 @@ def _load_terms(
             grades_predictions=classroom.grades_predictions,
         )
 
-    no_work = {_find_subject(assignment): _summarize_no_work(assignment) for assignment in assigned}
     dated_groups = {group for group, _assignment_id in group_dates}
     by_group = {
         group: [build_terms(row, effective(row, None, group_dates.get((group, row.pk)))) for row in assigned]
@@ -249,12 +256,16 @@ def _summarize_no_work(assignment: Assignment) -> Work:
 
 
 def _score_row(member: Membership, row_terms: Sequence[Terms], summary: Summary) -> list[Score]:
+    """This loop runs 83,000 times for a large class, so its common cases call nothing that they can avoid."""
     row = []
     for terms in row_terms:
-        fields = summary.get(terms.subject)
-        score = _score_work(member, terms, Work._make(fields) if fields else terms.no_work)
+        if fields := summary.get(terms.subject):
+            score = _score_work(member, terms, _make_work(fields))
+        else:
+            points = NO_POINTS if terms.is_due else None
+            score = Score(member, terms.assignment, terms, terms.no_work, terms.is_due, points, points)
         if terms.merged_lesson and (old_fields := summary.get(terms.merged_lesson)):
-            score = _choose_merged_score(_score_work(member, terms, Work._make(old_fields)), score)
+            score = _choose_merged_score(_score_work(member, terms, _make_work(old_fields)), score)
         row.append(score)
     return row
 
@@ -265,15 +276,15 @@ def _score_work(member: Membership, terms: Terms, work: Work) -> Score:
         points = None
     elif terms.is_due and work.latest > terms.due:
         points = _compute_points(terms, work, *_apply_late_rule(work, terms.dates))
-    else:
-        points = _compute_points(terms, work, work.done, work.right)
+    elif (points := terms.known_points.get(work[:5])) is None:
+        points = terms.known_points[work[:5]] = _compute_points(terms, work, work.done, work.right)
     return Score(member, terms.assignment, terms, work, is_overdue, points, points)
 
 
 def _apply_late_rule(work: Work, dates: Dates) -> tuple[float, float]:
     """What remains of `done` and `right`. The rule applies to each item, so what was done in time stays."""
     kept_done = kept_right = 0.0
-    for at, done, right in json.loads(work.timeline):
+    for at, done, right in orjson.loads(work.timeline):
         share = dates.share_at(datetime.fromtimestamp(at, UTC))
         kept_done += done * share
         kept_right += right * share
@@ -335,17 +346,12 @@ def _select_weights(work: Work, terms: Terms) -> int:
 
 
 def _compute_points(terms: Terms, work: Work, done: float, right: float) -> Decimal:
-    weights, assignment = _select_weights(work, terms), terms.assignment
+    weights, possible = _select_weights(work, terms), terms.assignment.points
     participation = done / (work.item_count or 1)
     if not weights:
-        return _weigh(assignment.points, 100, participation, 0)
-    return _weigh(assignment.points, assignment.participation_percent, participation, right / weights)
-
-
-@lru_cache(maxsize=4096)  # a class has few different results, and rounding is slow
-def _weigh(points: int, participation_percent: int, participation: float, correctness: float) -> Decimal:
-    part = points * participation_percent / 100
-    return _round(part * participation + (points - part) * correctness)
+        return _round(possible * participation)
+    part = possible * terms.assignment.participation_percent / 100
+    return _round(part * participation + (possible - part) * (right / weights))
 
 
 def _round(points: float) -> Decimal:

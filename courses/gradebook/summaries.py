@@ -9,7 +9,6 @@ no deadline and no points, so only two things outdate it:
 So a summary is never trusted when it is out of date. `refresh_all` only makes reading fast again.
 """
 
-import json
 import time
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
@@ -20,8 +19,10 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any, NamedTuple
 
+import orjson
 from django.db import transaction
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, TextField
+from django.db.models.functions import Cast
 
 from courses import catalogue
 from courses.gradebook import items
@@ -82,7 +83,7 @@ def _summarize(
         with_class=any(item.result is items.WITH_CLASS for item in graded),
         finished=finished_at.timestamp() if finished_at else None,
         latest=max((at for at, _done, _right in timeline), default=0),
-        timeline=json.dumps(timeline, separators=(",", ":")),
+        timeline=orjson.dumps(timeline).decode(),
     )
 
 
@@ -137,10 +138,11 @@ def load_summaries(owners: Collection[str], subjects: Collection[str] | None = N
         if subjects is None or subject in subjects:
             outdated[owner].add(subject)
     stored = WorkSummary.objects.filter(learner__in=owners)
-    for owner, revision, stored_basis, summary in stored.values_list("pk", "revision", "basis", "subjects"):
+    as_text = Cast("subjects", TextField())  # for orjson, which is several times as fast as Django's decoder
+    for owner, revision, stored_basis, text in stored.values_list("pk", "revision", "basis", as_text):
         snapshot.revisions[owner] = revision
         if stored_basis == basis:
-            snapshot.summaries[owner] = summary
+            snapshot.summaries[owner] = orjson.loads(text)
     _update_subjects(snapshot.summaries, outdated)
     missing = [owner for owner in owners if owner not in snapshot.summaries]
     computed = load_evidence(missing, subjects).summarize()

@@ -15,6 +15,7 @@ urlpatterns = [
     path(f"{BOOK}/comments/", views.add_comment, name="add_comment"),
     path(f"{BOOK}/comments/<int:comment_id>/delete/", views.delete_comment, name="delete_comment"),
     path(f"{BOOK}/rule/", views.set_rule, name="grading_rule"),
+    path(f"{BOOK}/weights/", views.set_weights, name="grade_weights"),
     path(f"{BOOK}/retry/", views.retry_deliveries, name="retry_deliveries"),
     path("grades/", views.my_grades, name="my_grades"),
     path("grades/comments/<int:comment_id>/", views.open_comment, name="open_comment"),

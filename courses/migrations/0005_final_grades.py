@@ -24,6 +24,11 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.AddField(
+            model_name='groupdates',
+            name='days',
+            field=models.SmallIntegerField(blank=True, null=True),
+        ),
+        migrations.AddField(
             model_name='classroom',
             name='drops',
             field=models.JSONField(blank=True, db_default={}, default=dict),

@@ -168,6 +168,11 @@ class Membership(models.Model):
         """The name for instructors. Never show it on the projector."""
         return self.name or self.email or self.nickname
 
+    def matches(self, search: str) -> bool:
+        """Whether each word of `search` is part of a name, the e-mail address or the student number."""
+        known_as = f"{self.name} {self.nickname} {self.email} {self.student_number}".casefold()
+        return all(word in known_as for word in search.casefold().split())
+
     @property
     def is_on_roster(self) -> bool:
         """Whether an instructor has entered who this member is."""

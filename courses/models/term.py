@@ -104,11 +104,13 @@ class Assignment(Rules):
 class GroupDates(models.Model):
     """The dates of an assignment for one group. They replace those of the class, and None keeps one.
 
-    `group` is its name on the roster. For an exam, these are the dates of the group's sitting.
+    `group` is its name on the roster. For an exam, these are the dates of the group's sitting. Otherwise
+    they are `days` after those of the class; see `term/group_shifts.py`.
     """
 
     assignment = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="group_dates")
     group = models.CharField(max_length=60)
+    days = models.SmallIntegerField(null=True, blank=True)
     starts_at = models.DateTimeField(null=True, blank=True)
     due_at = models.DateTimeField(null=True, blank=True)
 

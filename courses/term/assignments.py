@@ -14,6 +14,7 @@ from courses.limits import ASSIGNMENTS_MAX
 from courses.models import Assignment, Classroom, ScoreDelivery, Week
 from courses.models.term import RULE_FIELDS
 from courses.practice import attempts
+from courses.term import group_shifts
 
 
 @transaction.atomic
@@ -44,12 +45,22 @@ def assign(
             message = _("A class can have %(count)d assignments. Unassign some first.")
             raise Refused(message % {"count": ASSIGNMENTS_MAX})
         row = Assignment(classroom=classroom, lesson=lesson, exercise=exercise, by=by)
+    is_new, old_week_id = row.pk is None, row.week_id
     inherited = {"week": week, **{name: getattr(week, name) for name in RULE_FIELDS}} if week else {}
     for name, value in {"title": title[:120], **inherited, **fields}.items():
         setattr(row, name, value)
     row.save()
+    if row.kind != Assignment.EXAM:
+        update_group_dates(row, has_new_week=is_new or row.week_id != old_week_id)
     announce(classroom)
     return row
+
+
+def update_group_dates(assignment: Assignment, *, has_new_week: bool) -> None:
+    if has_new_week:
+        group_shifts.inherit(assignment)
+    else:
+        group_shifts.follow(assignment)
 
 
 def check_not_in_lms(assignment: Assignment) -> None:

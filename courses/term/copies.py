@@ -7,7 +7,7 @@ from django.contrib.auth.models import User
 from django.db import models, transaction
 
 from courses.classroom import classes
-from courses.models import ClassExam, Classroom, PreparedQuestion
+from courses.models import ClassExam, Classroom, GroupDates, PreparedQuestion
 from courses.models.term import Rules
 from courses.term.dates import shifted
 
@@ -32,17 +32,19 @@ def copy_class(*, classroom: Classroom, by: User, name: str, begins: date | None
     new.time_zone, new.requires_sign_in = classroom.time_zone, classroom.requires_sign_in
     new.save()
 
-    def moved(row: Rules) -> dict[str, Any]:
+    def move_dates(row: Rules | GroupDates) -> dict[str, Any]:
         starts, due = shifted(row.starts_at, days, new.zone), shifted(row.due_at, days, new.zone)
-        return {"classroom": new, "starts_at": starts, "due_at": due}
+        return {"starts_at": starts, "due_at": due}
 
-    weeks = {week.pk: _copy(week, **moved(week)) for week in classroom.weeks.all()}
+    weeks = {week.pk: _copy(week, classroom=new, **move_dates(week)) for week in classroom.weeks.all()}
     for question in PreparedQuestion.objects.filter(week__classroom=classroom):
         _copy(question, week=weeks[question.week_id])
     rows = {
-        row.pk: _copy(row, week=weeks.get(row.week_id or 0), by=by, **moved(row))
+        row.pk: _copy(row, week=weeks.get(row.week_id or 0), classroom=new, by=by, **move_dates(row))
         for row in classroom.assignments.order_by("pk")
     }
+    for dates in GroupDates.objects.filter(assignment__classroom=classroom):
+        _copy(dates, assignment=rows[dates.assignment_id], **move_dates(dates))
     for exam in ClassExam.objects.filter(assignment__classroom=classroom):  # each gets a new secret
         ClassExam.objects.create(
             assignment=rows[exam.assignment_id],

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from courses.errors import Refused
 from courses.models import Assignment, Membership
 from courses.term import assignments
+from courses.term.dates import effective, group_dates_of
 
 
 @transaction.atomic
@@ -26,10 +27,11 @@ def extend(
     out stays as an earlier extension set it. Returns the number of assignments. Raises Refused if there is
     none.
     """
-    count = 0
+    count, group_dates = 0, group_dates_of(membership.classroom)
     for row in rows:
         fields: dict[str, object] = {}
-        if due_at and row.due_at and row.due_at < due_at:
+        regular_due = effective(row, None, group_dates.get((membership.group, row.pk))).due_at
+        if due_at and regular_due and regular_due < due_at:
             fields["due_at"] = due_at
         if extra_minutes and row.kind == Assignment.EXAM:
             fields["extra_minutes"] = extra_minutes
@@ -39,7 +41,7 @@ def extend(
             count += 1
     if not count:
         raise Refused(
-            _("Nothing was extended. Enter a deadline later than that of the class, or minutes for an exam.")
+            _("Nothing was extended. Enter a deadline later than the regular one, or minutes for an exam.")
         )
     assignments.announce(membership.classroom)
     return count

@@ -12,14 +12,16 @@ from django.utils.translation import gettext_lazy as _
 
 from courses import catalogue
 from courses.catalogue.exercises import Exercise
+from courses.classroom.groups import list_groups
 from courses.form_fields import optional_printable_text
 from courses.limits import CHOICES_MAX, DUE_DAYS_MAX, EXTRA_MINUTES_MAX, POINTS_MAX
-from courses.models import Assignment, Classroom, Week
+from courses.models import Assignment, Classroom, Membership, Week
 from courses.models.term import DEFAULT_POINTS, RULE_FIELDS
-from courses.term import assignments
+from courses.term import assignments, group_shifts, schedule
 from courses.term.dates import as_deadline
 
 ANSWER_CHARACTERS_MAX = 120
+SHIFT_DAYS_MAX = 60
 REGIONS = ("Africa/", "America/", "Asia/", "Atlantic/", "Australia/", "Europe/", "Indian/", "Pacific/")
 
 
@@ -135,6 +137,32 @@ class MoveForm(forms.Form):
     )
 
 
+class GroupShiftForm(forms.Form):
+    days = forms.IntegerField(
+        label=_("Days after the class"),
+        help_text=_("This replaces an earlier shift. 0 removes it, and a negative number means earlier."),
+        min_value=-SHIFT_DAYS_MAX,
+        max_value=SHIFT_DAYS_MAX,
+    )
+
+    def __init__(self, *args: Any, classroom: Classroom, shifted: set[str], **kwargs: Any) -> None:
+        """A group that is `shifted` can be chosen even if it has no members, as in the copy of a class."""
+        super().__init__(*args, **kwargs)
+        self.classroom = classroom
+        groups = sorted({*list_groups(classroom), *shifted}, key=str.casefold)
+        self.fields["group"] = forms.ChoiceField(label=_("Group"), choices=[(name, name) for name in groups])
+        self.fields["week"] = forms.ModelChoiceField(
+            classroom.weeks.all(), label=_("For"), required=False, empty_label=_("The whole term")
+        )
+        self.order_fields(["group", "week"])
+
+    def clean_week(self) -> Week | None:
+        week: Week | None = self.cleaned_data["week"]
+        if not group_shifts.list_shiftable(self.classroom, week).exists():
+            raise forms.ValidationError(_("This has no lessons or exercises to shift. Assign some first."))
+        return week
+
+
 class AssignmentForm(RulesForm):
     is_in_class = forms.BooleanField(
         label=_("Taught in class: a lesson becomes a step of the week's plan on Live"), required=False
@@ -234,7 +262,7 @@ class QuestionForm(forms.Form):
 
 
 class ExtensionForm(forms.Form):
-    """Cleans `membership` to a member of the class, and `rows` to assignments."""
+    """An extension for `member`. Cleans `rows` to assignments."""
 
     due_at = DeadlineField(label=_("New deadline"), required=False)
     extra_minutes = forms.IntegerField(
@@ -247,18 +275,20 @@ class ExtensionForm(forms.Form):
         required=False,
     )
 
-    def __init__(self, *args: Any, classroom: Classroom, **kwargs: Any) -> None:
+    def __init__(
+        self, *args: Any, classroom: Classroom, member: Membership | None, scope: str | None, **kwargs: Any
+    ) -> None:
+        """`scope` is the preselected choice. By default, that is the member's overdue work."""
         super().__init__(*args, **kwargs)
-        members = {str(each.pk): each for each in classroom.memberships.filter(is_rehearsal=False)}
-        names = [(key, f"{each.display_name} {each.student_number}".strip()) for key, each in members.items()]
-        self.fields["membership"] = forms.TypedChoiceField(
-            label=_("Learner"),
-            choices=[("", _("Choose a learner")), *sorted(names, key=lambda pair: pair[1].casefold())],
-            coerce=members.__getitem__,
-        )
+        self.member = member
         scopes: dict[str, list[Assignment]] = {}
         several, single = {}, {}
-        for row in assignments.of_class(classroom):
+        items = schedule.items_of(classroom, member) if member else []
+        self.overdue = [item for item in items if item.is_overdue and not item.is_exam]
+        if self.overdue:
+            scopes["overdue"] = [item.assignment for item in self.overdue]
+            several["overdue"] = _("All overdue work (%(count)d)") % {"count": len(self.overdue)}
+        for row in (item.assignment for item in items):
             scopes[str(row.pk)], single[str(row.pk)] = [row], assignments.title_of(row)
             if row.kind == Assignment.EXAM:
                 several["exams"] = str(_("All exams"))
@@ -271,8 +301,14 @@ class ExtensionForm(forms.Form):
             help_text=_("A week stands for its lessons and exercises."),
             choices=[("", _("Choose a week or an assignment")), *several.items(), *single.items()],
             coerce=scopes.__getitem__,
+            initial=scope or "overdue",
         )
-        self.order_fields(["membership", "rows"])
+        self.order_fields(["rows"])
+
+    def clean(self) -> dict[str, Any]:
+        if self.member is None:
+            raise forms.ValidationError(_("Choose a learner of this class."))
+        return {**self.cleaned_data, "membership": self.member}
 
     def clean_extra_minutes(self) -> int:
         return int(self.cleaned_data["extra_minutes"] or 0)

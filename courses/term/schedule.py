@@ -1,10 +1,9 @@
 """The term as its pages show it: to instructors with the progress of the class, and to one learner."""
 
-from collections import defaultdict
 from dataclasses import dataclass
 from datetime import datetime
 
-from django.db.models import Min
+from django.db.models import Count, Min, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -12,10 +11,20 @@ from django.utils.translation import ngettext
 
 from courses import catalogue, formats
 from courses.catalogue import exercises
-from courses.models import Assignment, Classroom, ExerciseAttempt, LessonProgress, Membership, Sitting, Week
+from courses.models import (
+    Assignment,
+    Classroom,
+    ExerciseAttempt,
+    GroupDates,
+    LessonProgress,
+    Membership,
+    ScoreChange,
+    Sitting,
+    Week,
+)
 from courses.models.term import Rules
 from courses.term import assignments
-from courses.term.dates import Dates, describe_delay, effective
+from courses.term.dates import Dates, describe_delay, effective, shifted
 
 CLASSES_SHOWN = 10  # of one learner, the latest
 NEXT_SHOWN = 6
@@ -41,12 +50,20 @@ def describe_late_rule(rules: Rules) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Item:
-    """An assignment, with the times at which the learners in question finished it."""
+    """An assignment for one learner, or for a class or a group.
+
+    - `done`: how many of them have finished it
+    - `finished_at`, `is_excused`: only for one learner
+    - `shift_days`: how much later than the class their group works on it
+    """
 
     assignment: Assignment
     dates: Dates
-    finishes: list[datetime]
     now: datetime
+    shift_days: int
+    done: int
+    finished_at: datetime | None = None
+    is_excused: bool = False
 
     @property
     def title(self) -> str:
@@ -74,7 +91,10 @@ class Item:
     @property
     def has_own_dates(self) -> bool:
         week = self.assignment.week
-        return week is None or (week.starts_at, week.due_at) != (self.dates.starts_at, self.dates.due_at)
+        if week is None or self.dates.is_extended:
+            return True
+        dates = self.dates if self.is_exam else self.assignment  # a shifted group has a shifted week
+        return (week.starts_at, week.due_at) != (dates.starts_at, dates.due_at)
 
     @property
     def own_late_rule(self) -> str:
@@ -83,8 +103,12 @@ class Item:
         return "" if self.is_exam or (week and describe_late_rule(week) == rule) else rule
 
     @property
+    def is_open(self) -> bool:
+        return not self.done and not self.is_excused
+
+    @property
     def is_overdue(self) -> bool:
-        return not self.finishes and self.dates.days_late(self.now) > 0
+        return self.is_open and self.dates.days_late(self.now) > 0
 
     @property
     def is_closed(self) -> bool:
@@ -95,8 +119,10 @@ class Item:
     def message(self) -> str:
         """The state for one learner, in words."""
         due, zone = self.dates.due_at, self.assignment.classroom.zone
-        if self.finishes:
-            late = "" if self.is_exam else describe_delay(due, self.finishes[0])
+        if self.is_excused:
+            return _("excused")
+        if self.finished_at:
+            late = "" if self.is_exam else describe_delay(due, self.finished_at)
             return _("done %(late)s after it was due") % {"late": late} if late else _("done")
         if due is None:
             return _("no deadline")
@@ -118,6 +144,14 @@ class Section:
     items: list[Item]
 
     @property
+    def dates(self) -> dict[str, datetime | None]:
+        """The start and the deadline of the week, with the shift of the group."""
+        assert self.week is not None, "only a week has dates"
+        days = next((item.shift_days for item in self.items if not item.is_exam), 0)
+        zone = self.week.classroom.zone
+        return {name: shifted(getattr(self.week, name), days, zone) for name in ("starts_at", "due_at")}
+
+    @property
     def points(self) -> int:
         return sum(each.assignment.points for each in self.items)
 
@@ -127,7 +161,7 @@ class Section:
 
     @property
     def done(self) -> int:
-        return sum(len(each.finishes) for each in self.items)
+        return sum(item.done for item in self.items)
 
     @property
     def has_started(self) -> bool:
@@ -146,44 +180,100 @@ class Section:
         return describe_late_rule(self.week) if self.week else ""
 
 
-def items_of(classroom: Classroom, member: Membership | None = None) -> list[Item]:
-    """The assignments for one member, or for the whole class."""
+def items_of(classroom: Classroom, member: Membership) -> list[Item]:
+    """The assignments for one member."""
     rows, now = assignments.of_class(classroom), timezone.now()
     if not rows:
         return []
-    members = [member] if member else classroom.memberships.filter(is_rehearsal=False)
-    finishes = _finishes(rows, [each.learner_id for each in members])
-    extended = {each.assignment_id: each for each in member.extensions.all()} if member else {}
+    finishes, group_dates = (
+        _load_finishes(rows, member.learner_id),
+        _load_group_dates(classroom, member.group),
+    )
+    extensions = {extension.assignment_id: extension for extension in member.extensions.all()}
+    changes = ScoreChange.objects.filter(membership=member).order_by("pk")
+    excused = dict(changes.values_list("assignment", "is_excused"))  # the latest change counts
     return [
-        Item(row, effective(row, extended.get(row.pk)), [*finishes[row.pk].values()], now) for row in rows
+        Item(
+            assignment=row,
+            dates=effective(row, extensions.get(row.pk), group_dates.get(row.pk)),
+            now=now,
+            shift_days=_find_shift(group_dates.get(row.pk)),
+            done=int(row.pk in finishes),
+            finished_at=finishes.get(row.pk),
+            is_excused=excused.get(row.pk, False),
+        )
+        for row in rows
     ]
 
 
-def _finishes(rows: list[Assignment], owners: list[str]) -> dict[int, dict[str, datetime]]:
-    """When learners first finished assignments, by assignment and learner."""
-    ids: dict[str, list[int]] = defaultdict(list)  # the assignments that a lesson or an exercise finishes
+def load_class_items(classroom: Classroom, group: str, members: QuerySet[Membership]) -> list[Item]:
+    """The assignments with the dates of `group`, or of the class for "", and the progress of `members`."""
+    rows, now = assignments.of_class(classroom), timezone.now()
+    counts, group_dates = _count_finishes(rows, members), _load_group_dates(classroom, group)
+    return [
+        Item(
+            assignment=row,
+            dates=effective(row, None, group_dates.get(row.pk)),
+            now=now,
+            shift_days=_find_shift(group_dates.get(row.pk)),
+            done=counts[row.pk],
+        )
+        for row in rows
+    ]
+
+
+def _load_group_dates(classroom: Classroom, group: str) -> dict[int, GroupDates]:
+    rows = GroupDates.objects.filter(assignment__classroom=classroom, group=group) if group else []
+    return {row.assignment_id: row for row in rows}
+
+
+def _find_shift(dates: GroupDates | None) -> int:
+    return (dates.days or 0) if dates else 0
+
+
+def _list_subjects(row: Assignment) -> set[str]:
+    """The exercise or the lessons that finish an assignment. A lesson may be part of another one now."""
+    successor = catalogue.current().find_successor(row.lesson)
+    return {row.lesson, successor.number} if successor else {row.exercise}
+
+
+def _load_finishes(rows: list[Assignment], owner: str) -> dict[int, datetime]:
+    """When a learner first finished assignments, by their ids."""
+    lessons = LessonProgress.objects.filter(learner=owner).values_list("lesson", "finished_at")
+    attempts = ExerciseAttempt.objects.filter(learner=owner, exam=None).values_list("exercise")
+    times = dict([*lessons, *attempts.annotate(when=Min(Coalesce("passed_at", "solved_at")))])
+    ended = Sitting.objects.filter(
+        learner=owner, class_exam__assignment__in=rows, ends_at__lte=timezone.now()
+    )
+    finishes = dict(ended.order_by("-ends_at").values_list("class_exam__assignment", "ends_at"))
     for row in rows:
-        ids[row.lesson or row.exercise].append(row.pk)
-        successor = catalogue.current().find_successor(row.lesson)
-        if successor and successor.number != row.lesson:
-            ids[successor.number].append(row.pk)
-    lessons = LessonProgress.objects.filter(learner__in=owners, lesson__in=ids)
-    tasks = ExerciseAttempt.objects.filter(learner__in=owners, exercise__in=ids, exam=None)
-    found: dict[int, dict[str, datetime]] = defaultdict(dict)
-    for key, owner, when in (
-        *lessons.values_list("lesson", "learner", "finished_at"),
-        *tasks.values_list("exercise", "learner").annotate(when=Min(Coalesce("passed_at", "solved_at"))),
-    ):
-        for pk in ids[key] if when else ():
-            found[pk][owner] = min(when, found[pk].get(owner, when))
+        if finished := [times[subject] for subject in _list_subjects(row) if times.get(subject)]:
+            finishes[row.pk] = min(finished)
+    return finishes
+
+
+def _count_finishes(rows: list[Assignment], members: QuerySet[Membership]) -> dict[int, int]:
+    """How many members have finished each assignment, by its id."""
+    owners, learners = members.values("learner"), Count("learner", distinct=True)
+    lessons = LessonProgress.objects.filter(learner__in=owners).exclude(finished_at=None)
+    attempts = ExerciseAttempt.objects.filter(learner__in=owners, exam=None)
+    passed = attempts.exclude(passed_at=None, solved_at=None)
+    by_subject = dict(
+        [
+            *lessons.values_list("lesson").annotate(learners),
+            *passed.values_list("exercise").annotate(learners),
+        ]
+    )
     ended = Sitting.objects.filter(
         learner__in=owners, class_exam__assignment__in=rows, ends_at__lte=timezone.now()
     )
-    for pk, owner, when in ended.order_by("-ends_at").values_list(
-        "class_exam__assignment", "learner", "ends_at"
-    ):
-        found[pk][owner] = when
-    return found
+    counts = dict(ended.values_list("class_exam__assignment").annotate(learners))
+    for row in rows:
+        if len(subjects := _list_subjects(row)) > 1:
+            counts[row.pk] = lessons.filter(lesson__in=subjects).values("learner").distinct().count()
+        else:
+            counts.setdefault(row.pk, by_subject.get(row.lesson or row.exercise, 0))
+    return counts
 
 
 def sections_of(classroom: Classroom, items: list[Item]) -> list[Section]:
@@ -210,7 +300,7 @@ class ToDo:
 
 def to_do(items: list[Item]) -> ToDo | None:
     """The open assignments: exams, and then the others by deadline. None if nothing is assigned."""
-    waiting = [each for each in items if each.has_started and not each.finishes and not each.is_closed]
+    waiting = [each for each in items if each.has_started and each.is_open and not each.is_closed]
     waiting.sort(
         key=lambda each: (not each.is_exam, each.dates.due_at is None, each.dates.due_at or each.now)
     )

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from courses.term.views import assignment, overview, plan, week
+from courses.term.views import assignment, groups, overview, plan, week
 
 CLASS = "teach/classes/<int:class_id>/"
 TERM = f"{CLASS}term/"
@@ -16,6 +16,7 @@ urlpatterns = [
     path(f"{TERM}assign/", assignment.assign, name="assign"),
     path(f"{TERM}assignments/<int:assignment_id>/", assignment.change, name="assignment"),
     path(f"{TERM}extensions/", assignment.extend, name="extensions"),
+    path(f"{TERM}groups/", groups.shift, name="group_dates"),
     path(f"{TERM}plan/", plan.for_term, name="term_plan"),
     path(f"{TERM}weeks/new/", week.add, name="week_new"),
     path(WEEK, week.change, name="week"),

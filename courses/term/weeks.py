@@ -12,9 +12,9 @@ from django.utils.translation import gettext as _
 from courses.catalogue.term_plan import PlannedWeek
 from courses.errors import Refused
 from courses.limits import WEEK_QUESTIONS_MAX, WEEKS_MAX
-from courses.models import Assignment, Classroom, Extension, PreparedQuestion, Week
+from courses.models import Assignment, Classroom, Extension, GroupDates, PreparedQuestion, Week
 from courses.models.term import RULE_FIELDS
-from courses.term import assignments
+from courses.term import assignments, group_shifts
 from courses.term.dates import shifted
 
 
@@ -42,6 +42,7 @@ def change(week: Week, **fields: Any) -> None:
             )
             raise Refused(message % {"title": assignments.title_of(row)})
         row.save()
+        group_shifts.follow(row)
     Week.objects.filter(pk=week.pk).update(**fields)
     _renumber(week.classroom)
 
@@ -84,6 +85,11 @@ def _move(
     for extension in extensions:
         extension.due_at = extension.due_at and moved(extension.due_at)
     Extension.objects.bulk_update(extensions, ["due_at"], batch_size=200)
+    group_dates = list(GroupDates.objects.filter(assignment__in=rows))
+    for dates in group_dates:
+        dates.starts_at = dates.starts_at and moved(dates.starts_at)
+        dates.due_at = dates.due_at and moved(dates.due_at)
+    GroupDates.objects.bulk_update(group_dates, ["starts_at", "due_at"], batch_size=200)
     dated: list[Week | Assignment] = [*weeks, *rows]
     for row in dated:
         row.starts_at, row.due_at = row.starts_at and moved(row.starts_at), row.due_at and moved(row.due_at)

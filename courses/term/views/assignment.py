@@ -4,6 +4,7 @@ from collections import defaultdict
 from dataclasses import dataclass
 
 from django.contrib import messages
+from django.db import transaction
 from django.forms import model_to_dict
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
@@ -28,6 +29,8 @@ from courses.term.views.class_pages import (
     term_view,
     user_of,
 )
+
+MATCHES_SHOWN = 12  # learners to choose from
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,7 +119,11 @@ def change(request: HttpRequest, classroom: Classroom, assignment_id: int) -> Ht
         week = data["week"]
         if week and week != row.week and (data["starts_at"], data["due_at"]) == (row.starts_at, row.due_at):
             data |= {"starts_at": week.starts_at, "due_at": week.due_at}
-        classroom.assignments.filter(pk=row.pk).update(**data)
+        with transaction.atomic():
+            classroom.assignments.filter(pk=row.pk).update(**data)
+            assignments.update_group_dates(
+                classroom.assignments.get(pk=row.pk), has_new_week=week != row.week
+            )
         assignments.announce(classroom)
         messages.success(request, _("%(title)s is saved.") % {"title": title})
         return redirect_to_term(classroom, week and week.pk)
@@ -125,7 +132,9 @@ def change(request: HttpRequest, classroom: Classroom, assignment_id: int) -> Ht
 
 @term_view(*FORM_METHODS, role=Role.INSTRUCTOR)
 def extend(request: HttpRequest, classroom: Classroom) -> HttpResponse:
-    """List, give and withdraw extensions. The query can preselect `membership` and `rows`."""
+    """List, give and withdraw extensions. The query can `search` for a learner, choose a `member`, and
+    preselect `rows`.
+    """
     granted = Extension.objects.filter(assignment__classroom=classroom)
     response = redirect("courses:extensions", classroom.pk)
     if "withdraw" in request.POST:
@@ -134,16 +143,36 @@ def extend(request: HttpRequest, classroom: Classroom) -> HttpResponse:
         assignments.announce(classroom)
         messages.success(request, _("The extension is withdrawn."))
         return response
-    initial = {name: request.GET.get(name) for name in ("membership", "rows")}
-    form = ExtensionForm(post_data(request), classroom=classroom, initial=initial)
+    members = list(classroom.memberships.filter(is_rehearsal=False))
+    chosen = request.POST.get("membership") or request.GET.get("member")
+    member = next((member for member in members if str(member.pk) == chosen), None)
+    form = ExtensionForm(
+        post_data(request), classroom=classroom, member=member, scope=request.GET.get("rows")
+    )
     if form.is_valid():
         with atomic_save(form):
             count = extensions.extend(by=user_of(request), **form.cleaned_data)
             message = ngettext("%d assignment was extended.", "%d assignments were extended.", count)
             messages.success(request, message % count)
             return response
+    if member:
+        granted = granted.filter(membership=member)
     groups = defaultdict(list)
-    for extension in granted.select_related("assignment", "membership").order_by("assignment"):
+    for extension in granted.prefetch_related("assignment", "membership").order_by("assignment"):
         key = (extension.membership_id, extension.due_at, extension.extra_minutes, extension.reason)
         groups[key].append((extension, assignments.title_of(extension.assignment)))
-    return form_page(request, classroom, "extensions", form, given=list(groups.values()))
+    search = request.GET.get("search", "")
+    matches = sorted(
+        (row for row in members if row.matches(search)), key=lambda row: row.display_name.casefold()
+    )
+    return form_page(
+        request,
+        classroom,
+        "extensions",
+        form,
+        given=list(groups.values()),
+        member=member,
+        search=search,
+        matches=matches[:MATCHES_SHOWN],
+        more_matches=len(matches[MATCHES_SHOWN:]),
+    )

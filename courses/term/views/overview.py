@@ -11,9 +11,10 @@ from django.views.decorators.http import require_safe
 from courses.catalogue import term_plan
 from courses.classroom import plans
 from courses.classroom.access import Role
+from courses.classroom.groups import list_groups, select_group
 from courses.identity import users
 from courses.models import Classroom
-from courses.term import copies, schedule, weeks
+from courses.term import copies, group_shifts, schedule, weeks
 from courses.term.forms import CopyForm, ZoneForm
 from courses.term.views.class_pages import (
     FORM_METHODS,
@@ -29,7 +30,11 @@ from k8sarch.sandbox.web.identity import known_owner
 
 @term_view("GET", "HEAD", role=Role.ASSISTANT)
 def term(request: HttpRequest, classroom: Classroom) -> HttpResponse:
-    sections = schedule.sections_of(classroom, schedule.items_of(classroom))
+    group, members = select_group(request, classroom), classroom.memberships.filter(is_rehearsal=False)
+    if group:
+        members = members.filter(group=group)
+    sections = schedule.sections_of(classroom, schedule.load_class_items(classroom, group, members))
+    shifts = group_shifts.list_shifts(classroom)
     current = plans.current_week(classroom)
     requested_weeks = (
         section.week
@@ -42,7 +47,10 @@ def term(request: HttpRequest, classroom: Classroom) -> HttpResponse:
         "current": current,
         "opened": next(requested_weeks, current),
         "points": sum(section.points for section in sections),
-        "learners": classroom.memberships.filter(is_rehearsal=False).count(),
+        "learners": members.count(),
+        "group": group,
+        "has_groups": bool(shifts or list_groups(classroom)),
+        "shifts": [shift for shift in shifts if group in ("", shift.group)],
         "planned_weeks": 0 if current else len(term_plan.current()),
     }
     return render(request, "courses/term/term.html", context)

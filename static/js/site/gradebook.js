@@ -1,12 +1,11 @@
 /**
- * Loads the details of the selected cell of the gradebook, applies its filters, and moves the focus with the
- * arrow keys. One listener serves all cells, because there are thousands.
+ * Loads the details of the selected cell of the gradebook, and moves the focus with the arrow keys.
+ * One listener serves all cells, because there are thousands.
  */
 
 export {};
 
 const table = /** @type {HTMLTableElement | null} */ (document.querySelector('table.grades'));
-const filters = /** @type {HTMLFormElement} */ (document.querySelector('.grades-filters'));
 /** @type {Record<string, number[]>} */
 const MOVES = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
 
@@ -27,7 +26,7 @@ function revealSelectedGrade() {
 
 table?.addEventListener('click', (event) => {
   const cell = findTargetCell(event);
-  if (!cell || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  if (!cell || cell.matches('.is-folded') || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
   const request = { source: cell, target: '#made-of', swap: 'outerHTML' };
   // It rejects when a later click replaces the request.
@@ -67,8 +66,12 @@ document.querySelector('.grades-side')?.addEventListener('click', (event) => {
   getSelectedCell()?.removeAttribute('aria-current');
 });
 
-filters.addEventListener('change', (event) => {
-  if (event.target instanceof HTMLSelectElement) filters.requestSubmit();
-});
+// On a narrow screen, the unfolded week is outside the visible part of the table.
+const scroller = document.querySelector('.grades-scroll');
+const openSection = /** @type {HTMLElement | null} */ (document.querySelector('.grade-sections .is-open'));
+if (scroller && openSection) {
+  const stickyWidth = parseFloat(getComputedStyle(scroller).scrollPaddingLeft);
+  scroller.scrollLeft = openSection.offsetLeft - stickyWidth;
+}
 
 if (getSelectedCell() && !document.querySelector('.notice.error')) revealSelectedGrade();

@@ -141,17 +141,6 @@ def preview(*, classroom: Classroom, entries: Sequence[Entry]) -> Preview:
     )
 
 
-def search(members: Iterable[Membership], text: str) -> list[Membership]:
-    """The members with each word of `text` in their name, nickname, address or student number."""
-    words = text.casefold().split()
-
-    def matches(member: Membership) -> bool:
-        known_as = f"{member.name} {member.nickname} {member.email} {member.student_number}".casefold()
-        return all(word in known_as for word in words)
-
-    return list(filter(matches, members))
-
-
 def values_of(member: Membership) -> dict[str, str]:
     return {field: getattr(member, field) for field in FIELDS}
 

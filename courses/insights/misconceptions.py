@@ -1,8 +1,5 @@
-"""Finds the most common misconceptions of a class, and follows them over the weeks.
-
-A learner has a misconception from a first try or a review that shows it. A right answer corrects it if it is
-a review of, or a first try at, a question that offers the same misconception. A second try corrects nothing,
-because the learner has just read why the first was wrong.
+"""Finds the most common misconceptions of a class, and follows them over the weeks. `learning/tries.py` says
+when a learner has one.
 """
 
 from bisect import bisect_right
@@ -10,12 +7,10 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from functools import reduce
 from itertools import accumulate
-from operator import or_
 from typing import NamedTuple
 
-from django.db.models import Count, Exists, OuterRef, Q, QuerySet
+from django.db.models import Count, QuerySet
 from django.utils import timezone
 from django.utils.formats import date_format
 
@@ -23,7 +18,7 @@ from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.insights import questions
 from courses.insights.questions import Item, TryRow
-from courses.learning.tries import prediction_key
+from courses.learning.tries import list_offered
 from courses.models import Classroom, Membership, Try
 
 PERIODS_SHOWN = 16
@@ -73,79 +68,41 @@ class Misconception:
         return self.states.get(owner) in (ONCE, AGAIN)
 
 
-def list_sources() -> dict[str, list[Source]]:
+def find_common(members: QuerySet[Membership], count: int) -> list[Common]:
+    """The `count` misconceptions that most of these members still have, and that the course still has."""
+    sources = _list_sources()
+    held = Try.objects.filter(learner__in=members.values("learner"), is_held=True)
+    holders = held.values_list("misconception").annotate(holders=Count("learner", distinct=True))
+    ranked = [row for row in holders.order_by("-holders", "misconception") if row[0] in sources][:count]
+    shown = held.filter(misconception__in=dict(ranked)).values_list("misconception", "subject", "question")
+    showings = Counter(shown)
+
+    def find_main_source(tag: str) -> Source:
+        return max(sources[tag], key=lambda source: showings[tag, source.lesson.number, source.item.key])
+
+    return [Common(tag, holder_count, find_main_source(tag)) for tag, holder_count in ranked]
+
+
+def _list_sources() -> dict[str, list[Source]]:
     """The questions that offer each misconception, by its tag."""
     sources = defaultdict(list)
     for lesson in catalogue.current().lessons:
+        offered = list_offered(lesson)
         for item in questions.items_in(lesson):
-            for tag in filter(None, item.misconceptions):
+            for tag in offered.get(item.key, ()):
                 sources[tag].append(Source(lesson, item))
     return dict(sources)
 
 
-def find_common(members: QuerySet[Membership], count: int) -> list[Common]:
-    """The `count` misconceptions that most of these members still have.
-
-    Counting the holders of one takes a query. Those who ever showed it are an upper bound, so only the first
-    few need that.
-    """
-    sources = list_sources()
-    tries = Try.objects.filter(learner__in=members.values("learner")).exclude(misconception="")
-    shown = tries.values_list("misconception")
-    common: list[Common] = []
-    for tag, bound in shown.annotate(bound=Count("learner", distinct=True)).order_by(
-        "-bound", "misconception"
-    ):
-        if len(common) == count and bound <= common[-1].holders:
-            break
-        if tag in sources and (held := _count_holders(tries, tag, sources[tag])):
-            common = sorted([*common, held], key=lambda entry: -entry.holders)[:count]
-    return common
-
-
-def _count_holders(tries: QuerySet[Try], tag: str, sources: Sequence[Source]) -> Common | None:
-    """Returns None if nobody has the misconception any more."""
-    earlier = Try.objects.filter(
-        learner=OuterRef("learner"),
-        subject=OuterRef("subject"),
-        question=OuterRef("question"),
-        is_review=False,
-        created_at__lt=OuterRef("created_at"),
+def load_evidence(members: QuerySet[Membership], tags: Collection[str]) -> list[TryRow]:
+    """The tries of these members at the questions that offer these misconceptions, the oldest first."""
+    sources = [source for tag, offering in _list_sources().items() if tag in tags for source in offering]
+    tries = Try.objects.filter(
+        learner__in=members.values("learner"),
+        subject__in={source.lesson.number for source in sources},
+        question__in={source.item.key for source in sources},
     )
-    is_prediction = Q(question__startswith=prediction_key(""))  # it has no second try
-    counts = Q(is_review=True) | is_prediction | ~Exists(earlier)
-    corrections = Try.objects.filter(
-        _match_sources(sources),
-        counts,
-        learner=OuterRef("learner"),
-        is_right=True,
-        created_at__gt=OuterRef("created_at"),
-    )
-    held = tries.filter(counts, ~Exists(corrections), misconception=tag)
-    rows = set(held.values_list("learner", "subject", "question"))
-    if not rows:
-        return None
-    by_question = Counter((subject, question) for _owner, subject, question in rows)
-    source = max(sources, key=lambda source: by_question[source.lesson.number, source.item.key])
-    return Common(tag, len({owner for owner, _subject, _question in rows}), source)
-
-
-def _match_sources(sources: Collection[Source]) -> Q:
-    # The two lists repeat the pairs, in a form for which the database uses its index.
-    return Q(
-        reduce(or_, (Q(subject=lesson.number, question=item.key) for lesson, item in sources)),
-        subject__in={lesson.number for lesson, _item in sources},
-        question__in={item.key for _lesson, item in sources},
-    )
-
-
-def load_evidence(members: QuerySet[Membership], tags: Collection[str] | None = None) -> list[TryRow]:
-    """The tries of these members that bear on these misconceptions, or on any. The oldest come first."""
-    tries = Try.objects.filter(learner__in=members.values("learner"))
-    if tags is None:
-        return questions.load_tries(tries)
-    sources = [source for tag, offering in list_sources().items() if tag in tags for source in offering]
-    return questions.load_tries(tries.filter(_match_sources(sources))) if sources else []
+    return questions.load_tries(tries)
 
 
 def list_periods(classroom: Classroom, first_try_at: datetime) -> list[Period]:
@@ -165,10 +122,7 @@ def list_periods(classroom: Classroom, first_try_at: datetime) -> list[Period]:
 
 def trace(tries: Sequence[TryRow], periods: Sequence[Period] = ()) -> dict[str, Misconception]:
     """Follow the misconceptions through tries that are in order of time. The result is by tag."""
-    offered = defaultdict(list)
-    for tag, sources in list_sources().items():
-        for lesson, item in sources:
-            offered[lesson.number, item.key].append(tag)
+    offered = {lesson.number: list_offered(lesson) for lesson in catalogue.current().lessons}
     traced: dict[str, Misconception] = {}
     answered = set()
     ends = [period.starts_at for period in periods[1:]]
@@ -180,7 +134,7 @@ def trace(tries: Sequence[TryRow], periods: Sequence[Period] = ()) -> dict[str, 
             answered.add((owner, tried.subject, tried.question))
         period = bisect_right(ends, tried.created_at)
         if tried.is_right:
-            for tag in offered[tried.subject, tried.question]:
+            for tag in offered.get(tried.subject, {}).get(tried.question, ()):
                 if tag in traced and traced[tag].is_held_by(owner):
                     traced[tag].changes[period] -= 1
                     traced[tag].states[owner] = REVIEWED if tried.is_review else LEARNED
@@ -193,6 +147,6 @@ def trace(tries: Sequence[TryRow], periods: Sequence[Period] = ()) -> dict[str, 
 
 def find_held(member: Membership) -> list[Misconception]:
     """The misconceptions that a learner still has: first those shown more than once, then the latest."""
-    traced = trace(load_evidence(Membership.objects.filter(pk=member.pk)))
+    traced = trace(questions.load_tries(member.learner.tries.all()))
     held = [entry for entry in reversed(traced.values()) if entry.is_held_by(member.learner_id)]
     return sorted(held, key=lambda entry: -entry.outcomes[AGAIN])

@@ -1,7 +1,7 @@
 """Item analysis: how a class did on each question, and on each part of a task."""
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
@@ -67,16 +67,17 @@ class WrongAnswer(NamedTuple):
 class Item:
     """A question or a part of a task, with the tries of a class.
 
-    `misconceptions` are those behind its wrong answers. `is_exploratory`: it is made to go wrong at first,
-    as a prediction is. `is_guided`: the learner only follows an instruction. `is_askable`: it can be asked in
-    class, without a cluster. `previous` is the part before it. `first` has the first try of each learner.
+    - `is_exploratory`: it is made to go wrong at first, as a prediction is
+    - `is_guided`: the learner only follows an instruction
+    - `is_askable`: it can be asked in class, without a cluster
+    - `previous`: the part before it
+    - `first`: the first try of each learner
     """
 
     key: str
     kind: str
     ask: str
     choices: tuple[Choice, ...] = ()
-    misconceptions: Collection[str] = ()
     is_exploratory: bool = False
     is_guided: bool = False
     is_askable: bool = False
@@ -203,13 +204,11 @@ def items_in(lesson: Lesson) -> Iterator[Item]:
         elif isinstance(part, Explain):
             yield Item(tries.CARDS, _("Chain of causes"), part.ask, wrong_label=_("misplaced the card:"))
         elif isinstance(part, Quiz):
-            tags = {choice.misconception for choice in part.choices}
             yield Item(
                 tries.quiz_key(part),
                 _("Quiz"),
                 part.ask,
                 part.choices,
-                tags,
                 is_askable=part.name != CAUSE_QUIZ,
             )
         elif isinstance(part, Point):
@@ -235,15 +234,12 @@ def exercise_item() -> Item:
 
 
 def _prediction_item(question: Question) -> Item:
-    tags = {choice.misconception for choice in question.choices}
-    tags |= {tag for _answer, tag in (*question.misconceptions, *question.wrong)}
     key = tries.prediction_key(question.kind)
     return Item(
         key,
         _("Prediction"),
         question.ask,
         question.choices,
-        tags,
         is_exploratory=True,
         is_askable=bool(question.choices),
         predicted=question,

@@ -1,4 +1,9 @@
-"""Record each try at a question or at a part of a task, up to the first right one. Insights reads them."""
+"""Record each try at a question or at a part of a task, up to the first right one, for the Overview.
+
+A learner has a misconception from a first try or a review that shows it. A right answer corrects it if it is
+a review of, or a first try at, a question that offers the same misconception. A second try corrects nothing,
+because the learner has just read why the first was wrong.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -7,6 +12,7 @@ from typing import Any
 from django.db import transaction
 from django.utils import timezone
 
+from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.catalogue.questions import Choice, Quiz
 from courses.limits import TRIES_KEPT, TRY_CHARACTERS_MAX, TRY_SECONDS_MAX
@@ -30,6 +36,25 @@ def prediction_key(kind: str) -> str:
     return f"predict/{kind}"
 
 
+def list_offered(lesson: Lesson) -> dict[str, set[str]]:
+    """The misconceptions behind the wrong answers of each question of a lesson, by the key of the question."""
+    offered = {quiz_key(quiz): {choice.misconception for choice in quiz.choices} for quiz in lesson.all_quizzes}
+    for question in lesson.predict.questions if lesson.predict else ():
+        tags = {choice.misconception for choice in question.choices}
+        tags |= {tag for _answer, tag in (*question.misconceptions, *question.wrong)}
+        offered[prediction_key(question.kind)] = tags
+    return {key: tags - {""} for key, tags in offered.items()}
+
+
+def _save_evidence(row: Try) -> None:
+    """Save a first try or a review. It shows a misconception, or corrects those that its question offers."""
+    row.is_held = bool(row.misconception) and not row.is_right
+    row.save()
+    lesson = catalogue.current().numbered(row.subject)
+    if row.is_right and lesson and (tags := list_offered(lesson).get(row.question)):
+        Try.objects.filter(learner_id=row.learner_id, is_held=True, misconception__in=tags).update(is_held=False)
+
+
 def add(owner: str, subject: str, question: str, given: Choice, *, since: datetime | None) -> None:
     """Record a try. Its time counts from `since` or from the learner's last try in `subject`, whichever is
     later. Without `since`, the time is unknown.
@@ -40,7 +65,11 @@ def add(owner: str, subject: str, question: str, given: Choice, *, since: dateti
         return
     now = timezone.now()
     begun_at = max([since, *(row.created_at for row in earlier)]) if since else None
-    build(owner, subject, question, given, begun_at, now).save()
+    row = build(owner, subject, question, given, begun_at, now)
+    if outcomes:
+        row.save()
+    else:
+        _save_evidence(row)
 
 
 def build(
@@ -63,9 +92,8 @@ def build(
 def add_prediction(prediction: Prediction, kind: str, given: Choice) -> None:
     """Record one answer of a prediction, once the cluster has decided it."""
     owner, lesson = prediction.learner_id, prediction.lesson
-    build(
-        owner, lesson, prediction_key(kind), given, _load_opened_at(owner, lesson), prediction.created_at
-    ).save()
+    opened_at = _load_opened_at(owner, lesson)
+    _save_evidence(build(owner, lesson, prediction_key(kind), given, opened_at, prediction.created_at))
 
 
 def add_review(owner: str, lesson: Lesson, quiz: Quiz, given: Choice, now: datetime) -> None:
@@ -75,7 +103,7 @@ def add_review(owner: str, lesson: Lesson, quiz: Quiz, given: Choice, now: datet
         question = prediction_key(lesson.predict.questions[0].kind)
     row = build(owner, lesson.number, question, given, None, now)
     row.is_review = True
-    row.save()
+    _save_evidence(row)
     reviews = Try.objects.filter(learner_id=owner, subject=lesson.number, question=question, is_review=True)
     reviews.filter(
         pk__in=list(reviews.order_by("-created_at").values_list("pk", flat=True)[TRIES_KEPT:])

@@ -192,6 +192,7 @@ class Try(models.Model):
 
     - `subject`: the number of a lesson, or the slug of an exercise
     - `answer`: a description of a wrong answer
+    - `is_held`: it is a first try or a review, and no later answer has corrected its `misconception`
     - `seconds`: the time since the learner's previous step, or None after a break
     """
 
@@ -202,21 +203,19 @@ class Try(models.Model):
     is_review = models.BooleanField(default=False)
     answer = models.CharField(max_length=TRY_CHARACTERS_MAX, blank=True)
     misconception = models.CharField(max_length=60, blank=True)
+    is_held = models.BooleanField(default=False, db_default=False)
     seconds = models.PositiveIntegerField(null=True, blank=True)
     created_at = models.DateTimeField()
 
     class Meta:
         verbose_name_plural = "tries"
-        # The Overview counts the misconceptions of a class from these indexes alone.
         indexes = [
+            models.Index(fields=["learner", "subject"], name="tries_of_a_subject"),
+            # SQLite prefers this index only if it has all columns of a query, even that of its condition.
             models.Index(
-                fields=["learner", "subject", "question", "is_right", "is_review", "created_at"],
-                name="tries_of_a_question",
-            ),
-            models.Index(
-                fields=["learner", "misconception", "subject", "question", "is_review", "created_at"],
-                condition=~models.Q(misconception=""),
-                name="tries_with_a_misconception",
+                fields=["learner", "misconception", "subject", "question", "is_held"],
+                condition=models.Q(is_held=True),
+                name="held_misconceptions",
             ),
         ]
 

@@ -19,6 +19,8 @@ from courses.catalogue.exercises import Exercise
 from courses.catalogue.lesson import Lesson, Task
 from courses.catalogue.questions import Choice, Predict, Question, Quiz
 from courses.catalogue.variant import Variant
+from courses.insights import misconceptions
+from courses.insights.questions import TryRow
 from courses.learning import progress, tries
 from courses.learning.chain_cards import Card
 from courses.models import (
@@ -30,6 +32,7 @@ from courses.models import (
     QuizAnswer,
     Step,
     TaskPass,
+    Try,
 )
 
 FAILURES_MAX = 3  # after which a learner gives up
@@ -196,14 +199,20 @@ class InventedLearner:
         row.is_right, row.tries, row.answered_at = True, len(choices), self.now
         self.rows.append(row)
 
+    def _mark_held(self) -> None:
+        rows = sorted((row for row in self.rows if isinstance(row, Try)), key=lambda row: row.created_at)
+        values = [TryRow(self.owner, *(getattr(row, name) for name in TryRow._fields[1:])) for row in rows]
+        traced = misconceptions.trace(values)
+        for row in rows:
+            row.is_held = row.misconception in traced and traced[row.misconception].is_held_by(self.owner)
+
     def save(self) -> None:
-        """Write the rows. Only a raw save, as for a fixture, keeps the date of an `auto_now_add` field."""
+        """Write the rows of a new learner, who has no summary of work yet that they could outdate."""
+        self._mark_held()
         by_model: dict[Any, list[models.Model]] = defaultdict(list)
         for row in self.rows:
             by_model[type(row)].append(row)
         for model, rows in by_model.items():
-            if any(getattr(column, "auto_now_add", False) for column in model._meta.fields):
-                for row in rows:
-                    row.save_base(raw=True)
-            else:
-                model.objects.bulk_create(rows)
+            # `bulk_create` would replace the dates in `auto_now_add` fields. A raw insert keeps them.
+            fields = [column for column in model._meta.concrete_fields if not column.primary_key]
+            model.objects._insert(rows, fields=fields, raw=True)

@@ -1,7 +1,7 @@
 """A term from the roster to the grades in the LMS. The test computes the expected points by itself.
 
 - Through the views: the launches from Open edX, the CSV roster, the plan, deep links, an extension, a changed
-  score, the exam (create, begin, hand in, release), the export, Grades and Insights.
+  score, the exam (create, begin, hand in, release), the export, Grades and the Overview.
 - In clusters: the exam. Its variants are proved, each learner's commands run, and the tapes are judged.
 - Through the functions behind the lesson page: predictions, quizzes, cards, tours and reviews.
 - Given, because no cluster runs for them: what a lesson measured, that its task is passed, its cards, the
@@ -293,27 +293,21 @@ class Term:
                 )
 
     def check_insights(self) -> None:
-        context = self.teacher.get(self.url("insights"), {"week": "all"}).context
-        found: dict[str, set[Membership]] = {"Never came": set(context["absent"])}
-        for member, reasons in context["behind"] + context["more_behind"]:
-            for reason in reasons:
-                found.setdefault(reason.label, set()).add(member)
-        for label, habit in {"Never came": "absent", "Away": "gone", "Overdue": "gone"}.items():
-            assert found[label] == {each.member for each in self.those(habit)}
-        assert found["Exam"] == {
-            each.member for each in self.students if each.points.get(self.exam.assignment) == 0
-        }
-        assert Counter(wrong for each in self.students for wrong in each.wrong) == {
-            (subject.key, item.ask, wrong.text): wrong.learners
-            for subject in context["subjects"]
-            for item in subject.all_items
+        for show, habit in {"absent": "absent", "behind": "gone"}.items():
+            listed = self.teacher.get(self.url("people"), {"show": show}).context["members"]
+            assert set(listed) == {student.member for student in self.those(habit)}
+        rows = self.teacher.get(self.url("insights_subjects")).context["rows"]
+        assert Counter(wrong for student in self.students for wrong in student.wrong) == {
+            (row.key, item.ask, wrong.text): wrong.learners
+            for row in rows
+            for item in self.teacher.get(self.url("insights_subject", row.key)).context["items"]
             for wrong in item.wrong_answers
             if item.kind == "Quiz" and wrong.learners
         }
 
     def check_queries(self) -> None:
         """The whole class needs as many as its first learner alone."""
-        urls = [self.url(name) for name in ("gradebook", "gradebook_csv", "insights")]
+        urls = [self.url(name) for name in ("gradebook", "gradebook_csv", "class", "people")]
         urls.append(self.url("insights_subject", next(iter(self.columns)).lesson))
 
         def count(url: str) -> int:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from django.contrib.auth import get_user_model
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 
 from courses.models import Classroom
 
@@ -16,7 +16,7 @@ pytestmark = pytest.mark.django_db
 
 def seed_demo() -> dict[str, str]:
     out = StringIO()
-    call_command("seed_demo", stdout=out)
+    call_command("seed_demo", "--empty-demo", stdout=out)
     return json.loads(out.getvalue())
 
 
@@ -48,10 +48,17 @@ def test_an_instructor_that_was_switched_off_is_not_announced(settings, tmp_path
     assert not get_user_model().objects.get().is_active
 
 
-def test_a_term_with_too_many_learners_leaves_no_class(settings, tmp_path):
+def test_deleted_demo_class_stays_deleted(settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    seed_demo()
+    Classroom.objects.all().delete()
+
+    assert seed_demo()["join_code"] is None
+    assert not Classroom.objects.exists()
+
+
+def test_site_with_a_class_gets_no_demo_class(settings, tmp_path, room):
     settings.DATA_DIR = tmp_path
 
-    with pytest.raises(CommandError, match="at most"):
-        call_command("seed_demo", term=1000)
-
-    assert Classroom.objects.get().name == "Demo class"
+    assert seed_demo()["join_code"] is None
+    assert Classroom.objects.get() == room

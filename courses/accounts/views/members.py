@@ -71,7 +71,8 @@ def _build_merge_form(
     """Offer those who match the search. The likely ones come first: a roster entry that nobody has claimed
     goes with a learner who is not on the roster."""
     others = membership.classroom.memberships.exclude(pk=membership.pk).filter(is_rehearsal=False)
-    matches = roster.search(others, SearchForm(request.GET).read_text())
+    search = SearchForm(request.GET).read_text()
+    matches = [other for other in others if other.matches(search)]
     matches.sort(
         key=lambda other: (
             other.is_on_roster == membership.is_on_roster,

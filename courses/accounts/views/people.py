@@ -95,7 +95,7 @@ def _list_learners(
     group, search = select_group(request, classroom), SearchForm(request.GET).read_text()
     show = request.GET["show"] if request.GET.get("show") in FILTERS else "all"
     order = request.GET["order"] if request.GET.get("order") in ORDERS else ""
-    listed = roster.search((member for member in members if group in ("", member.group)), search)
+    listed = [member for member in members if group in ("", member.group) and member.matches(search)]
     listed.sort(key=ORDERS[order or "name"])
     overdue = {}
     if show == "behind":

@@ -50,8 +50,9 @@ def test_a_learner_is_admitted_to_a_closed_and_locked_class(room, signed_in, loc
 
 
 def selected(signed_in, room, select: object) -> list:
-    members = signed_in.get(people_url(room), {"select": select}).context["members"]
-    return [member for member in members if member.is_selected]
+    page = signed_in.get(people_url(room), {"select": select})
+    assert page.context["are_selected"]
+    return list(page.context["members"])
 
 
 def test_made_up_members_are_removed_at_once(room, other_room, signed_in, join, choice_lesson):

@@ -8,7 +8,7 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from courses.classroom import classes, pace
+from courses.classroom import classes, roster, pace
 from courses.errors import Refused
 from courses.limits import JOIN_TRIES_MAX, JOIN_WINDOW_SECONDS, LEARNERS_MAX
 from courses.models import Learner, Membership
@@ -180,8 +180,8 @@ def test_nicknames_that_cannot_be_read_are_refused(room, nickname):
 
 
 def test_a_class_is_full_at_its_limit(room):
-    for number in range(LEARNERS_MAX):
-        classes.join(owner=f"{number:032x}", code=room.join_code, nickname=f"L{number}")
+    roster.update(classroom=room, entries=[roster.Entry(f"L{number}") for number in range(LEARNERS_MAX - 1)])
+    classes.join(owner="e" * 32, code=room.join_code, nickname="The last one")
 
     with pytest.raises(Refused, match="full"):
         classes.join(owner="f" * 32, code=room.join_code, nickname="One more")

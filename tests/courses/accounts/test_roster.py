@@ -10,7 +10,7 @@ from django.utils import timezone
 from courses.classroom import classes, roster, team
 from courses.exams import sittings
 from courses.learning import reports
-from courses.limits import LEARNERS_MAX
+from courses.limits import GROUPS_MAX, LEARNERS_MAX
 from courses.models import ClassExam, Learner, Membership, OneTimeLink, Prediction
 from courses.term.dates import effective
 from tests.courses.conftest import PASSWORD
@@ -76,6 +76,7 @@ def test_second_import_is_previewed_and_removes_nobody(room, signed_in, save):
         (["Yaw, 1003"], "Line 2: This person is already in line 1"),
         (["Amara, birk@school.example, 1001"], "Line 2: birk@school.example is the address of Birk"),
         ([f"Person {n}" for n in range(LEARNERS_MAX)], f"Line {LEARNERS_MAX - 1}: A class has at most"),
+        ([f"Person {n}, {2000 + n}, G{n}" for n in range(GROUPS_MAX - 1)], f"make {GROUPS_MAX + 1} groups"),
     ],
 )
 def test_nothing_is_half_imported(save, lines, reason):
@@ -83,6 +84,19 @@ def test_nothing_is_half_imported(save, lines, reason):
 
     assert reason in save("\n".join(["Yaw, 1003", *lines])).text
     assert Membership.objects.count() == Learner.objects.count() == 2
+
+
+def test_full_roster_is_previewed_and_saved(room, signed_in, save):
+    lines = [
+        f"Александра Иванова, alexandra.ivanova.{n}@students.school.example, {2000 + n}, Lab {n % GROUPS_MAX}"
+        for n in range(LEARNERS_MAX)
+    ]
+
+    save(signed_in.post(people_url(room, "import/"), {"text": "\n".join(lines)}).context["text"])
+
+    assert room.memberships.count() == LEARNERS_MAX
+    edit = signed_in.post(member_url(room, "Learner 1", "edit/"), {"group": "One more"})
+    assert "a class has at most" in edit.text and not room.memberships.filter(group="One more").exists()
 
 
 def test_link_survives_a_scanner_and_works_once(room, signed_in, links):

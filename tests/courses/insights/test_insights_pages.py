@@ -1,4 +1,4 @@
-"""What Insights says about a class whose answers are known."""
+"""What the Overview says about a class whose answers are known."""
 
 from datetime import timedelta
 
@@ -9,9 +9,8 @@ from django.utils import timezone
 
 from courses.catalogue.questions import Choice
 from courses.classroom import roster
-from courses.insights.questions import Item, TryRow
 from courses.learning import progress, reviews, tries
-from courses.models import LessonProgress, Membership, PreparedQuestion, Try
+from courses.models import ClassExam, LessonProgress, Membership, PreparedQuestion, Try
 from courses.term import assignments, weeks
 
 pytestmark = pytest.mark.django_db
@@ -40,7 +39,7 @@ def learner(room, choice_lesson):
 
 @pytest.fixture
 def get(room, signed_in):
-    return lambda path="": signed_in.get(f"/teach/classes/{room.pk}/insights/{path}")
+    return lambda path="": signed_in.get(f"/teach/classes/{room.pk}/{path}")
 
 
 @pytest.fixture
@@ -62,71 +61,95 @@ def test_only_first_tries_of_this_class_count(get, learner, other_room):
     for name, seconds in {"Amara": 10, "Birk": 20, "Chen": 900, "Dara": None}.items():
         Try.objects.filter(learner__memberships__name=name).update(seconds=seconds)
 
-    [(subject, item)] = get().context["repeats"]
+    item = get("insights/0.1/").context["subject"].items["quiz/why-odd"]
 
-    assert (subject.key, item.percent, item.unsolved, item.time) == ("0.1", 25, 1, "20 s")
+    assert (item.tally, item.unsolved, item.time) == ((1, 4), 1, "20 s")
     assert item.wrong_answers == [
         ("Four survive two losses.", SAFER, 2),
         ("Raft forbids even numbers.", EVEN, 1),
     ]
-    assert "More is safer" in get("0.1/").text
-    assert "Nothing stands out" in get("?group=A").text
+    assert [(row.key, row.tally) for row in get("insights/").context["rows"]] == [("0.1", (1, 4))]
+    assert [(tag, holders) for tag, holders, _source in get().context["repeats"]] == [(SAFER, 2), (EVEN, 1)]
+    assert get("?group=A").context["repeats"] == []
 
 
-def test_many_wrong_answers_rank_above_few():
-    def difficulty(wrong: int, count: int) -> float:
-        item = Item("", "", "")
-        for index in range(count):
-            item.add(TryRow(str(index), "", "", index >= wrong, False, "", "", None, days(0)))
-        return item.difficulty
-
-    assert difficulty(40, 60) > difficulty(3, 3) > difficulty(20, 60)
-
-
-def test_wrong_predictions_are_grouped_and_no_reason_to_repeat(get, learner, number_lesson):
+def test_wrong_predictions_are_grouped(get, learner, number_lesson):
     for number in (0, 5, 200, 350, 480):
         own = {"owner": learner(f"At {number}").learner_id, "lesson": number_lesson}
         progress.commit_prediction(**own, number=number)
         progress.score_prediction(**own, measured={"number": {"value": 350}})
 
-    item = get(f"{number_lesson.number}/").context["subject"].items["predict/number"]
+    item = get(f"insights/{number_lesson.number}/").context["subject"].items["predict/number"]
 
     assert item.wrong_answers == [("0–5 s", "failover-is-instant", 2), ("200 s", "", 1), ("480 s", "", 1)]
-    assert get().context["repeats"] == []
+    assert [row.tally for row in get("insights/").context["rows"]] == [(1, 5)]
 
 
 def test_correlation_needs_twenty_learners_and_leaves_the_item_out(get, learner):
     for index in range(20):
         if index == 19:
-            assert "Correlation with" not in get("0.1/").text
+            assert "Correlation with" not in get("insights/0.1/").text
         member = learner(f"L{index}", RIGHT if index < 10 else SAFER)
-        tries.add(member.learner_id, "0.1", tries.CARDS, Choice("A card", 8 <= index < 18), since=None)
+        other_quiz = {"lesson": "0.2", "quiz": "other", "answered_at": days(0)}
+        member.learner.quiz_answers.create(**other_quiz, is_right=8 <= index < 18)
 
-    page = get("0.1/")
+    page = get("insights/0.1/")
 
     assert page.context["subject"].items["quiz/why-odd"].correlation == pytest.approx((2 * 2 - 8 * 8) / 100)
     assert "Check its wording" in page.text
 
 
-def test_each_learner_who_is_behind_has_a_reason(get, learner, room, term):
+def test_learners_with_overdue_work_are_behind(get, learner, room, term):
     assigned = assignments.assign(classroom=room, by=None, lesson="0.1", week=term[1])
-    learner("Done", RIGHT)
+    other = assignments.assign(classroom=room, by=None, lesson="0.2", week=term[1])
+    done = learner("Done", RIGHT)
+    done.extensions.create(assignment=other, due_at=days(1))
     LessonProgress.objects.update(finished_at=days(0))
     learner("Extended", SAFER, EVEN).extensions.create(assignment=assigned, due_at=days(1))
     learner("Past it", SAFER, EVEN, SAFER, RIGHT)
     learner("Stuck", SAFER, EVEN, SAFER)
-    Membership.objects.filter(pk=learner("Gone").pk).update(last_visited_at=days(-15))
     roster.update(classroom=room, entries=[roster.Entry("Never")])
 
     context = get().context
 
-    assert [(each.name, [reason.label for reason in reasons]) for each, reasons in context["behind"]] == [
-        ("Gone", ["Away", "Overdue"]),
-        ("Stuck", ["Overdue", "Stuck"]),
-        ("Past it", ["Overdue"]),
+    assert [(row.membership.name, len(row.overdue), row.stuck_in) for row in context["behind"]] == [
+        ("Past it", 2, None),
+        ("Stuck", 2, assigned),
+        ("Extended", 1, None),
     ]
-    assert [each.name for each in context["absent"]] == ["Never"]
-    assert context["subjects"][0].states == {"late": 1, "overdue": 4, "open": 1}
+    assert [figure.value for figure in context["figures"][2:]] == ["3", "1"]
+    listed = get("people/?show=behind").context["members"]
+    assert [member.name for member in listed] == ["Past it", "Stuck", "Extended"]
+
+
+def test_figures_give_this_week_and_the_next_exam_of_the_group(get, learner, room, term):
+    assignments.assign(classroom=room, by=None, lesson="0.1", week=term[2], is_in_class=True)
+    exam = assignments.assign(classroom=room, by=None, title="Midterm", starts_at=days(9), due_at=days(9.1))
+    exam.group_dates.create(group="B", starts_at=days(12), due_at=days(12.1))
+    room.weights = {"lesson": 70, "exam": 30}
+    room.save()
+    learner("Amara", RIGHT)
+    LessonProgress.objects.update(finished_at=days(0))
+    learner("Birk", group="B")
+
+    page = get()
+
+    week, _grade, _behind, next_exam = page.context["figures"]
+    assert "Week 3 of 4" in page.text and page.context["lesson"] == "0.1"
+    assert (week.value, next_exam[:2]) == ("1 of 2", ("In 9 days", "Midterm, 30% of the grade"))
+    assert get("?group=B").context["figures"][3].value == "In 12 days"
+
+
+def test_written_exam_waits_for_its_release(get, learner, room):
+    assignment = assignments.assign(classroom=room, by=None, title="Midterm", due_at=days(1))
+    exam = ClassExam.objects.create(assignment=assignment)
+    assert "has no roster" in get().text
+    exam.sittings.create(learner=learner("Amara").learner, ends_at=days(-1))
+    assert get().context["actions"] == []
+
+    room.assignments.update(due_at=days(-1))
+
+    assert [action.url for action in get().context["actions"]] == [exam.results_url]
 
 
 def test_a_review_corrects_a_misconception_and_a_second_try_does_not(get, learner, term):
@@ -138,31 +161,25 @@ def test_a_review_corrects_a_misconception_and_a_second_try_does_not(get, learne
         chosen = next(each for each in asked.quiz.choices if each.misconception == tag)
         reviews.record_answer(owner=member.learner_id, asked=asked, chosen=chosen, now=days(0))
 
-    [(found, _cells)] = get().context["misconceptions"]
+    [(found, _cells)] = get("misconceptions/").context["misconceptions"]
 
     assert (found.tag, found.holders) == (SAFER, [0, 3, 2])
     assert found.outcomes == {"reviewed": 1, "again": 1, "once": 1}
-
-
-def test_earlier_weeks_are_shown_on_request(get, learner, room, term):
-    assignments.assign(classroom=room, by=None, lesson="0.1", week=term[0])
-    learner("Amara", SAFER)
-
-    shown = {week: len(get(f"?week={week}").context["repeats"]) for week in ("", "1", "2", "all", "%00")}
-
-    assert shown == {"": 0, "1": 1, "2": 0, "all": 1, "%00": 0}
+    assert get().context["repeats"][0].holders == 2
+    beliefs = [get(f"members/{member.pk}/").context["work"].beliefs for member in members]
+    assert list(map(len, beliefs)) == [0, 1, 1]
 
 
 def test_a_quiz_goes_into_the_next_week_once(get, learner, room, term, signed_in):
     learner("Amara", SAFER)
-    assert "Ask again in week 4" in get().text
+    assert "Ask in class" in get().text
 
     for item in ("quiz/why-odd", "quiz/why-odd", "cards", "nothing"):
         signed_in.post(f"/teach/classes/{room.pk}/insights/questions/ask/", {"lesson": "0.1", "item": item})
 
     question = PreparedQuestion.objects.get()
     assert (question.week, question.right) == (term[3], "Four survive no more losses than three.")
-    assert "In the plan of week 4" in get().text
+    assert "Planned for week 4" in get().text
 
 
 def test_what_people_typed_is_escaped(get, learner):
@@ -172,17 +189,20 @@ def test_what_people_typed_is_escaped(get, learner):
             member.learner_id, "0.1", "part/0", Choice("You typed `<u>` [a](//a.example)", False), since=None
         )
 
-    for page in (get().text, get("0.1/").text):
-        assert "<code>&lt;u&gt;</code> [a]" in page and "<u>" not in page
+    page = get("insights/0.1/").text
+
+    assert "<code>&lt;u&gt;</code> [a]" in page and "<u>" not in page
 
 
-def test_a_class_without_work_says_what_will_come(get, learner):
-    assert "no learners yet" in get().text
+def test_a_class_without_work_shows_how_to_start(get, learner, room):
+    page = get().text
+    assert room.join_code_shown in page and "Take the 12-week plan" in page and "Import the roster" in page
     learner("Amara")
 
-    assert "no answers yet" in get().text
-    assert "No tries yet" in get("0.1/").text
-    assert get("%00/").status_code == 404
+    assert "Import the roster" not in get().text
+    assert get("misconceptions/").status_code == 200
+    assert "No tries yet" in get("insights/0.1/").text
+    assert get("insights/%00/").status_code == 404
 
 
 def test_queries_do_not_grow_with_the_class(get, learner, room, term):
@@ -192,9 +212,9 @@ def test_queries_do_not_grow_with_the_class(get, learner, room, term):
         for name in names:
             learner(name, SAFER, group=name).extensions.create(assignment=assigned, due_at=days(-1))
         get()
-        for path in ("", "0.1/"):
+        for path in ("", "insights/", "insights/0.1/", "misconceptions/", "people/?show=behind"):
             with CaptureQueriesContext(connection) as queries:
                 get(path)
             counts.append(len(queries))
 
-    assert counts[:2] == counts[2:] and all(counts)
+    assert counts[:5] == counts[5:] and all(counts)

@@ -171,7 +171,7 @@ def make_grades_screenshot(browser: Browser, site: Server) -> None:
     sign_in(page, site)
     for name in ("My classes", "Demo term", "Grades"):
         page.get_by_role("link", name=name).first.click()
-    page.locator("a.grade").nth(1).click()
+    page.locator("td.of-all a.grade").nth(1).click()
     expect(page.locator("#made-of")).to_be_visible()
     save_screenshot(page, "gradebook")
     page.close()

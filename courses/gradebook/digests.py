@@ -6,7 +6,7 @@ from hashlib import sha256
 from django.db.models import Count, Max, Sum
 from django.utils import timezone
 
-from courses.models import Classroom, Extension, GroupDates, LineItem, ScoreChange
+from courses.models import Classroom, Extension, LineItem, ScoreChange
 
 SUMMARIES = (  # one query for each table, because joins would multiply the rows
     (Max("learner__progress__progressed_at"), Count("learner__progress"), Sum("learner__progress__step")),
@@ -24,21 +24,16 @@ def digests_of(classroom: Classroom) -> dict[str, str]:
     now, in_class = timezone.now(), {"assignment__classroom": classroom}
     members = classroom.memberships.filter(lms_member__is_enrolled=True)
     assigned = classroom.assignments.exclude(line_item=None).order_by("pk")
-    group_dates = GroupDates.objects.filter(**in_class).order_by("pk")
     common = [
         now.date(),
         classroom.grades_predictions,
         *((each, each["due_at"] and each["due_at"] < now) for each in assigned.values()),
         *assigned.values_list("exam__released_at", "exam__attempts"),
-        *(
-            (*dates, dates[-1] and dates[-1] < now)
-            for dates in group_dates.values_list("assignment", "group", "due_at")
-        ),
         *LineItem.objects.filter(**in_class).order_by("pk").values_list(),
     ]
     own: dict[int, list[object]] = defaultdict(list)
     for summary in SUMMARIES:
-        for row in members.values_list("pk", "learner", "group", "lms_member__subject").annotate(*summary):
+        for row in members.values_list("pk", "learner", "lms_member__subject").annotate(*summary):
             own[row[0]].append(row)
     for pk, latest in ScoreChange.objects.filter(**in_class).values_list("membership").annotate(Max("pk")):
         own[pk].append(latest)

@@ -122,6 +122,7 @@ def load_evidence(owners: Collection[str], subjects: Collection[str] | None = No
 class Snapshot(NamedTuple):
     """Current `summaries`, with the stored `revisions` and the ids of the `changes` in them. All by owner."""
 
+    basis: str
     summaries: dict[str, Summary]
     revisions: dict[str, int]
     changes: dict[str, list[int]]
@@ -129,7 +130,7 @@ class Snapshot(NamedTuple):
 
 def load_summaries(owners: Collection[str], subjects: Collection[str] | None = None) -> Snapshot:
     """Load summaries that are current in `subjects`, or in everything. This writes nothing."""
-    snapshot, basis = Snapshot({}, {}, defaultdict(list)), _compute_basis()
+    snapshot = Snapshot(_compute_basis(), {}, {}, defaultdict(list))
     # Changes are read first. A refresh in between then causes needless work, and not a missed change.
     changes = WorkChange.objects.filter(learner__in=owners).values_list("pk", "learner", "subject")
     outdated: dict[str, set[str]] = defaultdict(set)
@@ -141,7 +142,7 @@ def load_summaries(owners: Collection[str], subjects: Collection[str] | None = N
     as_text = Cast("subjects", TextField())  # for orjson, which is several times as fast as Django's decoder
     for owner, revision, stored_basis, text in stored.values_list("pk", "revision", "basis", as_text):
         snapshot.revisions[owner] = revision
-        if stored_basis == basis:
+        if stored_basis == snapshot.basis:
             snapshot.summaries[owner] = orjson.loads(text)
     _update_subjects(snapshot.summaries, outdated)
     missing = [owner for owner in owners if owner not in snapshot.summaries]
@@ -173,9 +174,9 @@ def _digest_rules() -> str:
     return sha256(Path(items.__file__).read_bytes() + Path(__file__).read_bytes()).hexdigest()
 
 
-def refresh(owners: Collection[str]) -> None:
-    """Store the current summaries of these learners."""
-    snapshot, basis = load_summaries(owners), _compute_basis()
+def store(snapshot: Snapshot) -> None:
+    """Store summaries of all subjects, except where another one was stored since they were loaded."""
+    owners, basis = snapshot.summaries.keys(), snapshot.basis
     with transaction.atomic():
         new = Learner.objects.filter(pk__in=set(owners) - set(snapshot.revisions))
         WorkSummary.objects.bulk_create([WorkSummary(learner=row) for row in new], ignore_conflicts=True)
@@ -199,6 +200,6 @@ def refresh_all(*, is_paced: bool = True) -> None:
     )
     for start in range(0, len(owners), SUMMARIES_PER_BATCH):
         started = time.thread_time()
-        refresh(owners[start : start + SUMMARIES_PER_BATCH])
+        store(load_summaries(owners[start : start + SUMMARIES_PER_BATCH]))
         if is_paced:
             time.sleep(4 * (time.thread_time() - started))

@@ -73,6 +73,8 @@ class ScoredWorkQuerySet(models.QuerySet[Row]):
             _mark_changed(self._load_keys(self))
             return super().delete()
 
+    delete.queryset_only = True  # type: ignore[attr-defined]  # as in Django: no `objects.delete()`
+
     def _load_keys(self, rows: models.QuerySet[Row]) -> list[tuple[str, str]]:
         return list(rows.values_list("learner", self.model.subject_field))
 

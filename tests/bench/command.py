@@ -2,9 +2,11 @@
 
 `manage.py bench class` puts a server under the load of whole classes, and `manage.py bench failover` lets the
 servers of such classes fail. `manage.py bench hostile` searches for input that stalls the server.
+`manage.py bench course` measures the instructor's pages and exports in a large class.
 """
 
 import argparse
+import asyncio
 import os
 import signal
 import sys
@@ -35,6 +37,10 @@ def run(arguments: list[str]) -> int:
         from tests.bench.classroom.failover_run import FailoverRun
 
         FailoverRun(options.learners, options.failures, options.overlap, print_line).run()
+    elif options.what == "course":
+        from tests.bench.classroom.course_run import run_course
+
+        asyncio.run(run_course(options.learners, options.week, print_line))
     elif options.what == "class":
         from tests.bench.classroom.class_run import ClassRun
 
@@ -59,6 +65,10 @@ def parse_arguments(arguments: list[str]) -> argparse.Namespace:
     loads.add_argument("--seconds", type=parse_count, default=180, help="on the main path (default: 180)")
     loads.add_argument("--nobody-leaves", action="store_true", help="on the main path, all follow the steps")
     loads.add_argument("--processes", type=parse_count, help="use so many servers, with PostgreSQL")
+
+    course = commands.add_parser("course", help="measure the instructor's pages and exports; needs Linux")
+    course.add_argument("--learners", type=parse_count, default=LEARNERS_MAX, help="(default: %(default)s)")
+    course.add_argument("--week", type=parse_count, default=7, help="of the plan for a term (default: 7)")
 
     failover = commands.add_parser("failover", help="let classes work on three servers that fail")
     failover.add_argument(

@@ -12,7 +12,7 @@ def test_chosen_cell_shows_its_details_and_its_score_can_be_changed(classroom, t
     classroom.add_learner()
     page = classroom.console
     page.goto(f"{classroom.address}gradebook/")
-    cells, side = page.locator("a.grade"), page.locator("#made-of")
+    cells, side = page.locator("td:not(.of-all) a.grade:not(.is-folded)"), page.locator("#made-of")
 
     cells.first.press("ArrowRight")
     expect(cells.nth(1)).to_be_focused()
@@ -22,7 +22,7 @@ def test_chosen_cell_shows_its_details_and_its_score_can_be_changed(classroom, t
     assert axe_violations(page) + find_narrow_problems(page, PHONE) == []
 
     page.reload()
-    side.get_by_text("Change the score").click()
+    side.get_by_text("Change or excuse the score").click()
     side.get_by_label("New points").fill("9.25")
     side.get_by_label("Reason").fill("Explained it in person")
     side.get_by_role("button", name="Save the score").click()

@@ -50,7 +50,8 @@ def term(request: HttpRequest, classroom: Classroom) -> HttpResponse:
         "learners": members.count(),
         "group": group,
         "has_groups": bool(shifts or list_groups(classroom)),
-        "shifts": [shift for shift in shifts if group in ("", shift.group)],
+        "shifts": [shift for shift in shifts if shift.group == group],
+        "shifted_groups": len({shift.group for shift in shifts}),
         "planned_weeks": 0 if current else len(term_plan.current()),
     }
     return render(request, "courses/term/term.html", context)

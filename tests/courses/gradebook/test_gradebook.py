@@ -10,11 +10,12 @@ from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 from openpyxl import load_workbook
 
-from courses.classroom import classes, pace
+from courses.classroom import classes, pace, roster
 from courses.gradebook.evidence import parts_of
-from courses.gradebook.grades import ASSIGNED, BEGUN, REHEARSAL, gradebook_of
+from courses.gradebook.grades import load_gradebook
 from courses.gradebook.records import load_records
 from courses.learning import progress
+from courses.limits import GRADEBOOK_PAGE_SIZE
 from courses.models import (
     Assignment,
     ClassFault,
@@ -133,12 +134,16 @@ def test_evidence_mentions_missing_work(room, amara, choice_lesson):
     assert evidence["explained"] == "“Why three members and not four?” Not answered yet."
 
 
-def columns_of(room, *which, **filters) -> list[str]:
-    return [each.lesson for each in gradebook_of(room, *which, **filters).scores.assignments]
+def columns_of(room) -> list[str]:
+    return [assignment.lesson for assignment in load_gradebook(room).assignments]
 
 
-def names_in(room, *which, **filters) -> list[str]:
-    return [each.display_name for each in gradebook_of(room, *which, **filters).scores.memberships]
+def names_in(room, **filters) -> list[str]:
+    return [member.display_name for member in load_gradebook(room, **filters).memberships]
+
+
+def open_table(client, room, **query):
+    return client.get(f"/teach/classes/{room.pk}/gradebook/", query).context["table"]
 
 
 def rows_of(response) -> list[dict[str, str]]:
@@ -158,7 +163,7 @@ def test_a_lesson_taught_in_class_stays_beside_the_homework(
 ):
     complete_lesson(choice_lesson)
     assign(classroom=room, by=None, lesson=number_lesson.number)
-    assert columns_of(room) == ["1.1"] and columns_of(room, BEGUN) == ["1.1", "0.1"]
+    assert columns_of(room) == ["1.1"]
 
     ClassSession.objects.create(classroom=room)
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
@@ -175,21 +180,69 @@ def test_totals_count_missing_work_only_after_the_deadline(room, graded, signed_
     def totals() -> str:
         return signed_in.get(f"/teach/classes/{room.pk}/gradebook/").text.partition("<tfoot>")[2]
 
-    assert "6.5" in totals() and "1 finished" in totals()
+    assert "6.5" in totals()
     Assignment.objects.update(due_at=timezone.now())
     assert "3.25" in totals()
 
 
-def test_filters_choose_rows_and_columns(room, graded, signed_in):
+def test_search_and_group_choose_the_rows(room, graded, signed_in):
     classes.join(owner="b" * 32, code=room.join_code, nickname="Birk")
-    week = room.weeks.create(title="Nodes")
-    assign(classroom=room, by=None, lesson="1.1", week=week)
 
-    assert columns_of(room, week=week.pk) == ["1.1"]
     assert names_in(room, search="bIR") == ["Birk"]
-    assert names_in(room, search="7123") == names_in(room, group="@A") == ["+amara@school.example"]
-    page = signed_in.get(f'/teach/classes/{room.pk}/gradebook/?week=x&learner={"9" * 30}&group=%00&show="><b')
-    assert "Birk" in page.text and '"><b&' not in page.text
+    assert names_in(room, search="7123") == ["+amara@school.example"]
+    assert len(open_table(signed_in, room, group="@A").rows) == 1
+    assert len(rows_of(signed_in.get(f"/teach/classes/{room.pk}/gradebook.csv"))) == 1
+
+
+def test_invalid_parameters_are_ignored(room, graded, signed_in):
+    query = f'week=x&learner={"9" * 30}&group=%00&sort="><b&page=99&column=final'
+
+    page = signed_in.get(f"/teach/classes/{room.pk}/gradebook/?{query}")
+
+    assert "+amara@school.example" in page.text and '"><b&' not in page.text
+
+
+def test_only_the_current_week_and_exams_are_unfolded(room, amara, signed_in):
+    for number, lesson in enumerate(("0.1", "1.1"), 1):
+        starts_at = timezone.now() - timedelta(weeks=2 - number)
+        week = room.weeks.create(title="Nodes", number=number, starts_at=starts_at)
+        assign(classroom=room, by=None, lesson=lesson, week=week)
+    first_week = room.weeks.first()
+    exam = assign(classroom=room, by=None, title="Midterm", week=first_week)
+
+    def list_keys(**query) -> list[str]:
+        return [column.key for column in open_table(signed_in, room, **query).columns]
+
+    assert list_keys() == [f"w{first_week.pk}", str(exam.pk), "1.1"]
+    assert list_keys(week=f"w{first_week.pk}") == ["0.1", str(exam.pk), f"w{week.pk}"]
+    assert list_keys(learner=amara.pk, column="0.1")[0] == "0.1"
+
+
+@pytest.mark.parametrize(
+    ("sort", "initials"),
+    [("", "ZÉN"), ("-last", "NÉZ"), ("first", "NÉZ"), ("final", "NZÉ"), ("-0.1", "ZNÉ")],
+)
+def test_rows_are_sorted_with_missing_scores_last(room, signed_in, sort, initials):
+    assignment = assign(classroom=room, by=None, lesson="0.1")
+    entries = [roster.Entry(name) for name in ("Novak, Bo", "Émile Åkesson", "Zoe Adams")]
+    members = roster.update(classroom=room, entries=entries)
+    for member, points in ((members[0], 2), (members[2], 9)):
+        ScoreChange.objects.create(membership=member, assignment=assignment, points=points)
+
+    rows = open_table(signed_in, room, sort=sort).rows
+
+    assert "".join(row.membership.name[0] for row in rows) == initials
+
+
+def test_pages_share_one_distribution_and_follow_the_selected_learner(room, graded, signed_in):
+    entries = [roster.Entry(f"Learner Z{number:02}") for number in range(GRADEBOOK_PAGE_SIZE)]
+    last = roster.update(classroom=room, entries=entries)[-1]
+    ScoreChange.objects.create(membership=last, assignment=graded, points=10)
+
+    table = open_table(signed_in, room, learner=last.pk, column="0.1")
+
+    assert [row.membership for row in table.rows] == [last]
+    assert {bar.low: bar.learners for bar in table.list_bars() if bar.learners} == {60: 1, 90: 1}
 
 
 @pytest.mark.parametrize("page", ["/", ".csv", ".xlsx", "-details.csv"])
@@ -211,18 +264,13 @@ def test_query_count_is_independent_of_class_size(room, graded, signed_in, numbe
     assert count() == with_two
 
 
-def test_the_learners_of_a_rehearsal_have_a_gradebook_of_their_own(room, amara, signed_in, choice_lesson):
-    progress.open_lesson(owner=AMARA, lesson=choice_lesson)
+def test_simulated_learners_are_listed_until_somebody_else_comes(room, amara):
     room.memberships.update(is_rehearsal=True)
-
-    assert names_in(room, ASSIGNED) == names_in(room, BEGUN) == []
-    assert names_in(room) == ["=Amara()"]  # nobody else has come
+    assert names_in(room) == ["=Amara()"]
 
     classes.join(owner="b" * 32, code=room.join_code, nickname="Birk")
 
     assert names_in(room) == ["Birk"]
-    assert names_in(room, REHEARSAL) == ["=Amara()"]
-    assert "?which=rehearsal" in signed_in.get(f"/teach/classes/{room.pk}/gradebook/").content.decode()
 
 
 def test_the_page_shows_the_chosen_cell(room, amara, signed_in, choice_lesson):

@@ -1,6 +1,6 @@
 """Make the images in `docs/images/` from a running site.
 
-    .venv/bin/python -m docs.make_images [recording] [class] [grades] [diagrams] [scenes]
+    .venv/bin/python -m docs.make_images [recording] [class] [overview] [grades] [diagrams] [scenes]
 
 Run `manage.py test --all` once before, which installs Pillow and Chromium. Look at the images before
 you commit.
@@ -20,7 +20,7 @@ from PIL import Image, ImageDraw
 from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
 
 from k8sarch.diagrams.layout import lay_out
-from tests.browser.people import sign_in
+from tests.browser.people import post, sign_in
 from tests.browser.stage import Stage
 from tests.support.browsers import start_chromium
 from tests.support.servers import ROOT, Server
@@ -161,16 +161,28 @@ def make_class_screenshots(browser: Browser, site: Server) -> None:
         context.close()
 
 
+def open_demo_class(browser: Browser, site: Server, width: int, height: int) -> Page:
+    """Open the Overview of the demo class, and wait until that is filled."""
+    page = browser.new_page(viewport={"width": width, "height": height}, reduced_motion="reduce")
+    page.set_default_timeout(TIMEOUT_MS)
+    username, password = site.login()
+    post(page, f"{site.address}/sign-in/", username=username, password=password)
+    page.goto(f"{site.address}/teach/")
+    page.get_by_role("link", name="Demo class").click()
+    expect(page.get_by_text("What to repeat")).to_be_visible()
+    return page
+
+
+def make_overview_screenshot(browser: Browser, site: Server) -> None:
+    page = open_demo_class(browser, site, 1366, 650)
+    save_screenshot(page, "overview")
+    page.close()
+
+
 def make_grades_screenshot(browser: Browser, site: Server) -> None:
     """Take the grades of a class in the middle of its term, with the details of one score."""
-    variables = {**os.environ, "K8SARCH_DATA": str(site.data), "K8SARCH_NO_VENV": "1"}
-    command = [sys.executable, str(ROOT / "manage.py"), "seed_demo", "--term", "14"]
-    subprocess.run(command, env=variables, check=True, stdout=subprocess.DEVNULL)
-    page = browser.new_page(viewport={"width": 1440, "height": 760}, reduced_motion="reduce")
-    page.set_default_timeout(TIMEOUT_MS)
-    sign_in(page, site)
-    for name in ("My classes", "Demo term", "Grades"):
-        page.get_by_role("link", name=name).first.click()
+    page = open_demo_class(browser, site, 1440, 760)
+    page.get_by_role("link", name="Grades", exact=True).click()
     page.locator("td.of-all a.grade").nth(1).click()
     expect(page.locator("#made-of")).to_be_visible()
     save_screenshot(page, "gradebook")
@@ -206,6 +218,7 @@ def make_diagrams(browser: Browser, site: Server) -> None:
 MAKERS: dict[str, Callable[[Browser, Server], None]] = {
     "recording": make_recording,
     "class": make_class_screenshots,
+    "overview": make_overview_screenshot,
     "grades": make_grades_screenshot,
     "diagrams": make_diagrams,
     "scenes": make_scene_screenshots,  # last: later commands would inherit the settings of the tests
@@ -215,7 +228,7 @@ MAKERS: dict[str, Callable[[Browser, Server], None]] = {
 def main(names: list[str]) -> None:
     expect.set_options(timeout=TIMEOUT_MS)
     with TemporaryDirectory() as folder, sync_playwright() as playwright:
-        site = Server(Path(folder) / "data").launch()
+        site = Server(Path(folder) / "data", demo_term=True).launch()
         try:
             browser = start_chromium(playwright)
             for name in names or MAKERS:

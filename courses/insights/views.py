@@ -1,9 +1,9 @@
 """The Overview of a class, and its detail pages: the lessons, their questions, and the misconceptions."""
 
 from math import ceil
-from typing import Any
 
 from django.contrib import messages
+from django.db import transaction
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -19,6 +19,7 @@ from courses.classroom.groups import select_group
 from courses.errors import Refused
 from courses.gradebook.scores import scores_of
 from courses.insights import behind, figures, misconceptions, questions, subjects
+from courses.insights.questions import Item
 from courses.models import Classroom, Membership, PreparedQuestion, Week
 from courses.term.weeks import save_question
 
@@ -51,7 +52,7 @@ def overview(request: HttpRequest, classroom: Classroom) -> HttpResponse:
         "repeats": repeats,
         "behind": learners[:ROWS_SHOWN],
         "behind_count": len(learners),
-        **_load_next_class(classroom),
+        "prepared": _list_prepared(week),
     }
     return render(request, "courses/insights/overview.html", context)
 
@@ -79,13 +80,15 @@ def subject_page(request: HttpRequest, classroom: Classroom, subject: str) -> Ht
     selected = subjects.load_subject(classroom, members, subject)
     if selected is None:
         raise Http404("This class has no such lesson or exercise.")
+    week = plans.current_week(classroom)
     context = {
         "classroom": classroom,
         "subject": selected,
         "items": list(selected.items.values()),
         "learners": members.count(),
         "correlation_learners": questions.CORRELATION_LEARNERS_MIN,
-        **_load_next_class(classroom),
+        "week": week,
+        "prepared": _list_prepared(week),
     }
     return render(request, "courses/insights/subject.html", context)
 
@@ -112,23 +115,28 @@ def misconceptions_page(request: HttpRequest, classroom: Classroom) -> HttpRespo
 @require_POST
 @class_view(role=Role.INSTRUCTOR)
 def ask_again(request: HttpRequest, classroom: Classroom) -> HttpResponse:
-    """Put a question at the beginning of the plan of the next class."""
-    week = _find_next_class(classroom)
+    """Prepare a question for the next class. Only the instructor knows whether that is still in this week, so
+    the question goes into this week and the following one."""
+    week = plans.current_week(classroom)
     lesson = catalogue.current().numbered(request.POST.get("lesson", ""))
     items = {item.key: item for item in questions.items_in(lesson) if item.is_askable} if lesson else {}
     item = items.get(request.POST.get("item", ""))
     try:
         if week is None or item is None:
             raise Refused(_("There is no such question, or the class has no weeks. Nothing was changed."))
-        if not week.questions.filter(text=item.ask).exists():
-            wrong = "\n".join(choice.text for choice in item.choices if not choice.is_right)
-            save_question(PreparedQuestion(week=week, text=item.ask, right=item.right_answer, wrong=wrong))
-        messages.success(
-            request, _("The question is in the plan of week %(number)d.") % {"number": week.number}
-        )
+        _prepare_question(item, classroom.weeks.filter(number__in=(week.number, week.number + 1)))
+        messages.success(request, _("The question is ready on Live, in this week and in the next."))
     except Refused as error:
         messages.error(request, str(error))
     return redirect("courses:class", class_id=classroom.pk)
+
+
+@transaction.atomic
+def _prepare_question(item: Item, weeks: QuerySet[Week]) -> None:
+    """Raises Refused if a week is full."""
+    wrong = "\n".join(choice.text for choice in item.choices if not choice.is_right)
+    for week in weeks.exclude(questions__text=item.ask):
+        save_question(PreparedQuestion(week=week, text=item.ask, right=item.right_answer, wrong=wrong))
 
 
 def _select_members(request: HttpRequest, classroom: Classroom) -> QuerySet[Membership]:
@@ -138,13 +146,6 @@ def _select_members(request: HttpRequest, classroom: Classroom) -> QuerySet[Memb
     return members.filter(group=group) if group else members
 
 
-def _find_next_class(classroom: Classroom) -> Week | None:
-    """The first week that starts today or later, or else the current one."""
-    today = timezone.now().astimezone(classroom.zone).replace(hour=0, minute=0, second=0, microsecond=0)
-    return classroom.weeks.filter(starts_at__gte=today).first() or plans.current_week(classroom)
-
-
-def _load_next_class(classroom: Classroom) -> dict[str, Any]:
-    """The context of `_ask.html`."""
-    week = _find_next_class(classroom)
-    return {"next_week": week, "planned": set(week.questions.values_list("text", flat=True)) if week else ()}
+def _list_prepared(week: Week | None) -> set[str]:
+    """The texts of the questions that are prepared for a week."""
+    return set(week.questions.values_list("text", flat=True)) if week else set()

@@ -37,8 +37,10 @@ def prediction_key(kind: str) -> str:
 
 
 def list_offered(lesson: Lesson) -> dict[str, set[str]]:
-    """The misconceptions behind the wrong answers of each question of a lesson, by the key of the question."""
-    offered = {quiz_key(quiz): {choice.misconception for choice in quiz.choices} for quiz in lesson.all_quizzes}
+    """The misconceptions behind the wrong answers in a lesson, by the key of the question."""
+    offered = {
+        quiz_key(quiz): {choice.misconception for choice in quiz.choices} for quiz in lesson.all_quizzes
+    }
     for question in lesson.predict.questions if lesson.predict else ():
         tags = {choice.misconception for choice in question.choices}
         tags |= {tag for _answer, tag in (*question.misconceptions, *question.wrong)}
@@ -52,7 +54,9 @@ def _save_evidence(row: Try) -> None:
     row.save()
     lesson = catalogue.current().numbered(row.subject)
     if row.is_right and lesson and (tags := list_offered(lesson).get(row.question)):
-        Try.objects.filter(learner_id=row.learner_id, is_held=True, misconception__in=tags).update(is_held=False)
+        Try.objects.filter(learner_id=row.learner_id, is_held=True, misconception__in=tags).update(
+            is_held=False
+        )
 
 
 def add(owner: str, subject: str, question: str, given: Choice, *, since: datetime | None) -> None:

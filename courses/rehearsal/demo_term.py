@@ -50,7 +50,7 @@ LAST_NAMES = (
 )
 ABSENT, EXTENDED = 1, 2  # the indexes of those learners
 DAYS_AWAY = {3: 17, 20: 10}  # by the index of the learner
-STUCK, LATE = (4, 30), (5, 21, 40)
+STUCK, LATE = (4, 32), (5, 21, 40)
 
 
 class DemoLogin(TypedDict):

@@ -141,7 +141,7 @@ weeks:
   - title: Pods on a node
     about: You can say what the kubelet does for a pod, and give the pod the right probes, limits and settings.
     notes: >-
-      Half of the term is over. Open Insights before the class, and use the spare time to repeat the question that the fewest got right.
+      Half of the term is over. Open the Overview before the class, and use the spare time for what it says to repeat.
       Today, keep asking whether a container was restarted or a pod was replaced, and by whom.
     ask:
       - question: A log collector must run on every node, also on future ones. What do you create?

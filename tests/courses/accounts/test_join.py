@@ -8,7 +8,7 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from courses.classroom import classes, roster, pace
+from courses.classroom import classes, pace, roster
 from courses.errors import Refused
 from courses.limits import JOIN_TRIES_MAX, JOIN_WINDOW_SECONDS, LEARNERS_MAX
 from courses.models import Learner, Membership

@@ -60,9 +60,11 @@ def test_merge_offers_few_learners_and_finds_the_others(room, signed_in, join, m
     assert last_option in signed_in.get(url, {"search": members[-1].name}).text
 
 
-def test_page_of_a_learner_shows_their_work(room, signed_in, join, choice_lesson):
+def test_page_of_a_learner_shows_their_work(room, signed_in, join, choice_lesson, number_lesson):
     join(room, "Ami")
-    assignments.assign(classroom=room, by=None, lesson="0.2", due_at=timezone.now() - timedelta(days=1))
+    assignments.assign(
+        classroom=room, by=None, lesson=number_lesson.number, due_at=timezone.now() - timedelta(days=1)
+    )
     assignments.assign(classroom=room, by=None, title="Midterm")
     progress.open_lesson(owner=member(room, "Ami").learner_id, lesson=choice_lesson)
 

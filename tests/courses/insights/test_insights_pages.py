@@ -1,8 +1,10 @@
 """What the Overview says about a class whose answers are known."""
 
 from datetime import timedelta
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
@@ -82,7 +84,13 @@ def test_wrong_predictions_are_grouped(get, learner, number_lesson):
     item = get(f"insights/{number_lesson.number}/").context["subject"].items["predict/number"]
 
     assert item.wrong_answers == [("0–5 s", "failover-is-instant", 2), ("200 s", "", 1), ("480 s", "", 1)]
-    assert [row.tally for row in get("insights/").context["rows"]] == [(1, 5)]
+
+
+def test_lesson_counts_quizzes_and_decided_predictions(get, learner):
+    for name, is_right in {"Amara": True, "Birk": False, "Chen": None}.items():
+        learner(name, RIGHT).learner.predictions.create(lesson="0.1", choice="Any", is_right=is_right)
+
+    assert get("insights/").context["rows"][0].tally == (4, 5)
 
 
 def test_correlation_needs_twenty_learners_and_leaves_the_item_out(get, learner):
@@ -99,9 +107,9 @@ def test_correlation_needs_twenty_learners_and_leaves_the_item_out(get, learner)
     assert "Check its wording" in page.text
 
 
-def test_learners_with_overdue_work_are_behind(get, learner, room, term):
+def test_learners_with_overdue_work_are_behind(get, learner, room, term, number_lesson):
     assigned = assignments.assign(classroom=room, by=None, lesson="0.1", week=term[1])
-    other = assignments.assign(classroom=room, by=None, lesson="0.2", week=term[1])
+    other = assignments.assign(classroom=room, by=None, lesson=number_lesson.number, week=term[1])
     done = learner("Done", RIGHT)
     done.extensions.create(assignment=other, due_at=days(1))
     LessonProgress.objects.update(finished_at=days(0))
@@ -166,20 +174,25 @@ def test_a_review_corrects_a_misconception_and_a_second_try_does_not(get, learne
     assert (found.tag, found.holders) == (SAFER, [0, 3, 2])
     assert found.outcomes == {"reviewed": 1, "again": 1, "once": 1}
     assert get().context["repeats"][0].holders == 2
+    Try.objects.update(is_held=False)
+    import_module("courses.migrations.0008_overview").mark_held_misconceptions(
+        apps, connection.schema_editor()
+    )
+    assert get().context["repeats"][0].holders == 2, "the migration applies the same rule"
     beliefs = [get(f"members/{member.pk}/").context["work"].beliefs for member in members]
     assert list(map(len, beliefs)) == [0, 1, 1]
 
 
-def test_a_quiz_goes_into_the_next_week_once(get, learner, room, term, signed_in):
+def test_a_quiz_goes_into_this_week_and_the_next_once(get, learner, room, term, signed_in):
     learner("Amara", SAFER)
     assert "Ask in class" in get().text
 
     for item in ("quiz/why-odd", "quiz/why-odd", "cards", "nothing"):
         signed_in.post(f"/teach/classes/{room.pk}/insights/questions/ask/", {"lesson": "0.1", "item": item})
 
-    question = PreparedQuestion.objects.get()
-    assert (question.week, question.right) == (term[3], "Four survive no more losses than three.")
-    assert "Planned for week 4" in get().text
+    prepared = PreparedQuestion.objects.values_list("week__number", "right")
+    assert list(prepared) == [(number, "Four survive no more losses than three.") for number in (3, 4)]
+    assert "Ready on Live" in get().text
 
 
 def test_what_people_typed_is_escaped(get, learner):
@@ -208,7 +221,7 @@ def test_a_class_without_work_shows_how_to_start(get, learner, room):
 def test_queries_do_not_grow_with_the_class(get, learner, room, term):
     assigned = assignments.assign(classroom=room, by=None, lesson="0.1", week=term[1])
     counts = []
-    for names in ("A", "BCDEFGHI"):
+    for names in ("AB", "CDEFGHI"):
         for name in names:
             learner(name, SAFER, group=name).extensions.create(assignment=assigned, due_at=days(-1))
         get()

@@ -31,6 +31,7 @@ def start_periodic_jobs(**kwargs: object) -> None:
     from courses.classroom import live
     from courses.classroom.lectures import credits
     from courses.exams import background as exams
+    from courses.gradebook import summaries
     from courses.lti import worker as lms
 
     every(limits.EXAM_CHECK_SECONDS, exams.collect_all)
@@ -38,6 +39,7 @@ def start_periodic_jobs(**kwargs: object) -> None:
     every(limits.EXAM_CHECK_SECONDS, exams.prove_all)
     every(limits.CREDIT_CHECK_SECONDS, credits.give_due)
     every(limits.SESSION_CHECK_SECONDS, live.end_abandoned)
+    every(limits.SUMMARY_CHECK_SECONDS, summaries.refresh_all)
     every(limits.LMS_CHECK_SECONDS, lms.start_deliveries)
     every(limits.VISITOR_CHECK_SECONDS, retention.remove_idle_visitors)
     every(limits.VISITOR_CHECK_SECONDS, retention.remove_surplus_visitors)

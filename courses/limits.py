@@ -19,14 +19,24 @@ INSTRUCTORS_MAX = 20
 LINK_DAYS = 14
 """How long a one-time link works: it may be sent a week before the term, and read a week late."""
 
-ROSTER_BYTES_MAX = 512 * 1024
+ROSTER_BYTES_MAX = 1024 * 1024
 """Size of a roster file. An export from an LMS also has a column for each grade."""
 
-ROSTER_LINES_MAX = 2000
-"""Lines of a roster file. Spreadsheets append empty rows."""
+ROSTER_LINES_MAX = 4 * LEARNERS_MAX
+"""Lines of a roster file, and addresses in it. Spreadsheets append empty rows, and exports repeat
+addresses."""
 
 ROSTER_COLUMNS_MAX = 1000
 """Columns of a roster file."""
+
+PEOPLE_PER_PAGE = 50
+"""Learners on one page of People."""
+
+PEOPLE_SELECTED_MAX = 500
+"""Learners that can be selected for removal at once. Django accepts a form with up to 1,000 fields."""
+
+MERGE_CHOICES_SHOWN = 20
+"""Learners that are offered for a merge. A search finds the others."""
 
 VISIT_SAVE_SECONDS = 600
 """The last visit of a member is stored at most this often."""
@@ -223,6 +233,18 @@ DUE_DAYS_MAX = 730
 CERTIFICATES_PER_LEARNER = 50
 """Certificates of one learner, so that they fit on one page."""
 
+SUMMARY_CHECK_SECONDS = 20
+"""How often a process stores the summaries of new work. Until then, each gradebook computes them."""
+
+SUMMARIES_PER_BATCH = 10
+"""Learners whose summaries are stored in one transaction, for which other writers may have to wait."""
+
+GRADEBOOK_PAGE_SIZE = 50
+"""Learners on one page of a gradebook."""
+
+EXPORT_BATCH_SIZE = 20
+"""Learners whose evidence an export holds in memory at once."""
+
 SCORE_FEEDBACK_MAX = 50
 """Changes of one score, and also comments on it."""
 
@@ -230,7 +252,7 @@ GRADED_CLASSES_SHOWN = 10
 """Classes on the page with a learner's points."""
 
 CERTIFICATES_SHOWN = 240
-"""Certificates listed beside a gradebook: twice as many as a class can have learners."""
+"""Certificates listed beside a gradebook."""
 
 # The console and its wall
 
@@ -260,8 +282,8 @@ WALL_MESSAGE_CHARACTERS_MAX = 100
 WALL_ACKNOWLEDGE_SECONDS = 60
 """A console that acknowledges nothing for this long is disconnected. Its page reconnects by itself."""
 
-NOTES_MAX = 500
-"""Notes of one class. Nobody would read more."""
+NOTES_MAX = 100
+"""Notes about one learner. Nobody would read more."""
 
 NOTE_CHARACTERS_MAX = 1_000
 """Length of a note; the database column is as long."""

@@ -17,6 +17,7 @@ from courses.models.classroom import (
     ClassFault,
     Classroom,
     ClassSession,
+    DemoState,
     FaultOutcome,
     Hand,
     Help,
@@ -52,6 +53,7 @@ from courses.models.links import LinkKind, OneTimeLink
 from courses.models.lti import LineItem, LmsCourse, LmsIdentity, LmsMember, UsedNonce
 from courses.models.people import Learner, MergedLearner
 from courses.models.scores import ScoreChange, ScoreComment, ScoreDelivery, ScoreSync
+from courses.models.summaries import WorkChange, WorkSummary
 from courses.models.term import Assignment, Extension, GroupDates, PreparedQuestion, Week
 
 __all__ = [
@@ -65,6 +67,7 @@ __all__ = [
     "ClassFault",
     "ClassSession",
     "Classroom",
+    "DemoState",
     "ExerciseAttempt",
     "ExerciseVersion",
     "Extension",
@@ -111,4 +114,6 @@ __all__ = [
     "Try",
     "UsedNonce",
     "Week",
+    "WorkChange",
+    "WorkSummary",
 ]

@@ -29,8 +29,15 @@ class Projector(models.TextChoices):
     CURVES = "curves", _("the recovery curves")
 
 
+class DemoState(models.TextChoices):
+    """Whether the demo class has got its made-up term. See `rehearsal/demo_term.py`."""
+
+    PENDING = "pending"
+    FILLED = "filled"
+
+
 class Classroom(models.Model):
-    """A class that learns together.
+    """A class that learns together. `demo` is a `DemoState` for the demo class, and "" for all others.
 
     The team:
 
@@ -54,6 +61,8 @@ class Classroom(models.Model):
     Grading:
 
     - `grades_predictions`: a wrong or skipped prediction lowers correctness
+    - `weights`: {kind of assignment: its per cent of the final grade}, or {} if all points count alike
+    - `drops`: {kind of assignment: how many of a learner's lowest scores do not count}; only with `weights`
     - `time_zone`: the name of the zone of its deadlines, or "" for that of the site
     """
 
@@ -70,8 +79,11 @@ class Classroom(models.Model):
         on_delete=models.SET_NULL,
         related_name="led_classrooms",
     )
+    demo = models.CharField(max_length=8, choices=DemoState, blank=True, default="", db_default="")
     is_open = models.BooleanField(default=True)
     grades_predictions = models.BooleanField(default=True, db_default=True)
+    weights = models.JSONField(default=dict, db_default={}, blank=True)
+    drops = models.JSONField(default=dict, db_default={}, blank=True)
     requires_sign_in = models.BooleanField(default=False, db_default=False)
     closes_at = models.DateTimeField(null=True, blank=True)
     unlock_expires_at = models.DateTimeField(null=True, blank=True)
@@ -164,6 +176,11 @@ class Membership(models.Model):
     def display_name(self) -> str:
         """The name for instructors. Never show it on the projector."""
         return self.name or self.email or self.nickname
+
+    def matches(self, search: str) -> bool:
+        """Whether each word of `search` is part of a name, the e-mail address or the student number."""
+        known_as = f"{self.name} {self.nickname} {self.email} {self.student_number}".casefold()
+        return all(word in known_as for word in search.casefold().split())
 
     @property
     def is_on_roster(self) -> bool:

@@ -7,6 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from courses.limits import TRY_CHARACTERS_MAX
 from courses.models.people import Learner
+from courses.models.summaries import ScoredWork
 
 
 class Step(models.IntegerChoices):
@@ -33,7 +34,7 @@ class MarkKind(models.TextChoices):
     EXPLAINED = "explained", _("explained")
 
 
-class LessonProgress(models.Model):
+class LessonProgress(ScoredWork):
     """How far a learner is in one lesson.
 
     - `acted`: the learner, or a fault for the whole class, has changed the cluster
@@ -72,7 +73,7 @@ class LessonProgress(models.Model):
         return f"{self.learner} in {self.lesson}: {self.get_step_display()}"
 
 
-class TaskPass(models.Model):
+class TaskPass(ScoredWork):
     """A learner has passed a task, according to the history of the learner's own cluster.
 
     - `sandbox`, `attempt`, `branch`, `at`: where, if that is known
@@ -99,7 +100,7 @@ class TaskPass(models.Model):
         return f"{self.learner} passed {self.task} of {self.lesson}"
 
 
-class QuizAnswer(models.Model):
+class QuizAnswer(ScoredWork):
     """A learner's latest answer to a quiz. `misconception` names the error behind a wrong answer."""
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="quiz_answers")
@@ -115,12 +116,14 @@ class QuizAnswer(models.Model):
         constraints = [
             models.UniqueConstraint(fields=["learner", "lesson", "quiz"], name="one_answer_a_quiz")
         ]
+        # The Overview counts the first tries of a class from this index alone.
+        indexes = [models.Index(fields=["learner", "lesson", "is_right", "tries"], name="first_tries")]
 
     def __str__(self) -> str:
         return f"{self.learner} on {self.quiz} of {self.lesson}: {'right' if self.is_right else 'wrong'}"
 
 
-class Prediction(models.Model):
+class Prediction(ScoredWork):
     """What a learner predicted before the experiment. This is what is scored, and what the class sees.
 
     - `choice`, `number`, `shape`: the answer to each kind of question; at least one is set
@@ -149,12 +152,14 @@ class Prediction(models.Model):
                 name="a_prediction_says_something",
             ),
         ]
+        # The Overview counts the right predictions of a class from this index alone.
+        indexes = [models.Index(fields=["learner", "lesson", "is_right"], name="right_predictions")]
 
     def __str__(self) -> str:
         return f"{self.learner} on {self.lesson}: {self.choice or self.shape or self.number}"
 
 
-class ChainAttempt(models.Model):
+class ChainAttempt(ScoredWork):
     """The causal chain of a learner's cluster as cards to put in order, and the latest answer.
 
     - `cards`: from `k8sarch.sandbox.checks.question`; stored, so that neither a reload nor a new text of the
@@ -187,6 +192,7 @@ class Try(models.Model):
 
     - `subject`: the number of a lesson, or the slug of an exercise
     - `answer`: a description of a wrong answer
+    - `is_held`: it is a first try or a review, and no later answer has corrected its `misconception`
     - `seconds`: the time since the learner's previous step, or None after a break
     """
 
@@ -197,12 +203,21 @@ class Try(models.Model):
     is_review = models.BooleanField(default=False)
     answer = models.CharField(max_length=TRY_CHARACTERS_MAX, blank=True)
     misconception = models.CharField(max_length=60, blank=True)
+    is_held = models.BooleanField(default=False, db_default=False)
     seconds = models.PositiveIntegerField(null=True, blank=True)
     created_at = models.DateTimeField()
 
     class Meta:
         verbose_name_plural = "tries"
-        indexes = [models.Index(fields=["learner", "subject"], name="tries_of_a_subject")]
+        indexes = [
+            models.Index(fields=["learner", "subject"], name="tries_of_a_subject"),
+            # SQLite prefers this index only if it has all columns of a query, even that of its condition.
+            models.Index(
+                fields=["learner", "misconception", "subject", "question", "is_held"],
+                condition=models.Q(is_held=True),
+                name="held_misconceptions",
+            ),
+        ]
 
     def __str__(self) -> str:
         return f"{self.learner} on {self.question} of {self.subject}: {'right' if self.is_right else 'wrong'}"

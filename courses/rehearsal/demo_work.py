@@ -15,9 +15,12 @@ from django.db import models
 from courses import catalogue
 from courses.catalogue import shapes
 from courses.catalogue.challenges import PASS_SCORE, Challenge
+from courses.catalogue.exercises import Exercise
 from courses.catalogue.lesson import Lesson, Task
 from courses.catalogue.questions import Choice, Predict, Question, Quiz
 from courses.catalogue.variant import Variant
+from courses.insights import misconceptions
+from courses.insights.questions import TryRow
 from courses.learning import progress, tries
 from courses.learning.chain_cards import Card
 from courses.models import (
@@ -29,6 +32,7 @@ from courses.models import (
     QuizAnswer,
     Step,
     TaskPass,
+    Try,
 )
 
 FAILURES_MAX = 3  # after which a learner gives up
@@ -44,13 +48,16 @@ def cards_of(lesson: Lesson) -> list[Card]:
 
 @dataclass
 class InventedLearner:
-    """`ability` is that of the Rasch model: at 0, the learner gets half of the average questions right."""
+    """`ability` is that of the Rasch model: at 0, the learner gets half of the average questions right.
+    `last_seen_at` is None until the learner has done something.
+    """
 
     owner: str
     ability: float
     rng: Random
     now: datetime
     rows: list[models.Model] = field(default_factory=list)
+    last_seen_at: datetime | None = None
 
     def knows(self, question: str, bonus: float = 0) -> bool:
         difficulty = crc32(question.encode()) % 100 / 30 - 1.65
@@ -72,6 +79,15 @@ class InventedLearner:
             wrong = list(shapes.choices_for(question, catalogue.current().clusters[lesson.cluster]))
             true_value = min(wrong, key=lambda shape: shapes.why_wrong(question.wrong, shape))
         return true_value if self.knows(question.ask, -1) else self.rng.choice(wrong), true_value
+
+    def do_all(self, subjects: Sequence[Lesson | Exercise], *, gives_up: bool) -> None:
+        """Do lessons and exercises one after the other."""
+        for subject in subjects:
+            if isinstance(subject, Lesson):
+                self.do_lesson(subject, gives_up=gives_up)
+            else:
+                self.do_exercise(subject.slug, subject.variant(0), gives_up=gives_up)
+            self.last_seen_at = max(self.now, self.last_seen_at or self.now)
 
     def do_lesson(self, lesson: Lesson, *, gives_up: bool) -> None:
         row_keys = {"learner_id": self.owner, "lesson": lesson.number}
@@ -108,9 +124,11 @@ class InventedLearner:
         self.rows.append(row)
 
     def review(self, lesson: Lesson) -> None:
-        for quiz in lesson.general_quizzes:
-            choice = self.choose(quiz.ask, quiz.choices, 1.5)
-            row = tries.build(self.owner, lesson.number, tries.quiz_key(quiz), choice, None, self.now)
+        asked = [(tries.quiz_key(quiz), quiz.ask, quiz.choices) for quiz in lesson.general_quizzes]
+        if lesson.predict and (question := lesson.predict.questions[0]).choices:
+            asked.append((tries.prediction_key(question.kind), question.ask, question.choices))
+        for key, ask, choices in asked:
+            row = tries.build(self.owner, lesson.number, key, self.choose(ask, choices, 1), None, self.now)
             row.is_review = True
             self.rows.append(row)
 
@@ -181,14 +199,20 @@ class InventedLearner:
         row.is_right, row.tries, row.answered_at = True, len(choices), self.now
         self.rows.append(row)
 
+    def _mark_held(self) -> None:
+        rows = sorted((row for row in self.rows if isinstance(row, Try)), key=lambda row: row.created_at)
+        values = [TryRow(self.owner, *(getattr(row, name) for name in TryRow._fields[1:])) for row in rows]
+        traced = misconceptions.trace(values)
+        for row in rows:
+            row.is_held = row.misconception in traced and traced[row.misconception].is_held_by(self.owner)
+
     def save(self) -> None:
-        """Write the rows. Only a raw save, as for a fixture, keeps the date of an `auto_now_add` field."""
+        """Write the rows of a new learner, who has no summary of work yet that they could outdate."""
+        self._mark_held()
         by_model: dict[Any, list[models.Model]] = defaultdict(list)
         for row in self.rows:
             by_model[type(row)].append(row)
         for model, rows in by_model.items():
-            if any(getattr(column, "auto_now_add", False) for column in model._meta.fields):
-                for row in rows:
-                    row.save_base(raw=True)
-            else:
-                model.objects.bulk_create(rows)
+            # `bulk_create` would replace the dates in `auto_now_add` fields. A raw insert keeps them.
+            fields = [column for column in model._meta.concrete_fields if not column.primary_key]
+            model.objects._insert(rows, fields=fields, raw=True)

@@ -188,6 +188,22 @@ EXAM_TASKS_MAX = 16
 EXAM_POOL_MAX = 40
 """Exercises in the pool of an exam. Each variant of each takes some seconds to prove."""
 
+EXAM_QUESTIONS_MAX = 50
+"""Questions for one learner, and also the instructor's own questions in one exam."""
+
+EXAM_TASK_WEIGHT_MAX = 100
+"""How many questions one task of an exam can be worth."""
+
+EXAM_WRITERS_MAX = max(1, CLUSTERS_MAX * 9 // 10)
+"""Learners who can work on the tasks of an exam at the same time. Only the task that is open keeps its cluster
+running, so each needs one place. The other places are for changing tasks, and for the instructors."""
+
+EXAM_ARRIVAL_MINUTES = 15
+"""How much longer than the time limit a proposed sitting is open, for those who start late."""
+
+EXAM_ROWS_SHOWN = 50
+"""Learners on one page of an exam's results."""
+
 EXAM_ATTEMPTS_MAX = 5
 """Sittings that an exam can allow one learner."""
 

@@ -22,13 +22,14 @@ from courses.learning import views as learning
 from courses.lti import urls as lti
 from courses.lti.platforms import urls as platforms
 from courses.operators import views as operators
-from courses.practice import exam_views, exercise_views
+from courses.practice import exam_views, exercise_views, question_views
 from courses.rehearsal import views as rehearsal
 
 app_name = "courses"
 register_converter(redirects.MovedLessonConverter, "moved")
 
 LESSON = "lessons/<slug:module>/<slug:slug>/"
+EXAM_QUESTION = "practice/exams/<int:exam_id>/questions/<int:number>/"
 EXERCISE = "practice/tasks/<slug:exercise>/"
 CLASS = "teach/classes/<int:class_id>/"
 SESSION = f"{CLASS}sessions/<int:session_id>/"
@@ -89,6 +90,8 @@ learners = [
     path("practice/exams/<int:exam_id>/", exam_views.page, name="exam"),
     path("practice/exams/<int:exam_id>/end/", exam_views.end, name="exam_end"),
     path("practice/exams/<int:exam_id>/grade/", exam_views.grade, name="exam_grade"),
+    path(EXAM_QUESTION, question_views.page, name="exam_question"),
+    path(f"{EXAM_QUESTION}picture/", question_views.picture, name="exam_picture"),
     path(EXERCISE, exercise_views.page, name="exercise"),
     path(f"{EXERCISE}check/", exercise_views.check, name="exercise_check"),
     path(f"{EXERCISE}hint/", exercise_views.hint, name="exercise_hint"),

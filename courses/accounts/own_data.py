@@ -21,6 +21,7 @@ from courses.classroom.recording import frames
 from courses.errors import Refused
 from courses.models import (
     ClassExam,
+    ExamAnswer,
     Learner,
     LmsIdentity,
     Membership,
@@ -134,7 +135,7 @@ def related_data(
 
 
 def _add_exams(data: dict[str, list[dict[str, Any]]], learner: Learner) -> None:
-    """Add the tapes of released exams. Of the others, leave out the tasks and the results."""
+    """Add the tapes and answers of released exams. Of the others, leave out the tasks and the results."""
     withheld = set(exams.withheld(learner.pk).values_list("pk", flat=True))
     withheld_attempts = set(learner.exercise_attempts.filter(exam__in=withheld).values_list("pk", flat=True))
     data["exercise attempts"] = [
@@ -147,6 +148,8 @@ def _add_exams(data: dict[str, list[dict[str, Any]]], learner: Learner) -> None:
         attempt__learner=learner, attempt__exam__class_exam__released_at__isnull=False
     )
     data["submissions"] = [row_data(submission) for submission in tapes]
+    answers = ExamAnswer.objects.filter(sitting__learner=learner).exclude(sitting__in=withheld)
+    data["exam answers"] = [row_data(answer) for answer in answers]
 
 
 def count_data(owner: str) -> dict[str, int]:

@@ -47,6 +47,8 @@ from courses.models import (
     Certificate,
     ChainAttempt,
     ClassExam,
+    ExamAnswer,
+    ExamQuestion,
     ClassFault,
     Classroom,
     ClassSession,
@@ -468,6 +470,7 @@ RULES = (
             PreparedQuestion,
             Assignment,
             ClassExam,
+            ExamQuestion,
         ),
     ),
     Rule(
@@ -476,7 +479,7 @@ RULES = (
         old_learners,
         (
             *(Learner, MergedLearner, LessonProgress, TaskPass, QuizAnswer, Prediction, ChainAttempt),
-            *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission),
+            *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission, ExamAnswer),
         ),
     ),
     Rule("certificates", _("A certificate, after it was issued"), old_certificates, (Certificate,)),

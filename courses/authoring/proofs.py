@@ -15,22 +15,24 @@ OUTPUT_MAX = 600  # characters of each command in a report
 
 @dataclass(frozen=True, slots=True)
 class Proof:
-    """`problem` is "" if the variant is proved. The other fields describe the script that went wrong."""
+    """`problem` is "" if the variant is proved. Then `idle_outcomes` has the outcomes of the checks for each
+    script without commands. The other fields describe the script that went wrong."""
 
     problem: str = ""
     advice: str = ""
     results: tuple[tuple[str, bool], ...] = ()
     printed: tuple[tuple[str, str], ...] = ()
+    idle_outcomes: tuple[tuple[bool, ...], ...] = ()
 
 
-async def run_proof(variant: Variant, owner: str, *, is_thorough: bool = False) -> Proof:
+async def run_proof(variant: Variant, owner: str, *, is_thorough: bool = False, waits: bool = False) -> Proof:
     """Prove that the solution passes and that doing nothing fails. `is_thorough`: also play `another`,
-    `wrong` and waiting.
+    `wrong` and, in the first variant, waiting. `waits`: play waiting in any case.
 
     Raises ServerBusy while the server is busy, or has another job for `owner`, which is any name.
     """
     names = list(USUAL_SCRIPTS) if is_thorough else ["solution", "nothing"]
-    if is_thorough and variant.number == 0:
+    if waits or (is_thorough and variant.number == 0):
         names.append("waiting")
     try:
         results = await sandboxes.jobs.run(prove, variant, names, owner=owner)
@@ -46,7 +48,8 @@ async def run_proof(variant: Variant, owner: str, *, is_thorough: bool = False) 
                 (_shorten(PROBE.sub(r"\1", line)), _shorten(text)) for line, text in result.printed
             )
             return Proof(problem, advice, assessment.results, printed)
-    return Proof()
+    idle_results = [result for result in results if result.name in ("nothing", "waiting")]
+    return Proof(idle_outcomes=tuple(result.assessment.outcomes for result in idle_results))
 
 
 def _shorten(text: str) -> str:

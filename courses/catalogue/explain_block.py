@@ -40,6 +40,7 @@ class Explain(NamedModel):
     kind: ClassVar[str] = "explain"
 
     ask: Text
+    exam_ask: Text = ""
     of: Text
     arguments: Arguments = {}
     facts: dict[str, OwnLink] = {}

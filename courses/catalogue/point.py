@@ -36,6 +36,7 @@ class Point(Block):
     is_self_reported: ClassVar[bool] = False
 
     ask: Text
+    exam_ask: Text = ""
     scene: Scene = "cluster"
     focus: Focus = ""
     moment: Moment

@@ -178,6 +178,7 @@ class Predict:
     because: str
     is_reviewable: bool
     kind: str = "predict"
+    exam_ask: str = ""
 
     def question(self, kind: str) -> Question | None:
         """The question of that kind, or None."""
@@ -190,13 +191,14 @@ class PredictBlock(Question, NamedModel):
     also: Question | None = None
     because: Text = ""
     again: YesOrNo = True
+    exam_ask: Text = ""
 
     def to_part(self, name: str) -> Predict:
         if self.also and self.also.kind == self.kind:
             raise Mistake("the two questions must differ in kind", "also")
         written = (self, self.also) if self.also else (self,)
         questions = tuple(question.add_choices(seed=f"predict {name}") for question in written)
-        return Predict(name, questions, self.because, is_reviewable=self.again)
+        return Predict(name, questions, self.because, is_reviewable=self.again, exam_ask=self.exam_ask)
 
 
 @dataclass(frozen=True, slots=True)
@@ -212,6 +214,7 @@ class Quiz:
     because: str
     kind: str = "quiz"
     is_for_review: bool = False
+    exam_ask: str = ""
 
 
 class QuizBlock(NamedModel):
@@ -222,11 +225,12 @@ class QuizBlock(NamedModel):
     wrong: WrongAnswers
     because: Text
     review: YesOrNo = False
+    exam_ask: Text = ""
 
     def to_part(self, name: str) -> Quiz:
         _check_choices(self.right, self.wrong)
         choices = _shuffle_choices(self.right, self.wrong, seed=name)
-        return Quiz(name, self.ask, choices, self.because, is_for_review=self.review)
+        return Quiz(name, self.ask, choices, self.because, is_for_review=self.review, exam_ask=self.exam_ask)
 
 
 def _check_choices(right: str, wrong: WrongAnswers) -> None:

@@ -7,7 +7,7 @@ from django.db.models import F, Q
 from django.utils import timezone
 
 from courses.exams import submissions, variants
-from courses.models import ClassExam, Sitting
+from courses.models import ClassExam, GroupDates, Sitting
 from k8sarch.cluster import release
 from k8sarch.sandbox.api import ServerBusy
 
@@ -27,7 +27,13 @@ async def judge_all() -> None:
 
 async def prove_all() -> None:
     """Prove new exams, and after an update also those that are not closed. The earliest comes first."""
-    is_needed = Q(proved_under="") | Q(assignment__due_at=None) | Q(assignment__due_at__gt=timezone.now())
+    now = timezone.now()
+    is_open = (
+        Q(assignment__due_at=None)
+        | Q(assignment__due_at__gt=now)
+        | Q(assignment__in=GroupDates.objects.filter(due_at__gt=now).values("assignment"))
+    )
+    is_needed = Q(proved_under="") | is_open
     exams = ClassExam.objects.filter(is_needed, released_at=None)
     if not await exams.aexists():
         return

@@ -1,4 +1,4 @@
-"""A learner's work in an exam, for instructors: the verdicts, the commands, the tape and its replay."""
+"""A learner's work in an exam, for instructors: the answers, the verdicts, the commands, the replay."""
 
 from datetime import datetime
 from uuid import UUID
@@ -15,10 +15,11 @@ from django.views.decorators.http import require_http_methods, require_safe
 from courses.classroom.access import Role, class_view, member_or_404
 from courses.classroom.help import copies
 from courses.exams import results, submissions
+from courses.exams.forms import ReopenForm
 from courses.exams.views import exam_or_404, render_exam
 from courses.limits import EXAM_COMMANDS_SHOWN
 from courses.models import ClassExam, Classroom, ExerciseAttempt, Membership, Submission
-from courses.practice import attempts
+from courses.practice import answers, attempts
 from k8sarch.cluster import SpecError, extract_typed_text, release, seconds
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import owner_of
@@ -35,9 +36,15 @@ def evidence(request: HtmxRequest, classroom: Classroom, assignment_id: int, mem
     sittings = list(exam.sittings.filter(learner=member.learner_id).order_by("pk"))
     context: dict[str, object] = {
         "member": member,
+        "may_reopen": sittings and sittings[-1].is_over and not exam.is_released,
+        "reopening": ReopenForm(exam=exam, initial={"member": member.pk}),
         "counting": results.counting(sittings, exam.attempts) if len(sittings) > 1 else None,
         "sittings": [
-            (sitting, [_describe_task(task) for task in sitting.attempts.order_by("pk")])
+            (
+                sitting,
+                [_describe_task(task) for task in sitting.attempts.order_by("pk")],
+                answers.review_answers(sitting),
+            )
             for sitting in sittings
         ],
     }

@@ -13,7 +13,7 @@ from courses.models import Assignment, Membership, Sitting
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """`share` of the tasks were solved; it is None until they are judged."""
+    """`share` of the credit was earned; it is None until the sitting is judged."""
 
     share: float | None
     finished_at: datetime | None

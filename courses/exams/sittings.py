@@ -1,5 +1,6 @@
 """Begins the sittings of a class's exam, keeps their time, and releases the results."""
 
+from collections.abc import Collection
 from datetime import datetime, timedelta
 
 from django.contrib.auth.models import User
@@ -10,11 +11,11 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses.errors import Refused
-from courses.exams import variants
-from courses.models import Assignment, ClassExam, ExerciseAttempt, Extension, Membership, Sitting, Submission
+from courses.exams import questions, variants
+from courses.models import Assignment, ClassExam, ExamAnswer, ExerciseAttempt, Extension, GroupDates, Membership, Sitting, Submission
 from courses.practice import attempts
 from courses.term import assignments
-from courses.term.dates import Dates, dates_for
+from courses.term.dates import Dates, dates_for, effective
 from k8sarch.sandbox import api as sandboxes
 
 
@@ -40,13 +41,13 @@ def find_refusal(exam: ClassExam, membership: Membership, dates: Dates) -> str:
     if not dates.has_started(now):
         return _("The exam is not open yet.")
     if not variants.is_ready(exam, variants.load_pool(exam)):
-        return _("The tasks are still being prepared. If this lasts, tell your instructor.")
+        return _("The exam is still being prepared. If this lasts, tell your instructor.")
     return ""
 
 
 @transaction.atomic
 def begin(exam: ClassExam, membership: Membership) -> Sitting:
-    """Draw the tasks and start the clock, or return the sitting that runs. Raises Refused."""
+    """Draw the tasks and questions and start the clock, or return the sitting that runs. Raises Refused."""
     exam, owner = ClassExam.objects.select_for_update().get(pk=exam.pk), membership.learner_id
     if sitting := running(exam, owner):
         return sitting
@@ -59,12 +60,24 @@ def begin(exam: ClassExam, membership: Membership) -> Sitting:
         sitting.attempts.create(
             learner_id=owner, exercise=exercise.slug, version=exercise.version, variant=number
         )
+    questions.hand_out(exam, sitting)
     return sitting
 
 
+def load_dates(assignment: Assignment) -> dict[Membership, Dates]:
+    """The dates of each member of the class. It takes three queries."""
+    extensions = {extension.membership_id: extension for extension in assignment.extensions.all()}
+    group_dates = {row.group: row for row in assignment.group_dates.all()}
+    return {
+        member: effective(assignment, extensions.get(member.pk), group_dates.get(member.group))
+        for member in assignment.classroom.memberships.all()
+    }
+
+
 @receiver(post_save, sender=Assignment)
+@receiver(post_save, sender=GroupDates)
 @receiver(post_save, sender=Extension)
-def extend_running(instance: Assignment | Extension, raw: bool = False, **kwargs: object) -> None:
+def extend_running(instance: Assignment | GroupDates | Extension, raw: bool = False, **kwargs: object) -> None:
     """Apply the current time limit to running sittings. A clock that runs never loses time."""
     if raw:
         return
@@ -72,17 +85,21 @@ def extend_running(instance: Assignment | Extension, raw: bool = False, **kwargs
     if assignment.kind != Assignment.EXAM:
         return
     rows = Sitting.objects.filter(class_exam__assignment=assignment, ends_at__gt=timezone.now())
-    members = {membership.learner_id: membership for membership in assignment.classroom.memberships.all()}
-    for sitting in rows.select_related("class_exam"):
-        if sitting.class_exam and sitting.started_at and (member := members.get(sitting.learner_id)):
-            deadline = deadline_for(sitting.class_exam, dates_for(assignment, member), sitting.started_at)
-            unchanged = Sitting.objects.filter(pk=sitting.pk, ends_at=sitting.ends_at, is_collected=False)
-            unchanged.update(ends_at=max(deadline, sitting.ends_at))
+    exam = ClassExam.objects.filter(assignment=assignment).first()
+    if exam is None or not rows.exists():
+        return
+    dates_by_learner = {member.learner_id: dates for member, dates in load_dates(assignment).items()}
+    for sitting in rows:
+        if sitting.started_at and (dates := dates_by_learner.get(sitting.learner_id)):
+            deadline = deadline_for(exam, dates, sitting.started_at)
+            if deadline > sitting.ends_at:
+                unchanged = Sitting.objects.filter(pk=sitting.pk, ends_at=sitting.ends_at, is_collected=False)
+                unchanged.update(ends_at=deadline)
 
 
 @transaction.atomic
-def reopen(exam: ClassExam, *, by: User, minutes: int, owner: str = "") -> int:
-    """Let one learner, or all, continue their last sitting if it is over. It is collected and judged again
+def reopen(exam: ClassExam, *, by: User, minutes: int, owners: Collection[str]) -> int:
+    """Let these learners continue their last sitting if it is over. It is collected and judged again
     afterwards, and the earlier verdicts stay on record. Returns the number of sittings. Raises Refused."""
     exam, now = ClassExam.objects.select_for_update().get(pk=exam.pk), timezone.now()
     if exam.is_released:
@@ -90,7 +107,7 @@ def reopen(exam: ClassExam, *, by: User, minutes: int, owner: str = "") -> int:
     last_sittings = {
         sitting.learner_id: sitting
         for sitting in exam.sittings.order_by("pk")
-        if owner in ("", sitting.learner_id)
+        if sitting.learner_id in owners
     }
     ended_ids = [sitting.pk for sitting in last_sittings.values() if sitting.is_over]
     tapes = Submission.objects.filter(attempt__exam__in=ended_ids)
@@ -105,8 +122,16 @@ def reopen(exam: ClassExam, *, by: User, minutes: int, owner: str = "") -> int:
         task.save(update_fields=["reopenings", "result"])
     deadline = now + timedelta(minutes=minutes)
     exam.sittings.filter(pk__in=ended_ids).update(ends_at=deadline, is_collected=False, share=None)
+    ExamAnswer.objects.filter(sitting__in=ended_ids).update(credit=None)
     tapes.delete()
     return len(ended_ids)
+
+
+def find_waiting_group(exam: ClassExam) -> str:
+    """The group with the next sitting that has not opened yet, or ""."""
+    groups = exam.assignment.classroom.memberships.values("group")
+    waiting = exam.assignment.group_dates.filter(starts_at__gt=timezone.now(), group__in=groups)
+    return waiting.order_by("starts_at").values_list("group", flat=True).first() or ""
 
 
 @transaction.atomic
@@ -115,6 +140,8 @@ def set_released(exam: ClassExam, *, is_released: bool) -> None:
     exam = ClassExam.objects.select_for_update().get(pk=exam.pk)
     if is_released and exam.sittings.filter(share=None).exists():
         raise Refused(_("Somebody is still writing, or some work is not checked yet. Nothing was released."))
+    if is_released and (group := find_waiting_group(exam)):
+        raise Refused(_("The sitting of %s has not begun. Nothing was released.") % group)
     exam.released_at = timezone.now() if is_released else None
     exam.save(update_fields=["released_at"])
 

@@ -11,8 +11,10 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
-from courses.models import ClassExam, ExerciseAttempt, Sitting, Submission
+from courses.models import ClassExam, ExamAnswer, ExerciseAttempt, Sitting, Submission
 from courses.practice import attempts, verdicts
+from courses.practice.answers import answers_in
+from courses.practice.credit import mark_answer
 from k8sarch.cluster import SpecError, Tape, parse_spec
 from k8sarch.sandbox import api as sandboxes
 
@@ -66,7 +68,7 @@ def _store_tape(sitting: Sitting, attempt: ExerciseAttempt, sandbox: UUID, tape:
 
 
 async def judge(sitting: Sitting) -> None:
-    """Judge the tasks of a collected sitting, and store its share. Raises ServerBusy."""
+    """Judge a collected sitting, and store its share. Raises ServerBusy."""
     unchanged = sitting.attempts.filter(exam__ends_at=sitting.ends_at)  # none once it is reopened
     while unjudged := [task async for task in unchanged.filter(result={})]:
         attempt = choice(unjudged)
@@ -83,16 +85,26 @@ async def judge(sitting: Sitting) -> None:
 
 @transaction.atomic
 def _store_share(sitting: Sitting) -> None:
+    """Mark the answers, and store the share of the credit once all tasks are judged."""
+    unchanged = Sitting.objects.filter(pk=sitting.pk, ends_at=sitting.ends_at)  # not reopened
     tasks = list(sitting.attempts.select_for_update().order_by("pk"))
-    if all(task.result for task in tasks):
-        share = sum(task.is_passed for task in tasks) / (len(tasks) or 1)
-        Sitting.objects.filter(pk=sitting.pk, ends_at=sitting.ends_at).update(share=share)
+    if not all(task.result for task in tasks) or not unchanged.select_for_update().exists():
+        return
+    exam = ClassExam.objects.get(sittings=sitting)
+    answers = list(answers_in(sitting))
+    for answer in answers:
+        credit = mark_answer(answer.question, answer.value)
+        answer.credit = credit if exam.has_partial_credit else float(credit == 1)
+    ExamAnswer.objects.bulk_update(answers, ["credit"])
+    earned = exam.task_weight * sum(task.credit for task in tasks)
+    earned += sum(answer.credit or 0 for answer in answers)
+    possible = exam.task_weight * len(tasks) + len(answers)
+    unchanged.update(share=earned / (possible or 1))
 
 
 def failed_attempts(exam: ClassExam) -> QuerySet[ExerciseAttempt]:
     """The tasks that could not be judged."""
-    results = ExerciseAttempt.objects.filter(exam__class_exam=exam).values_list("pk", "result")
-    return ExerciseAttempt.objects.filter(pk__in=[pk for pk, result in results if "failure" in result])
+    return ExerciseAttempt.objects.filter(exam__class_exam=exam, result__has_key="failure")
 
 
 @transaction.atomic

@@ -12,6 +12,7 @@ urlpatterns = [
     path(f"{EXAMS}new/", views.edit, name="exam_new"),
     path(EXAM, views.results, name="exam_results"),
     path(f"{EXAM}edit/", views.edit, name="exam_edit"),
+    path(f"{EXAM}sittings/", views.group_sittings, name="exam_sittings"),
     path(f"{EXAM}act/", views.act, name="exam_act"),
     path(f"{EXAM}members/<int:member_id>/", evidence_views.evidence, name="exam_evidence"),
     path(f"{EXAM}tapes/<int:submission_id>/", evidence_views.replay, name="exam_replay"),

@@ -1,6 +1,5 @@
 """Proves the variants of an exam's pool, and draws a learner's tasks from the proved ones."""
 
-import hmac
 from collections import Counter
 from dataclasses import dataclass
 from functools import lru_cache
@@ -9,10 +8,11 @@ from secrets import choice
 from asgiref.sync import sync_to_async
 from django.db import transaction
 
-from courses.authoring.proofs import run_proof
+from courses.authoring.proofs import Proof, run_proof
 from courses.catalogue.document import LessonError
 from courses.catalogue.exercises import Exercise
 from courses.catalogue.variant import VARIANTS
+from courses.exams import questions
 from courses.models import ClassExam, ExerciseAttempt
 from courses.practice import attempts
 from k8sarch.cluster import release
@@ -61,7 +61,8 @@ def load_pool(exam: ClassExam) -> list[PoolEntry]:
 
 
 def is_ready(exam: ClassExam, pool: list[PoolEntry]) -> bool:
-    return bool(exam.proved_under) and sum(bool(entry.proved) for entry in pool) >= exam.tasks
+    has_tasks = sum(bool(entry.proved) for entry in pool) >= exam.tasks
+    return bool(exam.proved_under) and has_tasks and exam.question_pool.count() >= exam.questions
 
 
 def draw(exam: ClassExam, pool: list[PoolEntry], owner: str) -> list[tuple[Exercise, int]]:
@@ -72,42 +73,52 @@ def draw(exam: ClassExam, pool: list[PoolEntry], owner: str) -> list[tuple[Exerc
     counts = Counter([*earlier_tasks, *((slug, None) for slug, _variant in earlier_tasks)])
 
     def rank(entry: PoolEntry, number: int | None = None) -> tuple[int, bytes]:
-        text = f"{exam.pk}/{owner}/{entry.exercise.slug}/{number}"
-        return counts[entry.exercise.slug, number], hmac.digest(exam.secret.encode(), text.encode(), "sha256")
+        slug = entry.exercise.slug
+        return counts[slug, number], exam.sign(f"{owner}/{slug}/{number}")
 
     drawn = sorted((entry for entry in pool if entry.proved), key=rank)[: exam.tasks]
     return [(entry.exercise, min((rank(entry, n), n) for n in entry.proved)[1]) for entry in drawn]
 
 
 async def prove_next(exam: ClassExam) -> None:
-    """Try one more variant. It is a random one, so that several processes share the work. Raises
-    ServerBusy."""
+    """Record one more question, or try one more variant. It is a random one, so that several processes share
+    the work. Raises ServerBusy."""
+    if question := await exam.question_pool.filter(content__isnull=True).order_by("?").afirst():
+        await questions.record(question, exam.secret)
+        return
     pool = await sync_to_async(load_pool)(exam)
     untried = [(entry.exercise, number) for entry in pool for number in entry.untried]
     if untried:
         exercise, number = choice(untried)
-        proof = await run_proof(exercise.variant(number), "exams/proofs")
-        await sync_to_async(_store)(exam.pk, exercise, number, proof.problem)
+        proof = await run_proof(exercise.variant(number), questions.JOB_OWNER, waits=exam.has_partial_credit)
+        await sync_to_async(_store)(exam, exercise, number, proof)
     else:
         await sync_to_async(_finish)(exam)
 
 
 @transaction.atomic
-def _store(exam_id: int, exercise: Exercise, number: int, problem: str) -> None:
-    exam = ClassExam.objects.select_for_update().filter(pk=exam_id).first()
+def _store(proved: ClassExam, exercise: Exercise, number: int, proof: Proof) -> None:
+    unchanged = ClassExam.objects.filter(pk=proved.pk, has_partial_credit=proved.has_partial_credit)
+    exam = unchanged.select_for_update().first()
     if exam and exam.pool.get(exercise.slug) == exercise.version:
         proofs = exam.proofs.setdefault(exercise.slug, {})
         other_releases = [
             name for name in proofs.get(str(number), {}).get("releases", ()) if name != release()
         ]
         # Two releases run during an update. They must not undo each other's work.
-        proofs[str(number)] = {"problem": problem, "releases": [*other_releases[-1:], release()]}
+        proofs[str(number)] = {
+            "problem": proof.problem,
+            "releases": [*other_releases[-1:], release()],
+            "idle": proof.idle_outcomes,
+        }
         exam.save(update_fields=["proofs"])
 
 
 @transaction.atomic
 def _finish(exam: ClassExam) -> None:
     current = ClassExam.objects.select_for_update().filter(pk=exam.pk).first()
-    if current and current.pool == exam.pool:
+    if current is None or current.question_pool.filter(content__isnull=True).exists():
+        return
+    if not any(entry.untried for entry in load_pool(current)):  # the exam may just have been changed
         current.proved_under = release()
         current.save(update_fields=["proved_under"])

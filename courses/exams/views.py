@@ -14,11 +14,14 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from courses import rights
 from courses.classroom.access import Role, class_view
+from courses.classroom.groups import list_groups, select_group
 from courses.errors import Refused
-from courses.exams import overview, sittings, submissions
-from courses.exams.forms import ExamForm, ReopenForm
+from courses.exams import capacity, sittings, submissions
+from courses.exams.forms import ExamForm, GroupSittingForm, ReopenForm, save_group_sittings
+from courses.exams.overview import Overview
+from courses.limits import EXAM_WRITERS_MAX
 from courses.models import Assignment, ClassExam, Classroom
-from courses.term.dates import dates_for
+from courses.term.dates import dates_for, effective
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.site.htmx import HtmxRequest
 
@@ -85,6 +88,7 @@ def edit(request: HtmxRequest, classroom: Classroom, assignment_id: int | None =
         except Refused as refusal:
             form.add_error(None, str(refusal))
         context = {"classroom": classroom, "exam": exam, "form": form, "chosen": form["pool"].value() or ()}
+        context |= {"learners": classroom.memberships.count(), "writers_max": EXAM_WRITERS_MAX}
         return render(request, "courses/exams/edit.html", context, status=400 if form.errors else 200)
 
 
@@ -93,11 +97,57 @@ def edit(request: HtmxRequest, classroom: Classroom, assignment_id: int | None =
 @class_view(role=Role.ASSISTANT)
 def results(request: HtmxRequest, classroom: Classroom, assignment_id: int) -> HttpResponse:
     exam = exam_or_404(classroom, assignment_id)
-    context = overview.context_of(exam)
-    if request.htmx and request.GET.get("shown") == context["digest"]:
+    group = select_group(request, classroom)
+    overview = Overview(exam, group, request.GET.get("page"))
+    if request.htmx and request.GET.get("shown") == overview.digest:
         return HttpResponse(status=204)  # replacing the page would lose a click or a selection
-    context |= {"link": request.build_absolute_uri(exam.url), "reopening": ReopenForm(exam=exam)}
+    context = {
+        "overview": overview,
+        "dates": effective(exam.assignment, group_dates=exam.assignment.group_dates.filter(group=group).first()),
+        "groups": list_groups(classroom),
+        "group_dates": exam.assignment.group_dates.order_by("starts_at", "due_at", "group"),
+        "link": request.build_absolute_uri(exam.url),
+        "reopening": ReopenForm(exam=exam, initial={"group": group}),
+    }
     return render_exam(request, exam, "results", context)
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+@class_view(role=Role.INSTRUCTOR)
+def group_sittings(request: HtmxRequest, classroom: Classroom, assignment_id: int) -> HttpResponse:
+    """The dates of each group. If the exam does not fit, the fields have a proposal that does."""
+    exam = exam_or_404(classroom, assignment_id)
+    data = request.POST if request.method == "POST" else None
+    excess_writers = capacity.count_excess_writers(exam, sittings.load_dates(exam.assignment).values())
+    shown_dates, is_proposed, obstacle = list(exam.assignment.group_dates.all()), False, ""
+    if excess_writers and data is None and not exam.sittings.exists():
+        try:
+            shown_dates, is_proposed = capacity.propose_sittings(exam), True
+        except Refused as refusal:
+            obstacle = str(refusal)
+    dates_by_group = {dates.group: dates for dates in shown_dates}
+    sizes = capacity.count_members(exam)
+    with timezone.override(classroom.zone):
+        group_forms = [
+            GroupSittingForm(data, group=group, size=sizes[group], dates=dates_by_group.get(group))
+            for group in list_groups(classroom)
+        ]
+        invalid_forms = [form for form in group_forms if form.errors]
+    if data is not None and not invalid_forms:
+        save_group_sittings(exam, group_forms)
+        return redirect(exam.results_url)
+    context = {
+        "forms": group_forms,
+        "has_errors": bool(invalid_forms),
+        "excess_writers": excess_writers,
+        "writers_max": EXAM_WRITERS_MAX,
+        "is_proposed": is_proposed,
+        "obstacle": obstacle,
+    }
+    response = render_exam(request, exam, "group_sittings", context)
+    response.status_code = 400 if invalid_forms else 200
+    return response
 
 
 @require_POST
@@ -129,10 +179,9 @@ def _reopen(request: HtmxRequest, exam: ClassExam) -> None:
     assert isinstance(request.user, User), "login_required lets nobody else in"
     form = ReopenForm(request.POST, exam=exam)
     if not form.is_valid():
-        raise Refused(_("Choose a learner of the class, and enter the minutes. Nothing was reopened."))
-    count = sittings.reopen(
-        exam, by=request.user, minutes=form.cleaned_data["minutes"], owner=form.cleaned_data["member"]
-    )
+        raise Refused(_("Choose a learner or a group, and enter the minutes. Nothing was reopened."))
+    minutes = form.cleaned_data["minutes"]
+    count = sittings.reopen(exam, by=request.user, minutes=minutes, owners=form.load_owners())
     message = ngettext(
         "%d learner can continue after a reload.", "%d learners can continue after a reload.", count
     )

@@ -31,7 +31,7 @@ from courses.models.classroom import (
     Spotlight,
     Tutor,
 )
-from courses.models.exams import ClassExam, Sitting
+from courses.models.exams import ClassExam, ExamAnswer, ExamQuestion, Sitting
 from courses.models.exercises import ExerciseAttempt, Submission
 from courses.models.gradebook import Certificate, Mastery
 from courses.models.learning import (
@@ -62,6 +62,8 @@ __all__ = [
     "Certificate",
     "ChainAttempt",
     "ClassExam",
+    "ExamAnswer",
+    "ExamQuestion",
     "ClassFault",
     "ClassSession",
     "Classroom",

@@ -1,5 +1,6 @@
 """Models for the exams of a class, and for sitting any exam."""
 
+import hmac
 from math import ceil
 from secrets import token_hex
 
@@ -21,9 +22,13 @@ class ClassExam(models.Model):
 
     - `pool`: {slug of an exercise: its version}
     - `tasks`: how many exercises of the pool each learner gets
+    - `questions`: how many questions of its `question_pool` each learner gets
+    - `task_weight`: how many questions one task is worth
+    - `has_partial_credit`: otherwise each task and each question counts only if all of it is right
     - `minutes`: the time limit of one sitting
     - `attempts`: how many sittings a learner may begin
-    - `proofs`: {slug: {number of a variant: {"problem": text or "", "releases": those that tried it}}}
+    - `proofs`: {slug: {number of a variant: {"problem": text or "", "releases": those that tried it,
+      "idle": the `idle_outcomes` of its proof}}}
     - `proved_under`: the last release that tried all variants, or ""
     - `released_at`: when the instructor let the learners see their results
     """
@@ -31,6 +36,9 @@ class ClassExam(models.Model):
     assignment = models.OneToOneField(Assignment, on_delete=models.CASCADE, related_name="exam")
     pool = models.JSONField(default=dict)
     tasks = models.PositiveSmallIntegerField(default=4)
+    questions = models.PositiveSmallIntegerField(default=0, db_default=0)
+    task_weight = models.PositiveSmallIntegerField(default=5, db_default=5)
+    has_partial_credit = models.BooleanField(default=False, db_default=False)
     minutes = models.PositiveSmallIntegerField(default=60)
     attempts = models.PositiveSmallIntegerField(default=1)
     secret = models.CharField(max_length=64, default=generate_secret)
@@ -53,6 +61,45 @@ class ClassExam(models.Model):
     def is_released(self) -> bool:
         return self.released_at is not None
 
+    def sign(self, text: str) -> bytes:
+        """Return a key for shuffling that cannot be computed without the secret."""
+        return hmac.digest(self.secret.encode(), f"{self.pk}/{text}".encode(), "sha256")
+
+
+class ExamQuestion(models.Model):
+    """A question in the pool of an exam. It is a copy, so a change of its lesson does not change the exam.
+
+    - `lesson`: the number of its lesson, or "" for a question of the instructor
+    - `name`: its key in `Lesson.scored_parts`, or a digest of the instructor's text
+    - `content`: depends on the `kind`, and is None until a cluster has been played for it
+        - choice: {"choices": [{"text", "is_right"}]}
+        - number: the keys of a `predict` block that describe its scale and its answer
+        - shape: {"among", "right"}, both lists of references
+        - chain: {"cards"}, as in ChainAttempt
+    - `picture`: for a shape, the frame to click in
+    """
+
+    CHOICE = "choice"
+    NUMBER = "number"
+    SHAPE = "shape"
+    CHAIN = "chain"
+
+    exam = models.ForeignKey(ClassExam, on_delete=models.CASCADE, related_name="question_pool")
+    lesson = models.CharField(max_length=8, blank=True)
+    name = models.CharField(max_length=80)
+    kind = models.CharField(max_length=8)
+    ask = models.TextField()
+    because = models.TextField(blank=True)
+    content = models.JSONField(null=True, blank=True)
+    picture = models.JSONField(null=True, blank=True)
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [models.UniqueConstraint(fields=["exam", "lesson", "name"], name="pooled_once")]
+
+    def __str__(self) -> str:
+        return self.ask
+
 
 class Sitting(models.Model):
     """One try of a learner at the exam of a class, or else at a mock exam.
@@ -60,7 +107,7 @@ class Sitting(models.Model):
     - `name`: the exam that a mock imitates, such as CKA
     - `ends_at`: the deadline; ending early moves it
     - `is_collected`: its tapes are stored (only with a `class_exam`)
-    - `share`: the share of solved tasks from 0 to 1, or None until all are judged (only with a `class_exam`)
+    - `share`: the share of the credit, from 0 to 1, or None until it is judged (only with a `class_exam`)
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="sittings")
@@ -99,3 +146,31 @@ class Sitting(models.Model):
     def is_withheld(self) -> bool:
         """Whether its results wait for the instructor."""
         return self.class_exam is not None and not self.class_exam.is_released
+
+
+class ExamAnswer(models.Model):
+    """A question that was drawn for a sitting, and the learner's latest answer.
+
+    - `number`: its position in the sitting, from 1
+    - `order`: the indexes of its choices or cards, as this learner first sees them
+    - `value`: the text of a choice, a number, a reference, or the indexes of all cards; None without an answer
+    - `credit`: from 0 to 1, or None until the sitting is judged
+    """
+
+    sitting = models.ForeignKey(Sitting, on_delete=models.CASCADE, related_name="answers", db_index=False)
+    question = models.ForeignKey(ExamQuestion, on_delete=models.CASCADE, related_name="answers")
+    number = models.PositiveSmallIntegerField()
+    order = models.JSONField(default=list, blank=True)
+    value = models.JSONField(null=True, blank=True)
+    answered_at = models.DateTimeField(null=True, blank=True)
+    credit = models.FloatField(null=True, blank=True)
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["sitting", "number"], name="numbered_once_a_sitting")]
+
+    def __str__(self) -> str:
+        return f"answer {self.number} of {self.sitting}"
+
+    @property
+    def url(self) -> str:
+        return reverse("courses:exam_question", args=[self.sitting_id, self.number])

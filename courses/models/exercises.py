@@ -15,7 +15,7 @@ class ExerciseAttempt(models.Model):
     - `exercise`, `variant`: the slug of the exercise, and the number of its current variant
     - `version`: the number of an `ExerciseVersion`, or 0 for a built-in exercise
     - `hints`: how many hints are open
-    - `result`: the last `Assessment` of this variant, or {}
+    - `result`: the last `Assessment` of this variant, or {}; in an exam, it can have a "credit"
     - `reopenings`: {"handed_in", "reopened", "by", "result"} for each time that the sitting was reopened, or
       None; the times are in ISO format, and "by" is the ID of an account
     - `solved_at`: when any variant was first passed without its solution
@@ -54,6 +54,11 @@ class ExerciseAttempt(models.Model):
     @property
     def is_passed(self) -> bool:
         return bool(self.result.get("is_passed"))
+
+    @property
+    def credit(self) -> float:
+        """What a task of an exam has earned, from 0 to 1."""
+        return self.result.get("credit", float(self.is_passed))
 
     @property
     def is_over(self) -> bool:

@@ -4,13 +4,14 @@ from dataclasses import replace
 from functools import lru_cache
 
 from django.contrib.auth.models import AnonymousUser, User
-from django.db.models import OuterRef, Q, QuerySet, Subquery
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from courses import rights
 from courses.catalogue import exercises
 from courses.catalogue.exercises import Exercise
-from courses.models import Assignment, AuthoredExercise, ClassExam, Classroom, ExerciseVersion
+from courses.models import Assignment, AuthoredExercise, ClassExam, Classroom, ExerciseVersion, GroupDates, Membership
 from courses.models.authoring import Sharing
 
 
@@ -43,9 +44,14 @@ def readable_by(user: User | AnonymousUser) -> QuerySet[AuthoredExercise]:
 
 
 def is_assigned(owner: str, slug: str) -> bool:
-    """Whether a class of the learner has assigned an exercise, and that has started."""
+    """Whether a class of the learner has assigned an exercise, and that has started for their group."""
+    memberships = Membership.objects.filter(learner=owner, classroom=OuterRef("assignment__classroom"))
+    group_dates = GroupDates.objects.filter(
+        Exists(memberships.filter(group=OuterRef("group"))), assignment=OuterRef("pk")
+    )
     assigned = Assignment.objects.filter(exercise=slug, classroom__memberships__learner=owner)
-    return assigned.exclude(starts_at__gt=timezone.now()).exists()
+    starts = assigned.values_list(Coalesce(Subquery(group_dates.values("starts_at")), "starts_at"), flat=True)
+    return any(start is None or start <= timezone.now() for start in starts)
 
 
 def may_practise(owner: str, slug: str) -> bool:

@@ -8,7 +8,7 @@ from django.views.decorators.http import require_POST, require_safe
 from django_htmx.http import HttpResponseClientRefresh
 
 from courses.models import ExerciseAttempt, Sitting
-from courses.practice import attempts, domains, exams, verdicts
+from courses.practice import answers, attempts, domains, exams, verdicts
 from k8sarch.sandbox.api import JobError
 from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
 from k8sarch.site.htmx import HtmxRequest
@@ -61,7 +61,7 @@ def begin(request: HtmxRequest) -> HttpResponse:
 @never_cache
 @require_safe
 def page(request: HtmxRequest, exam_id: int) -> HttpResponse:
-    sitting = _own_sitting_or_404(request, exam_id)
+    sitting = own_sitting_or_404(request, exam_id)
     if request.headers.get("Accept") == "application/json":  # the clock of an open page
         return JsonResponse({"seconds_left": sitting.seconds_left})
     return _render(request, sitting, "courses/practice/exam.html")
@@ -69,7 +69,7 @@ def page(request: HtmxRequest, exam_id: int) -> HttpResponse:
 
 @require_POST
 def end(request: HtmxRequest, exam_id: int) -> HttpResponse:
-    sitting = _own_sitting_or_404(request, exam_id)
+    sitting = own_sitting_or_404(request, exam_id)
     exams.end(sitting)
     return redirect(sitting.url)
 
@@ -78,7 +78,7 @@ def end(request: HtmxRequest, exam_id: int) -> HttpResponse:
 async def grade(request: HtmxRequest, exam_id: int) -> HttpResponse:
     """Judge one more task of a mock exam that is over. The page asks again until all are judged. The learner
     can skip a task whose cluster cannot be judged."""
-    sitting, refusal = await sync_to_async(_own_sitting_or_404)(request, exam_id), ""
+    sitting, refusal = await sync_to_async(own_sitting_or_404)(request, exam_id), ""
     attempt = await sitting.attempts.filter(result={}).afirst()
     if attempt is None or not sitting.is_over or sitting.class_exam_id:
         return HttpResponseClientRefresh() if request.htmx else redirect(sitting.url)
@@ -94,19 +94,21 @@ async def grade(request: HtmxRequest, exam_id: int) -> HttpResponse:
     return await sync_to_async(_render)(request, sitting, template, refusal=refusal, refused=attempt.key)
 
 
-def _own_sitting_or_404(request: HtmxRequest, exam_id: int) -> Sitting:
+def own_sitting_or_404(request: HtmxRequest, exam_id: int) -> Sitting:
     return get_object_or_404(Sitting, pk=exam_id, learner_id=owner_of(request.session))
 
 
 def _render(request: HtmxRequest, sitting: Sitting, template: str, **extra: str) -> HttpResponse:
-    tasks = exams.tasks_in(sitting)
+    tasks, score = exams.tasks_in(sitting), exams.score_of(sitting)
     context = {
         "sitting": sitting,
         "tasks": tasks,
         "opened": [task for task in tasks if not sitting.is_over and attempts.find_sandbox(task.attempt)],
         "judged": sum(bool(task.attempt.result) for task in tasks),
-        "score": exams.score_of(sitting),
-        "solved": sum(task.attempt.is_passed for task in tasks),
+        "answers": sitting.answers.order_by("number"),
+        "unanswered": sitting.answers.filter(answered_at=None).order_by("number"),
+        "score": score,
+        "reviews": answers.review_answers(sitting) if score else (),
         "passing": exams.PASSING_PERCENT,
     }
     return render(request, template, context | extra)

@@ -42,7 +42,7 @@ class DomainScore(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Score:
-    """`to_read`: the lessons of the unsolved tasks; first those that would have helped most often."""
+    """`to_read`: the lessons of the missed tasks and questions, the most often missed first."""
 
     domains: list[DomainScore]
     to_read: list[Lesson]
@@ -101,7 +101,7 @@ def tasks_in(sitting: Sitting) -> list[ExamTask]:
 
 
 def score_of(mock: Sitting) -> Score | None:
-    """The score, once it is known and released. A task counts only if it is solved completely."""
+    """The score, once it is known and released. In `domains`, only whole tasks count."""
     if mock.is_withheld or mock.attempts.filter(result={}).exists():
         return None
     tasks, exam = tasks_in(mock), domains.exams().get(mock.name)
@@ -111,6 +111,9 @@ def score_of(mock: Sitting) -> Score | None:
             scores.append(DomainScore(domain, sum(results), len(results)))
     missed = Counter(
         number for task in tasks if not task.attempt.is_passed for number in task.exercise.lessons
+    )
+    missed.update(
+        mock.answers.filter(credit__lt=1).exclude(question__lesson="").values_list("question__lesson", flat=True)
     )
     numbers = sorted(missed, key=lambda number: (-missed[number], sort_key(number)))
     return Score(scores, list(filter(None, map(catalogue.current().numbered, numbers)))[:LESSONS_SHOWN])

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 
 from courses.models import ExerciseAttempt, Sitting
 from courses.practice import attempts
+from courses.practice.credit import mark_task
 from k8sarch.cluster import Tape, minutes, release
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks.exercises import Assessment
@@ -31,20 +32,30 @@ async def judge(
         raise sandboxes.JobFailed(_("The exercise no longer exists."))
     (source, tape), criteria = work, (await sync_to_async(attempts.variant_of)(attempt)).criteria
     assess = partial(sandboxes.assess_tape, criteria=criteria, source=source, owner=owner, network=network)
+    idle_outcomes = await sync_to_async(_load_idle_outcomes)(attempt)
+    mark = partial(mark_task, criteria.requirements, idle_outcomes=idle_outcomes)
     assessment = await assess(tape)
     settled_at = tape.lines[-1][0] + SETTLE_TIME
     caveat = {}
     if not assessment.is_passed and tape.end < settled_at:
         try:
             settled = await assess(replace(tape, end=settled_at))
-            assessment = settled if settled.is_passed else assessment
+            assessment = max(assessment, settled, key=mark)
         except sandboxes.JobFailed as error:
             caveat["failure"] = str(error)
     if not assessment.is_passed and tape.release != release():
         caveat["failure"] = _(
             "The site was updated before this was checked. The commands may have had another effect then."
         )
-    await sync_to_async(_store)(attempt, assessment, **caveat)
+    await sync_to_async(_store)(attempt, assessment, credit=mark(assessment), **caveat)
+
+
+def _load_idle_outcomes(attempt: ExerciseAttempt) -> list[list[bool]]:
+    """What the checks say of an untouched cluster. It is empty if there is no partial credit."""
+    exam = attempt.exam.class_exam if attempt.exam else None
+    if exam is None or not exam.has_partial_credit:
+        return []
+    return exam.proofs.get(attempt.exercise, {}).get(str(attempt.variant), {}).get("idle", [])
 
 
 def give_up(attempt: ExerciseAttempt, reason: str = "") -> None:
@@ -52,7 +63,7 @@ def give_up(attempt: ExerciseAttempt, reason: str = "") -> None:
     _store(attempt, Assessment(False, _("This task could not be checked."), ()), failure=reason)
 
 
-def _store(attempt: ExerciseAttempt, assessment: Assessment, **extra: str) -> None:
+def _store(attempt: ExerciseAttempt, assessment: Assessment, **extra: object) -> None:
     assert attempt.exam is not None, "only the tasks of exams get verdicts"
     # The list of practice tasks shows `solved_at`, which would tell the result of a class's exam.
     is_mock = attempt.exam.class_exam_id is None

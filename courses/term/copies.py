@@ -43,13 +43,18 @@ def copy_class(*, classroom: Classroom, by: User, name: str, begins: date | None
         for row in classroom.assignments.order_by("pk")
     }
     for exam in ClassExam.objects.filter(assignment__classroom=classroom):  # each gets a new secret
-        ClassExam.objects.create(
+        new_exam = ClassExam.objects.create(
             assignment=rows[exam.assignment_id],
             pool=exam.pool,
             tasks=exam.tasks,
+            questions=exam.questions,
+            task_weight=exam.task_weight,
+            has_partial_credit=exam.has_partial_credit,
             minutes=exam.minutes,
             attempts=exam.attempts,
         )
+        for exam_question in exam.question_pool.all():
+            _copy(exam_question, exam=new_exam)
     return new
 
 

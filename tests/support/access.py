@@ -157,6 +157,22 @@ EXAM: dict[str, Callable[[Any], Any]] = {
 }
 
 
+def questioned(world: Any) -> Sitting:
+    """A sitting of Amara that runs, with one question."""
+    exam = ClassExam.objects.create(assignment=world.room.assignments.create(title="Quiz"))
+    content = {"among": ["machines/cp-1"], "right": ["machines/cp-1"]}
+    question = exam.question_pool.create(kind="shape", ask="Which?", content=content, picture={})
+    sitting = exam.sittings.create(learner_id=world.amara, ends_at=timezone.now() + timedelta(hours=1))
+    sitting.answers.create(question=question, number=1)
+    return sitting
+
+
+EXAM_QUESTION: dict[str, Callable[[Any], Any]] = {
+    "exam_id": lambda world: questioned(world).pk,
+    "number": lambda world: 1,
+}
+
+
 def certified(world: Any) -> str:
     """The token of a certificate of Amara's, made at the first call."""
     issued, _is_new = Certificate.objects.get_or_create(
@@ -327,6 +343,9 @@ PAGES: dict[str, Page] = {
     "courses:class_exam": Page(get=IN_HER_CLASS, post=IN_HER_CLASS, fills=EXAM),
     "courses:exam_new": Page(get=MANAGES, post=MANAGES),
     "courses:exam_edit": Page(get=MANAGES, post=MANAGES, fills=EXAM),
+    "courses:exam_sittings": Page(get=MANAGES, post=MANAGES, fills=EXAM),
+    "courses:exam_question": Page(get=HERS, post=HERS, fills=EXAM_QUESTION),
+    "courses:exam_picture": Page(get=HERS, fills=EXAM_QUESTION),
     "courses:exam_act": Page(post=MANAGES, fills=EXAM),
     "courses:exam_results": Page(get=TEACHES, fills=EXAM),
     "courses:exam_evidence": Page(get=TEACHES, fills=EXAM),

@@ -44,11 +44,13 @@ class Requirement:
 
 @dataclass(frozen=True, slots=True)
 class Assessment:
-    """All that a learner is told. `results`: the sentence of each requirement, and whether it is met."""
+    """The result of the checks. `results`: the sentence of each requirement, and whether it is met.
+    `outcomes`: whether each check is met, including those for harm, which pages do not list."""
 
     is_passed: bool
     message: str
     results: tuple[tuple[str, bool], ...]
+    outcomes: tuple[bool, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,4 +84,6 @@ class Criteria:
             message = f"{self.done.removesuffix('.')}, but {harms[0]}."
         else:
             message = self.done
-        return Assessment(is_passed=is_complete and not harms, message=message, results=results)
+        return Assessment(
+            is_passed=is_complete and not harms, message=message, results=results, outcomes=tuple(outcomes)
+        )

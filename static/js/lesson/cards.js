@@ -40,7 +40,8 @@ function arrangeCards(order) {
   rest.replaceChildren(...order.slice(neededCount));
   focused?.focus({ preventScroll: true });
   const { cards: question, tries } = getSection()?.dataset ?? {};
-  store(`k8sarch-cards-${question}`, `${tries}:${order.map(getValue)}`);
+  if (question) store(`k8sarch-cards-${question}`, `${tries}:${order.map(getValue)}`);
+  answer.dispatchEvent(new Event('cards-arranged', { bubbles: true }));
 }
 
 /** Show the order that the learner had not checked yet, and the card that was chosen. */

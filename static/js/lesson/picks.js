@@ -19,6 +19,18 @@ export function readPicks(step) {
 }
 
 /**
+ * Put a shape that was clicked in the picture into the form of a step.
+ *
+ * @param {HTMLElement} step
+ * @param {string} shape
+ */
+export function fillInPick(step, shape) {
+  const select = step.querySelector('select');
+  if (select) select.value = shape;
+  for (const radio of step.querySelectorAll('input')) if (radio.value === shape) radio.checked = true;
+}
+
+/**
  * @param {Stage} stage
  * @param {() => HTMLElement} getStep Returns the step that is shown.
  */
@@ -30,9 +42,7 @@ export function listenForPicks(stage, getStep) {
     // A near miss must not open the fault menu.
     if (among.includes(shape) || (among.length && shape.startsWith('machines/'))) cancel();
     if (!among.includes(shape)) return;
-    const select = step.querySelector('select');
-    if (select) select.value = shape;
-    for (const radio of step.querySelectorAll('input')) if (radio.value === shape) radio.checked = true;
+    fillInPick(step, shape);
     if (step.dataset.inScene) step.querySelector('form')?.requestSubmit();
     stage.redraw();
   });

@@ -38,8 +38,8 @@ def record_tour(spec: Mapping[str, Any], setup: Sequence[str], shots: Sequence[S
             else:
                 trial.runner.play(step)
             if isinstance(step, Wait | WaitUntil) and number < len(lines):
-                frames.append(_take_frame(trial.sandbox, scene, focus))
-        frames.append(_take_frame(trial.sandbox, scene, focus))
+                frames.append(take_frame(trial.sandbox, scene, focus))
+        frames.append(take_frame(trial.sandbox, scene, focus))
         recorded_shots.append(
             {"frames": frames, "terminal": terminal, "digest": trial.sandbox.cluster.digest}
         )
@@ -52,7 +52,8 @@ def build_tape(spec: Mapping[str, Any], lines: Sequence[str]) -> Tape:
     return replace(sandbox.tape, end=sandbox.now)
 
 
-def _take_frame(sandbox: Sandbox, scene: str, focus: str) -> dict[str, Any]:
+def take_frame(sandbox: Sandbox, scene: str, focus: str) -> dict[str, Any]:
+    """Return the input of a scene at the current instant of a sandbox."""
     request = ShowScene(scene, focus)
     return make_frame(
         sandbox.cluster, sandbox.projection, sandbox.output.timers, request, hides=sandbox.hides

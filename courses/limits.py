@@ -195,8 +195,8 @@ EXAM_TASK_WEIGHT_MAX = 100
 """How many questions one task of an exam can be worth."""
 
 EXAM_WRITERS_MAX = max(1, CLUSTERS_MAX * 9 // 10)
-"""Learners who can work on the tasks of an exam at the same time. Only the task that is open keeps its cluster
-running, so each needs one place. The other places are for changing tasks, and for the instructors."""
+"""Learners who can work on the tasks of an exam at the same time. Only the task that is open keeps its
+cluster running, so each needs one place. The other places are for changing tasks, and for the instructors."""
 
 EXAM_ARRIVAL_MINUTES = 15
 """How much longer than the time limit a proposed sitting is open, for those who start late."""

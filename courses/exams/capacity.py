@@ -55,7 +55,8 @@ def propose_sittings(exam: ClassExam) -> list[GroupDates]:
     for groups in batches:
         due_at = starts_at + length
         proposal += [
-            GroupDates(assignment=assignment, group=group, starts_at=starts_at, due_at=due_at) for group in groups
+            GroupDates(assignment=assignment, group=group, starts_at=starts_at, due_at=due_at)
+            for group in groups
         ]
         starts_at = due_at + pause
     return proposal

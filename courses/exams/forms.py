@@ -15,7 +15,14 @@ from courses.classroom.groups import list_groups
 from courses.errors import Refused
 from courses.exams import questions, sittings, variants
 from courses.form_fields import printable_text
-from courses.limits import EXAM_ATTEMPTS_MAX, EXAM_MINUTES_MAX, EXAM_POOL_MAX, EXAM_QUESTIONS_MAX, EXAM_TASK_WEIGHT_MAX, EXAM_TASKS_MAX
+from courses.limits import (
+    EXAM_ATTEMPTS_MAX,
+    EXAM_MINUTES_MAX,
+    EXAM_POOL_MAX,
+    EXAM_QUESTIONS_MAX,
+    EXAM_TASK_WEIGHT_MAX,
+    EXAM_TASKS_MAX,
+)
 from courses.models import ClassExam, Classroom, ExamQuestion, GroupDates, Week
 from courses.practice import attempts, authored
 from courses.term import assignments
@@ -60,7 +67,9 @@ class ExamForm(forms.Form):
             "Write a question on one line and its answers below it, with a star before the right one. "
             "Leave an empty line between two questions. Yours are drawn first."
         ),
-        widget=forms.Textarea(attrs={"rows": 4, "placeholder": _("What writes to etcd?\n* The API server\nEvery kubelet")}),
+        widget=forms.Textarea(
+            attrs={"rows": 4, "placeholder": _("What writes to etcd?\n* The API server\nEvery kubelet")}
+        ),
         max_length=100_000,
         required=False,
     )
@@ -89,7 +98,8 @@ class ExamForm(forms.Form):
         )
         self.offered_modules = _list_offered_modules()
         self.fields["modules"] = forms.MultipleChoiceField(
-            choices=[(offer.module.slug, offer.module.title) for offer in self.offered_modules], required=False
+            choices=[(offer.module.slug, offer.module.title) for offer in self.offered_modules],
+            required=False,
         )
         lessons = [lesson for offer in self.offered_modules for lesson, _size in offer.lessons]
         self.fields["lessons"] = forms.MultipleChoiceField(

@@ -83,7 +83,9 @@ class Overview:
         self.is_ready = variants.is_ready(exam, self.pool)
         self.to_prepare = sum(entry.count for entry in self.pool) + len(self.questions)
         untried = sum(len(entry.untried) for entry in self.pool)
-        self.prepared = self.to_prepare - untried - sum(question.content is None for question in self.questions)
+        self.prepared = (
+            self.to_prepare - untried - sum(question.content is None for question in self.questions)
+        )
 
     @cached_property
     def digest(self) -> str:
@@ -93,7 +95,14 @@ class Overview:
             (row.member.pk, row.state, row.dates, row.last and (row.last.ends_at, row.last.share))
             for row in self.rows
         ]
-        state = (exam.released_at, exam.proved_under, self.prepared, self.failed, self.unused, self.waiting_group)
+        state = (
+            exam.released_at,
+            exam.proved_under,
+            self.prepared,
+            self.failed,
+            self.unused,
+            self.waiting_group,
+        )
         return str(crc32(repr((state, self.counts, learners)).encode()))
 
     @cached_property

@@ -111,7 +111,9 @@ def format_own(questions: Iterable[ExamQuestion]) -> str:
 
 def replace_pool(exam: ClassExam, questions: list[ExamQuestion]) -> None:
     """Make the unsaved `questions` the pool. Those that it already has stay as they were copied."""
-    stored_ids = {(lesson, name): pk for lesson, name, pk in exam.question_pool.values_list("lesson", "name", "pk")}
+    stored_ids = {
+        (lesson, name): pk for lesson, name, pk in exam.question_pool.values_list("lesson", "name", "pk")
+    }
     new_questions = []
     for question in questions:
         if stored_ids.pop((question.lesson, question.name), None) is None:
@@ -122,8 +124,10 @@ def replace_pool(exam: ClassExam, questions: list[ExamQuestion]) -> None:
 
 
 async def record(question: ExamQuestion, secret: str) -> None:
-    """Play the lesson of a question that has no content yet. If that gives none, the question leaves the pool.
-    `secret` is that of its exam. Raises ServerBusy."""
+    """Play the lesson of a question that has no content yet. If that gives none, it leaves the pool.
+
+    `secret` is that of its exam. Raises ServerBusy.
+    """
     try:
         fields = await _play_lesson(question, secret)
     except sandboxes.JobFailed:

@@ -12,7 +12,17 @@ from django.utils.translation import gettext as _
 
 from courses.errors import Refused
 from courses.exams import questions, variants
-from courses.models import Assignment, ClassExam, ExamAnswer, ExerciseAttempt, Extension, GroupDates, Membership, Sitting, Submission
+from courses.models import (
+    Assignment,
+    ClassExam,
+    ExamAnswer,
+    ExerciseAttempt,
+    Extension,
+    GroupDates,
+    Membership,
+    Sitting,
+    Submission,
+)
 from courses.practice import attempts
 from courses.term import assignments
 from courses.term.dates import Dates, dates_for, effective
@@ -77,7 +87,9 @@ def load_dates(assignment: Assignment) -> dict[Membership, Dates]:
 @receiver(post_save, sender=Assignment)
 @receiver(post_save, sender=GroupDates)
 @receiver(post_save, sender=Extension)
-def extend_running(instance: Assignment | GroupDates | Extension, raw: bool = False, **kwargs: object) -> None:
+def extend_running(
+    instance: Assignment | GroupDates | Extension, raw: bool = False, **kwargs: object
+) -> None:
     """Apply the current time limit to running sittings. A clock that runs never loses time."""
     if raw:
         return

@@ -103,7 +103,9 @@ def results(request: HtmxRequest, classroom: Classroom, assignment_id: int) -> H
         return HttpResponse(status=204)  # replacing the page would lose a click or a selection
     context = {
         "overview": overview,
-        "dates": effective(exam.assignment, group_dates=exam.assignment.group_dates.filter(group=group).first()),
+        "dates": effective(
+            exam.assignment, group_dates=exam.assignment.group_dates.filter(group=group).first()
+        ),
         "groups": list_groups(classroom),
         "group_dates": exam.assignment.group_dates.order_by("starts_at", "due_at", "group"),
         "link": request.build_absolute_uri(exam.url),

@@ -153,7 +153,7 @@ class ExamAnswer(models.Model):
 
     - `number`: its position in the sitting, from 1
     - `order`: the indexes of its choices or cards, as this learner first sees them
-    - `value`: the text of a choice, a number, a reference, or the indexes of all cards; None without an answer
+    - `value`: the text of a choice, a number, a reference, or the indexes of all cards; None if unanswered
     - `credit`: from 0 to 1, or None until the sitting is judged
     """
 

@@ -11,7 +11,15 @@ from django.utils import timezone
 from courses import rights
 from courses.catalogue import exercises
 from courses.catalogue.exercises import Exercise
-from courses.models import Assignment, AuthoredExercise, ClassExam, Classroom, ExerciseVersion, GroupDates, Membership
+from courses.models import (
+    Assignment,
+    AuthoredExercise,
+    ClassExam,
+    Classroom,
+    ExerciseVersion,
+    GroupDates,
+    Membership,
+)
 from courses.models.authoring import Sharing
 
 

@@ -113,7 +113,9 @@ def score_of(mock: Sitting) -> Score | None:
         number for task in tasks if not task.attempt.is_passed for number in task.exercise.lessons
     )
     missed.update(
-        mock.answers.filter(credit__lt=1).exclude(question__lesson="").values_list("question__lesson", flat=True)
+        mock.answers.filter(credit__lt=1)
+        .exclude(question__lesson="")
+        .values_list("question__lesson", flat=True)
     )
     numbers = sorted(missed, key=lambda number: (-missed[number], sort_key(number)))
     return Score(scores, list(filter(None, map(catalogue.current().numbered, numbers)))[:LESSONS_SHOWN])

@@ -104,7 +104,7 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     teacher.get_by_role("button", name="Release the results").click(timeout=BACKGROUND_TIMEOUT_MS)
     expect(teacher.get_by_text("The results are released.")).to_be_visible()
     look_at(teacher, "results")
-    teacher.get_by_role("link", name="Amara").click()
+    teacher.get_by_role("link", name="Handed in").click()
     expect(teacher.locator(".exam-commands li")).to_have_count(3)
     look_at(teacher, "evidence")
     teacher.get_by_role("button", name="Replay").click()

@@ -3,6 +3,7 @@
 import re
 from math import sqrt
 
+import pytest
 from django.utils.html import strip_tags
 
 from courses import catalogue
@@ -13,6 +14,7 @@ from courses.catalogue.tour import tour_of
 COURSE = catalogue.current().course
 LESSONS = COURSE.lessons
 STEP_WORDS_MAX = 80
+QUESTION_KINDS = ("quiz", "prediction", "tour")
 
 
 def predictions_in(lesson):
@@ -41,12 +43,27 @@ def steps_in(lesson):
         yield from ((step.title, " ".join(step.say)) for step in tour.steps)
 
 
-def choice_lists():
-    """Yield the choices of each question, also of those in tours."""
+def choice_lists(kind):
+    """Yield the choices of each quiz, prediction, or question in a tour."""
     for lesson in LESSONS:
-        yield from (each.choices for each in (*lesson.all_quizzes, *predictions_in(lesson)) if each.choices)
-        if tour := tour_of(lesson):
+        if kind == "quiz":
+            yield from (quiz.choices for quiz in lesson.all_quizzes)
+        elif kind == "prediction":
+            yield from (question.choices for question in predictions_in(lesson) if question.choices)
+        elif tour := tour_of(lesson):
             yield from (step.guesses for step in tour.steps if step.guesses)
+
+
+def measure_lengths(choices):
+    """Return the length of the right answer, and those of the wrong ones."""
+    [right] = [len(choice.text) for choice in choices if choice.is_right]
+    return right, [len(choice.text) for choice in choices if not choice.is_right]
+
+
+def count_by_chance(questions):
+    """Return how many of the questions a blind guess gets right, and the standard deviation of that."""
+    chances = [1 / len(choices) for choices in questions]
+    return sum(chances), sqrt(sum(chance * (1 - chance) for chance in chances))
 
 
 def test_a_lesson_has_at_most_one_prediction():
@@ -75,15 +92,35 @@ def test_each_wrong_answer_names_a_misconception_and_each_misconception_is_named
     assert named == set(catalogue.current().corrections)
 
 
-def test_length_does_not_give_the_right_answer_away():
-    """It is the longest no more often than chance, and the shortest not significantly more often."""
-    questions = [
-        sorted(choices, key=lambda each: (len(each.text), each.is_right)) for choices in choice_lists()
-    ]
-    by_chance = sum(1 / len(choices) for choices in questions)
+@pytest.mark.parametrize("kind", QUESTION_KINDS)
+def test_right_answer_does_not_stand_out_by_its_length(kind):
+    def is_much_longer(length, other):
+        return length > max(1.2 * other, other + 10)
 
-    assert sum(choices[-1].is_right for choices in questions) <= by_chance
-    assert sum(choices[0].is_right for choices in questions) <= by_chance + 2 * sqrt(by_chance)
+    for choices in choice_lists(kind):
+        right, wrong = measure_lengths(choices)
+
+        assert not is_much_longer(right, max(wrong)) and not is_much_longer(min(wrong), right), choices
+
+
+@pytest.mark.parametrize("kind", QUESTION_KINDS)
+def test_choosing_the_longest_or_the_shortest_answer_is_no_better_than_guessing(kind):
+    questions = list(choice_lists(kind))
+    lengths = [measure_lengths(choices) for choices in questions]
+    by_chance, deviation = count_by_chance(questions)
+
+    assert sum(right >= max(wrong) for right, wrong in lengths) <= by_chance
+    assert sum(right <= min(wrong) for right, wrong in lengths) <= by_chance + 1.5 * deviation
+
+
+@pytest.mark.parametrize("kind", QUESTION_KINDS)
+@pytest.mark.parametrize("position", [0, 1, 2, -1])
+def test_choosing_one_position_is_no_better_than_guessing(kind, position):
+    """The order follows from the texts, so rewording an answer shuffles its question."""
+    questions = [choices for choices in choice_lists(kind) if position < len(choices)]
+    by_chance, deviation = count_by_chance(questions)
+
+    assert sum(choices[position].is_right for choices in questions) <= by_chance + 2.5 * deviation
 
 
 def test_a_step_is_short():

@@ -19,6 +19,12 @@ solution: [kubectl create namespace <name>]
 """
 
 
+def exam_fields(**changes: object) -> dict[str, object]:
+    """What the form of an open exam sends, without a pool."""
+    numbers = {"minutes": 60, "tasks": 1, "questions": 1, "task_weight": 5, "attempts": 1, "points": 20}
+    return {"title": "Final", **window(), **numbers, **changes}
+
+
 def window() -> dict[str, str]:
     """The times of an exam that is open in every time zone, for its form."""
     now, days = datetime.now(UTC), timedelta(days=3)

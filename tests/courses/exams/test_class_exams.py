@@ -17,7 +17,17 @@ from courses.classroom.recording.frames import current_frame
 from courses.classroom.wall.tiles import wall_of
 from courses.errors import Refused
 from courses.exams import background, results, submissions, variants
-from courses.models import AuthoredExercise, ClassExam, ExerciseAttempt, Help, Sitting, Submission, Try
+from courses.models import (
+    AuthoredExercise,
+    ClassExam,
+    ExamAnswer,
+    ExerciseAttempt,
+    ExerciseVersion,
+    Help,
+    Sitting,
+    Submission,
+    Try,
+)
 from courses.practice import attempts, authored, exams
 from courses.term.assignments import assign
 from k8sarch.cluster import parse_command, parse_tape, release, seconds
@@ -29,7 +39,7 @@ from k8sarch.sandbox.limits import EXERCISES_KEPT
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.web.rights import WATCH, right_to
 from tests.courses.sockets import open_socket, receive_kind
-from tests.support.exams import EXERCISE, window
+from tests.support.exams import EXERCISE, exam_fields, window
 from tests.support.sandboxes import wait_for_jobs
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -88,13 +98,8 @@ def act(client, exam, do: str) -> None:
     exam.refresh_from_db(fields=["released_at"])
 
 
-def form(**changes) -> dict:
-    numbers = {"minutes": 60, "tasks": 1, "attempts": 1, "points": 20}
-    return {"title": "Final", **window(), **numbers, **changes}
-
-
 async def test_only_proved_variants_are_handed_out(room, signed_in, slug, amara):
-    await sync_to_async(signed_in.post)(f"/teach/classes/{room.pk}/exams/new/", form(pool=slug))
+    await sync_to_async(signed_in.post)(f"/teach/classes/{room.pk}/exams/new/", exam_fields(pool=slug))
     exam = await ClassExam.objects.aget()
     early = await sync_to_async(amara.post)(exam.url, follow=True)
     assert "still being prepared" in early.text and not await Sitting.objects.aexists()
@@ -121,7 +126,7 @@ def test_form_refuses_what_cannot_work(room, signed_in, slug, other_instructor):
         {"pool": foreign.slug},
     )
     for changes in wrong:
-        response = signed_in.post(f"/teach/classes/{room.pk}/exams/new/", form(pool=slug) | changes)
+        response = signed_in.post(f"/teach/classes/{room.pk}/exams/new/", exam_fields(pool=slug) | changes)
         assert response.status_code == 400
     assert not room.assignments.exists()
 
@@ -145,7 +150,7 @@ def test_window_and_extra_time(exam, amara, room):
 def test_running_exam_gets_more_time_but_keeps_its_tasks(exam, task, signed_in, amara, slug):
     AuthoredExercise.objects.get().versions.create(number=2, text=EXERCISE.replace("ledger", "other"))
 
-    signed_in.post(f"{exam.results_url}edit/", form(minutes=90, tasks=5))
+    signed_in.post(f"{exam.results_url}edit/", exam_fields(minutes=90, tasks=5))
 
     exam.refresh_from_db()
     assert (exam.tasks, exam.pool, authored.find(slug).version) == (1, {slug: 1}, 2)
@@ -389,7 +394,7 @@ def test_one_sitting_is_reopened_but_none_after_the_release(exam, task, signed_i
 
 
 def test_changing_the_times_keeps_the_exam_ready(exam, signed_in, amara, slug):
-    signed_in.post(f"{exam.results_url}edit/", form(pool=slug, minutes=90))
+    signed_in.post(f"{exam.results_url}edit/", exam_fields(pool=slug, minutes=90))
 
     assert "90 minutes" in amara.get(exam.url).text and amara.post(exam.url).url != exam.url
 
@@ -477,3 +482,30 @@ def test_wall_and_recording_of_another_class_leave_out_a_task(task, room, other_
         client.force_login(each.lead)
         page = client.get(reverse("courses:watch_learner", args=[task.learner_id]))
         assert (sandbox in page.text) == bool(shown)
+
+
+@pytest.mark.parametrize(("has_partial_credit", "share"), [("on", 2.5 / 4), ("", 1 / 4)])
+async def test_half_a_task_and_a_question_count_by_their_weights(
+    room, signed_in, amara, slug, has_partial_credit, share
+):
+    two_steps = EXERCISE.replace("[ledger, stock, default]", "[ledger]").replace(
+        "hints:",
+        "  - {say: Another exists., probe: kubectl get namespace other}\n"
+        "  - {say: The default one exists., probe: kubectl get namespace default}\nhints:",
+    )
+    two_steps = two_steps.replace("namespace <name>]", "namespace <name>, kubectl create namespace other]")
+    await ExerciseVersion.objects.acreate(
+        exercise=await AuthoredExercise.objects.aget(), number=2, text=two_steps
+    )
+    post = sync_to_async(signed_in.post)
+    fields = exam_fields(
+        pool=slug, own_questions="Why?\n* Yes\nNo", task_weight=3, has_partial_credit=has_partial_credit
+    )
+    await post(f"/teach/classes/{room.pk}/exams/new/", fields)
+    await background.prove_all()
+    await sync_to_async(amara.post)((await ClassExam.objects.aget()).url)
+
+    await sync_to_async(amara.post)((await ExamAnswer.objects.aget()).url, {"choice": "Yes"})
+    await work(await ExerciseAttempt.objects.aget(), SOLUTION)
+
+    assert (await time_is_over()).share == share

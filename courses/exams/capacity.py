@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from itertools import accumulate
 
 from django.db.models import Max
@@ -39,13 +39,15 @@ def count_members(exam: ClassExam) -> Counter[str]:
 
 
 def propose_sittings(exam: ClassExam) -> list[GroupDates]:
-    """Return unsaved dates for all groups: sittings that fit, back to back from the exam's opening.
+    """Return unsaved dates for all groups: sittings that fit, back to back from the exam's opening or now.
 
     They share the time for which the exam is open, and go beyond it if that is too short. Raises Refused.
     """
     batches = _pack_groups(count_members(exam))
     assignment = exam.assignment
-    starts_at = (assignment.starts_at or timezone.now()).astimezone(UTC)
+    now = timezone.now()
+    full_hour = now.replace(minute=0, second=0, microsecond=0)
+    starts_at = max(assignment.starts_at or now, full_hour + _round_up(now - full_hour))
     extra_minutes = assignment.extensions.aggregate(most=Max("extra_minutes"))["most"] or 0
     pause = _round_up(timedelta(minutes=extra_minutes))
     length = _round_up(timedelta(minutes=exam.minutes + EXAM_ARRIVAL_MINUTES))

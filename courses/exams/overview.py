@@ -66,7 +66,7 @@ class Overview:
 
     writers_max = EXAM_WRITERS_MAX
 
-    def __init__(self, exam: ClassExam, group: str, page_number: str | None) -> None:
+    def __init__(self, exam: ClassExam, group: str = "", page_number: str | None = None) -> None:
         self.exam, self.page_number = exam, page_number
         self.pool = variants.load_pool(exam)
         self.questions = list(exam.question_pool.defer("picture"))
@@ -77,7 +77,8 @@ class Overview:
         now = timezone.now()
         still_open = [row for row in all_rows if not row.dates.due_at or now < row.dates.due_at]
         self.unused = sum(len(row.sittings) < exam.attempts for row in still_open)
-        self.excess_writers = capacity.count_excess_writers(exam, [row.dates for row in all_rows])
+        unfinished = [row for row in all_rows if row.state == WRITING or len(row.sittings) < exam.attempts]
+        self.excess_writers = capacity.count_excess_writers(exam, [row.dates for row in unfinished])
         self.waiting_group = sittings.find_waiting_group(exam)
         self.failed = submissions.failed_attempts(exam).count()
         self.is_ready = variants.is_ready(exam, self.pool)

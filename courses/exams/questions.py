@@ -143,19 +143,22 @@ async def _play_lesson(question: ExamQuestion, secret: str) -> dict[str, Any] | 
     lesson = catalogue.current().numbered(question.lesson)
     if lesson is None or lesson.task is None:
         return None
-    spec, jobs = catalogue.current().clusters[lesson.cluster], sandboxes.questions
-    solution = jobs.Solution(spec, questions_of(lesson), lesson.task.answer, lesson.files)
+    spec = catalogue.current().clusters[lesson.cluster]
+    solution = sandboxes.Solution(spec, questions_of(lesson), lesson.task.answer, lesson.files)
     part = lesson.scored_parts.get(question.name)
     if isinstance(part, Explain):
         # Pages name the cards by their indexes, so nobody may be able to compute those.
         seed = f"{secret}/{lesson.number}"
-        cards = await sandboxes.jobs.run(jobs.record_cards, solution, seed, owner=JOB_OWNER)
+        cards = await sandboxes.jobs.run(sandboxes.record_cards, solution, seed, owner=JOB_OWNER)
         return {"content": {"cards": cards}} if cards else None
     if isinstance(part, Point):
         moment = (part.moment.fact, part.moment.where, part.right, part.scene, part.focus)
-        recorded = await sandboxes.jobs.run(jobs.record_moment, solution, *moment, owner=JOB_OWNER)
-        if recorded and (picks := points.build_question(lesson, part, recorded[0])):
-            return {"content": {"among": picks["among"], "right": picks["right"]}, "picture": recorded[1]}
+        recorded = await sandboxes.jobs.run(sandboxes.record_moment, solution, *moment, owner=JOB_OWNER)
+        if recorded is None:
+            return None
+        located, picture = recorded
+        if picks := points.build_question(lesson, part, located):
+            return {"content": {"among": picks["among"], "right": picks["right"]}, "picture": picture}
     return None
 
 

@@ -121,7 +121,7 @@ def group_sittings(request: HtmxRequest, classroom: Classroom, assignment_id: in
     """The dates of each group. If the exam does not fit, the fields have a proposal that does."""
     exam = exam_or_404(classroom, assignment_id)
     data = request.POST if request.method == "POST" else None
-    excess_writers = capacity.count_excess_writers(exam, sittings.load_dates(exam.assignment).values())
+    excess_writers = Overview(exam).excess_writers
     shown_dates, is_proposed, obstacle = list(exam.assignment.group_dates.all()), False, ""
     if excess_writers and data is None and not exam.sittings.exists():
         try:

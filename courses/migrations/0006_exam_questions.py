@@ -36,7 +36,7 @@ class Migration(migrations.Migration):
                 ('ask', models.TextField()),
                 ('because', models.TextField(blank=True)),
                 ('content', models.JSONField(blank=True, null=True)),
-                ('picture', models.JSONField(blank=True, null=True)),
+                ('picture', models.TextField(blank=True)),
                 ('exam', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='question_pool', to='courses.classexam')),
             ],
             options={

@@ -76,7 +76,7 @@ class ExamQuestion(models.Model):
         - number: the keys of a `predict` block that describe its scale and its answer
         - shape: {"among", "right"}, both lists of references
         - chain: {"cards"}, as in ChainAttempt
-    - `picture`: for a shape, the frame to click in
+    - `picture`: for a shape, the recording to click in, as JSON; a JSONField could change the order of its rows
     """
 
     CHOICE = "choice"
@@ -91,7 +91,7 @@ class ExamQuestion(models.Model):
     ask = models.TextField()
     because = models.TextField(blank=True)
     content = models.JSONField(null=True, blank=True)
-    picture = models.JSONField(null=True, blank=True)
+    picture = models.TextField(blank=True)
 
     class Meta:
         ordering = ["pk"]

@@ -2,7 +2,7 @@
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.gzip import gzip_page
@@ -73,9 +73,9 @@ def _describe_fields(answer: ExamAnswer) -> dict[str, object]:
 @gzip_page
 @require_safe
 def picture(request: HttpRequest, exam_id: int, number: int) -> HttpResponse:
-    """The frame of a question, as a recording with one step."""
+    """The recording in which a question is answered by a click."""
     sitting = own_sitting_or_404(request, exam_id)
-    frame = get_object_or_404(sitting.answers, number=number).question.picture
-    if frame is None or sitting.is_over:
+    recording = get_object_or_404(sitting.answers, number=number).question.picture
+    if not recording or sitting.is_over:
         raise Http404("This question has no picture, or the exam is over.")
-    return JsonResponse([{"frames": [frame], "terminal": []}], safe=False)
+    return HttpResponse(recording, content_type="application/json")

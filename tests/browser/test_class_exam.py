@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.axe import axe_violations
-from tests.browser.people import join, sign_in
+from tests.browser.people import Classroom, join, post, sign_in
 from tests.browser.stage import Stage
 from tests.support.exams import EXERCISE, window
 from tests.support.servers import Server
@@ -115,3 +115,66 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     second.get_by_role("link", name="Handed in").click()
     expect(second.locator(".exam-percent")).to_have_text("100 %")
     look_at(second, "score")
+
+
+def test_each_kind_of_question_is_saved_as_it_is_answered(site, new_page, take_pictures):
+    room = Classroom(site, new_page)
+    room.console.goto(f"{room.address}exams/new/")
+    for name, value in {"title": "Quiz", **window(), "questions": "7"}.items():
+        room.console.locator(f"#id_{name}").fill(value)
+    for lesson in ("1.4", "2.2"):  # together they have a choice, a picture, a number and a chain
+        box = room.console.locator(f"[name=lessons][value='{lesson}']")
+        room.console.locator("details", has=box).locator("summary").click()
+        box.check()
+    room.console.get_by_role("button", name="Save the exam").click()
+    link = room.console.locator("#exam-state code").inner_text(timeout=BACKGROUND_TIMEOUT_MS)
+    results = room.console.url
+    room.console.goto("about:blank")
+    page = room.add_learner()
+    sitting = post(page, link).url
+
+    def open_question(kind: str) -> None:
+        query = (
+            "SELECT number FROM courses_examanswer JOIN courses_examquestion question "
+            "ON question.id = question_id WHERE kind = ? AND name NOT LIKE 'quiz/%'"
+        )
+        [(number,)] = sql(site, query, kind)
+        page.goto(f"{sitting}questions/{number}/")
+
+    def reload_when_saved() -> None:
+        expect(page.locator("[data-save-status]")).to_contain_text("Saved.")
+        page.reload()
+
+    open_question("shape")
+    page.locator('[data-see="components/worker-1/kubelet"]').click()
+    reload_when_saved()
+    expect(page.locator(".picked")).to_have_attribute("data-see", "components/worker-1/kubelet")
+    take_pictures(page, "class-exam-picture")
+
+    open_question("chain")
+    last = page.locator(".card").last.inner_text()
+    page.locator(".card").first.click()
+    page.locator(".card").last.click()
+    reload_when_saved()
+    expect(page.locator(".card").first).to_have_text(last)
+    assert axe_violations(page) == []
+
+    open_question("number")
+    page.locator("[type=range]").fill("2")
+    reload_when_saved()
+    expect(page.locator("output")).to_have_text("2 s")
+
+    open_question("choice")
+    page.route(page.url, lambda route: route.fulfill(status=200, body="A proxy answers."), times=1)
+    page.get_by_label("It starts the container again").check()
+    expect(page.locator("[data-save-status]")).to_contain_text("Not saved yet")
+    page.get_by_role("navigation", name="Breadcrumbs").get_by_role("link").click()
+    expect(page.get_by_text("Not answered yet: 3 of 7.")).to_be_visible()
+    post(page, f"{sitting}end/")
+
+    room.console.goto(results)
+    room.console.get_by_role("button", name="Release the results").click(timeout=BACKGROUND_TIMEOUT_MS)
+    expect(room.console.get_by_text("The results are released.")).to_be_visible()
+    page.reload()
+    for question in ("Whose cache", "How many seconds", "What does the kubelet do?"):
+        expect(page.get_by_role("heading", name=question)).to_contain_text("100")

@@ -162,7 +162,7 @@ def questioned(world: Any) -> Sitting:
     """A sitting of Amara that runs, with one question."""
     exam = ClassExam.objects.create(assignment=world.room.assignments.create(title="Quiz"))
     content = {"among": ["machines/cp-1"], "right": ["machines/cp-1"]}
-    question = exam.question_pool.create(kind="shape", ask="Which?", content=content, picture={})
+    question = exam.question_pool.create(kind="shape", ask="Which?", content=content, picture="[]")
     sitting = exam.sittings.create(learner_id=world.amara, ends_at=timezone.now() + timedelta(hours=1))
     sitting.answers.create(question=question, number=1)
     return sitting

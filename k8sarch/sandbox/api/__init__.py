@@ -95,9 +95,10 @@ from k8sarch.sandbox.engine.actions.scheduled_faults import DONE, REFUSED, Outco
 from k8sarch.sandbox.engine.actions.undo import KEPT, UNDONE
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.tasks import TaskSpec
-from k8sarch.sandbox.engine.jobs import questions, tours
+from k8sarch.sandbox.engine.jobs import tours
 from k8sarch.sandbox.engine.jobs.incidents import IncidentReport
 from k8sarch.sandbox.engine.jobs.pool import Job, JobError, JobFailed, ServerBusy, jobs
+from k8sarch.sandbox.engine.jobs.questions import Solution, record_cards, record_moment
 from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.policy import register_policy
 from k8sarch.sandbox.projection.commands import is_read_only

@@ -42,7 +42,7 @@ def test_exam_that_does_not_fit_offers_sittings_that_do(exam, room, signed_in):
     ClassExam.objects.update(tasks=1)
     assert WARNING in signed_in.get(exam.results_url).text
 
-    address = f"{exam.results_url}sittings/"
+    address, opened_at = f"{exam.results_url}sittings/", timezone.now()
     forms = signed_in.get(address).context["forms"]
     page = signed_in.post(
         address, {field.html_name: field.initial for form in forms for field in form}, follow=True
@@ -50,7 +50,7 @@ def test_exam_that_does_not_fit_offers_sittings_that_do(exam, room, signed_in):
 
     assert WARNING not in page.text
     first, second, third = exam.assignment.group_dates.order_by("group")
-    assert first.starts_at == third.starts_at == exam.assignment.starts_at
+    assert first.starts_at == third.starts_at >= opened_at
     assert (first.due_at - first.starts_at, second.starts_at - first.due_at) == (3.25 * HOUR, HOUR / 2)
 
 

@@ -3,6 +3,8 @@
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
+import orjson
+
 from k8sarch.sandbox.checks import Located, locate
 from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.jobs.tours import take_frame
@@ -25,11 +27,15 @@ def record_cards(solution: Solution, seed: str) -> list[dict[str, Any]] | None:
 
 def record_moment(
     solution: Solution, fact: str, where: Any, shape: str, scene: str, focus: str
-) -> tuple[Located, dict[str, Any]] | None:
-    """Return what `locate` finds and the frame of that instant, or None. Raises CommandError."""
+) -> tuple[Located, str] | None:
+    """Return what `locate` finds and the picture of that instant, or None. Raises CommandError.
+
+    The picture is JSON, like the recording of a tour with one frame.
+    """
     trial = Trial(*solution)
     located = locate(trial.evidence, fact, where, shape)
     if located is None:
         return None
     trial.open(solution.task, trial.sandbox.tape, located.at)
-    return located, take_frame(trial.sandbox, scene, focus)
+    recording = [{"frames": [take_frame(trial.sandbox, scene, focus)], "terminal": []}]
+    return located, orjson.dumps(recording).decode()

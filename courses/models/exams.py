@@ -76,7 +76,7 @@ class ExamQuestion(models.Model):
         - number: the keys of a `predict` block that describe its scale and its answer
         - shape: {"among", "right"}, both lists of references
         - chain: {"cards"}, as in ChainAttempt
-    - `picture`: for a shape, the recording to click in, as JSON; a JSONField could change the order of its rows
+    - `picture`: for a shape, the recording to click in, as JSON; a JSONField could reorder its rows
     """
 
     CHOICE = "choice"

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.axe import axe_violations
-from tests.browser.people import Classroom, join, post, sign_in
+from tests.browser.people import join, post
 from tests.browser.stage import Stage
 from tests.support.exams import EXERCISE, window
 from tests.support.servers import Server
@@ -21,6 +21,11 @@ pytestmark = pytest.mark.browser
 def sql(server: Server, statement: str, *values: object) -> list[tuple]:
     with closing(sqlite3.connect(server.data / "k8sarch.sqlite3", timeout=TIMEOUT)) as database, database:
         return database.execute(statement, values).fetchall()
+
+
+def sign_in(page: Page, server: Server) -> None:
+    username, password = server.login()
+    post(page, f"{server.address}/sign-in/", username=username, password=password)
 
 
 @pytest.fixture
@@ -118,19 +123,22 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
 
 
 def test_each_kind_of_question_is_saved_as_it_is_answered(site, new_page, take_pictures):
-    room = Classroom(site, new_page)
-    room.console.goto(f"{room.address}exams/new/")
+    teacher, page = new_page(), new_page()
+    sign_in(teacher, site)
+    post(teacher, f"{site.address}/teach/classes/new/", name="With questions")
+    [(class_id, code)] = sql(site, "SELECT id, code FROM courses_classroom WHERE name = 'With questions'")
+    teacher.goto(f"{site.address}/teach/classes/{class_id}/exams/new/")
     for name, value in {"title": "Quiz", **window(), "questions": "7"}.items():
-        room.console.locator(f"#id_{name}").fill(value)
+        teacher.locator(f"#id_{name}").fill(value)
     for lesson in ("1.4", "2.2"):  # together they have a choice, a picture, a number and a chain
-        box = room.console.locator(f"[name=lessons][value='{lesson}']")
-        room.console.locator("details", has=box).locator("summary").click()
+        box = teacher.locator(f"[name=lessons][value='{lesson}']")
+        teacher.locator("details", has=box).locator("summary").click()
         box.check()
-    room.console.get_by_role("button", name="Save the exam").click()
-    link = room.console.locator("#exam-state code").inner_text(timeout=BACKGROUND_TIMEOUT_MS)
-    results = room.console.url
-    room.console.goto("about:blank")
-    page = room.add_learner()
+    teacher.get_by_role("button", name="Save the exam").click()
+    link = teacher.locator("#exam-state code").inner_text(timeout=BACKGROUND_TIMEOUT_MS)
+    results = teacher.url
+    teacher.goto("about:blank")
+    post(page, f"{site.address}/join/", code=code, nickname="Amara")
     sitting = post(page, link).url
 
     def open_question(kind: str) -> None:
@@ -172,9 +180,9 @@ def test_each_kind_of_question_is_saved_as_it_is_answered(site, new_page, take_p
     expect(page.get_by_text("Not answered yet: 3 of 7.")).to_be_visible()
     post(page, f"{sitting}end/")
 
-    room.console.goto(results)
-    room.console.get_by_role("button", name="Release the results").click(timeout=BACKGROUND_TIMEOUT_MS)
-    expect(room.console.get_by_text("The results are released.")).to_be_visible()
+    teacher.goto(results)
+    teacher.get_by_role("button", name="Release the results").click(timeout=BACKGROUND_TIMEOUT_MS)
+    expect(teacher.get_by_text("The results are released.")).to_be_visible()
     page.reload()
     for question in ("Whose cache", "How many seconds", "What does the kubelet do?"):
         expect(page.get_by_role("heading", name=question)).to_contain_text("100")

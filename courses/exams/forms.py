@@ -5,6 +5,7 @@ from typing import Any, NamedTuple
 from django import forms
 from django.contrib.auth.models import User
 from django.db import transaction
+from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
 from courses import catalogue
@@ -211,7 +212,7 @@ class ExamForm(forms.Form):
         exam.tasks, exam.questions = data["tasks"], data["questions"]
         exam.save()
         questions.replace_pool(exam, data["question_pool"])
-        is_unchanged = pool == exam.pool and not exam.question_pool.filter(content__isnull=True).exists()
+        is_unchanged = pool == exam.pool and not exam.question_pool.filter(content={}).exists()
         if is_unchanged and variants.is_ready(exam, variants.load_pool(exam)):
             return
         exam.proofs = {
@@ -237,10 +238,10 @@ class GroupSittingForm(forms.Form):
     starts_at = LocalTimeField(label=_("Opens"), required=False)
     due_at = DeadlineField(label=_("Closes"), required=False)
 
-    def __init__(self, *args: Any, group: str, size: int, dates: GroupDates | None) -> None:
+    def __init__(self, data: QueryDict | None, *, group: str, size: int, dates: GroupDates | None) -> None:
         initial = {"starts_at": dates.starts_at, "due_at": dates.due_at} if dates else {}
         # A prefix by name keeps the dates with their group if the roster changes while the page is open.
-        super().__init__(*args, initial=initial, prefix=group.encode().hex())
+        super().__init__(data, initial=initial, prefix=group.encode().hex())
         self.group, self.size = group, size
 
     def clean(self) -> None:

@@ -84,9 +84,7 @@ class Overview:
         self.is_ready = variants.is_ready(exam, self.pool)
         self.to_prepare = sum(entry.count for entry in self.pool) + len(self.questions)
         untried = sum(len(entry.untried) for entry in self.pool)
-        self.prepared = (
-            self.to_prepare - untried - sum(question.content is None for question in self.questions)
-        )
+        self.prepared = self.to_prepare - untried - sum(not question.content for question in self.questions)
 
     @cached_property
     def digest(self) -> str:
@@ -113,11 +111,12 @@ class Overview:
         titles = {entry.exercise.slug: entry.exercise.title for entry in self.pool}
         for task in ExerciseAttempt.objects.filter(exam__in=rows).order_by("pk"):
             title = titles.get(task.exercise, task.exercise)
-            rows[task.exam_id].tasks.append(Credit(title, task.credit, has_failed="failure" in task.result))
+            credit = Credit(title, task.credit, has_failed="failure" in task.result)
+            rows[task.exam_id or 0].tasks.append(credit)
         asks = {question.pk: question.ask for question in self.questions}
         answers = ExamAnswer.objects.filter(sitting__in=rows).order_by("number")
-        for sitting_id, question_id, credit in answers.values_list("sitting", "question", "credit"):
-            rows[sitting_id].answers.append(Credit(asks[question_id], credit or 0))
+        for sitting_id, question_id, share in answers.values_list("sitting", "question", "credit"):
+            rows[sitting_id].answers.append(Credit(asks[question_id], share or 0))
         return page
 
     @cached_property

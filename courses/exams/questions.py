@@ -132,7 +132,7 @@ async def record(question: ExamQuestion, secret: str) -> None:
         fields = await _play_lesson(question, secret)
     except sandboxes.JobFailed:
         fields = None
-    unrecorded = ExamQuestion.objects.filter(pk=question.pk, content__isnull=True)
+    unrecorded = ExamQuestion.objects.filter(pk=question.pk, content={})
     if fields:
         await unrecorded.aupdate(**fields)
     else:

@@ -83,7 +83,7 @@ def draw(exam: ClassExam, pool: list[PoolEntry], owner: str) -> list[tuple[Exerc
 async def prove_next(exam: ClassExam) -> None:
     """Record one more question, or try one more variant. It is a random one, so that several processes share
     the work. Raises ServerBusy."""
-    if question := await exam.question_pool.filter(content__isnull=True).order_by("?").afirst():
+    if question := await exam.question_pool.filter(content={}).order_by("?").afirst():
         await questions.record(question, exam.secret)
         return
     pool = await sync_to_async(load_pool)(exam)
@@ -117,7 +117,7 @@ def _store(proved: ClassExam, exercise: Exercise, number: int, proof: Proof) -> 
 @transaction.atomic
 def _finish(exam: ClassExam) -> None:
     current = ClassExam.objects.select_for_update().filter(pk=exam.pk).first()
-    if current is None or current.question_pool.filter(content__isnull=True).exists():
+    if current is None or current.question_pool.filter(content={}).exists():
         return
     if not any(entry.untried for entry in load_pool(current)):  # the exam may just have been changed
         current.proved_under = release()

@@ -71,7 +71,7 @@ class ExamQuestion(models.Model):
 
     - `lesson`: the number of its lesson, or "" for a question of the instructor
     - `name`: its key in `Lesson.scored_parts`, or a digest of the instructor's text
-    - `content`: depends on the `kind`, and is None until a cluster has been played for it
+    - `content`: depends on the `kind`, and is empty until a cluster has been played for it
         - choice: {"choices": [{"text", "is_right"}]}
         - number: the keys of a `predict` block that describe its scale and its answer
         - shape: {"among", "right"}, both lists of references
@@ -90,7 +90,7 @@ class ExamQuestion(models.Model):
     kind = models.CharField(max_length=8)
     ask = models.TextField()
     because = models.TextField(blank=True)
-    content = models.JSONField(null=True, blank=True)
+    content = models.JSONField(default=dict, blank=True)
     picture = models.TextField(blank=True)
 
     class Meta:

@@ -1,7 +1,7 @@
 """The list of practice tasks, and the pages of a sitting."""
 
 from asgiref.sync import sync_to_async
-from django.http import HttpResponse, JsonResponse
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
@@ -94,7 +94,7 @@ async def grade(request: HtmxRequest, exam_id: int) -> HttpResponse:
     return await sync_to_async(_render)(request, sitting, template, refusal=refusal, refused=attempt.key)
 
 
-def own_sitting_or_404(request: HtmxRequest, exam_id: int) -> Sitting:
+def own_sitting_or_404(request: HttpRequest, exam_id: int) -> Sitting:
     return get_object_or_404(Sitting, pk=exam_id, learner_id=owner_of(request.session))
 
 

@@ -126,7 +126,9 @@ def test_each_kind_of_question_is_saved_as_it_is_answered(site, new_page, take_p
     teacher, page = new_page(), new_page()
     sign_in(teacher, site)
     post(teacher, f"{site.address}/teach/classes/new/", name="With questions")
-    [(class_id, code)] = sql(site, "SELECT id, code FROM courses_classroom WHERE name = 'With questions'")
+    [(class_id, code)] = sql(
+        site, "SELECT id, join_code FROM courses_classroom WHERE name = 'With questions'"
+    )
     teacher.goto(f"{site.address}/teach/classes/{class_id}/exams/new/")
     for name, value in {"title": "Quiz", **window(), "questions": "7"}.items():
         teacher.locator(f"#id_{name}").fill(value)
@@ -135,7 +137,7 @@ def test_each_kind_of_question_is_saved_as_it_is_answered(site, new_page, take_p
         teacher.locator("details", has=box).locator("summary").click()
         box.check()
     teacher.get_by_role("button", name="Save the exam").click()
-    link = teacher.locator("#exam-state code").inner_text(timeout=BACKGROUND_TIMEOUT_MS)
+    link = teacher.locator(".course-progress code").inner_text(timeout=BACKGROUND_TIMEOUT_MS)
     results = teacher.url
     teacher.goto("about:blank")
     post(page, f"{site.address}/join/", code=code, nickname="Amara")

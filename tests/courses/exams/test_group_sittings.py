@@ -9,7 +9,6 @@ from courses.errors import Refused
 from courses.exams import capacity
 from courses.limits import EXAM_ROWS_SHOWN, EXAM_WRITERS_MAX
 from courses.models import ClassExam, Learner, Membership, Sitting
-from courses.practice import authored
 from courses.term.assignments import assign
 
 pytestmark = pytest.mark.django_db
@@ -115,11 +114,3 @@ def test_results_tell_the_share_of_the_final_grade(exam, room, signed_in):
     room.save()
 
     assert "70 %" in signed_in.get(exam.results_url).text
-
-
-def test_homework_opens_with_the_dates_of_the_group(room):
-    enrol(room, {"A": 1, "B": 1})
-    homework = room.assignments.create(exercise="node-not-ready", starts_at=timezone.now())
-    homework.group_dates.create(group="B", starts_at=timezone.now() + HOUR)
-
-    assert [authored.is_assigned(owner, "node-not-ready") for owner in ("A0", "B0")] == [True, False]

@@ -50,6 +50,8 @@ from courses.models import (
     ClassFault,
     Classroom,
     ClassSession,
+    ExamAnswer,
+    ExamQuestion,
     ExerciseAttempt,
     ExerciseVersion,
     Extension,
@@ -471,6 +473,7 @@ RULES = (
             Assignment,
             GroupDates,
             ClassExam,
+            ExamQuestion,
         ),
     ),
     Rule(
@@ -479,7 +482,7 @@ RULES = (
         old_learners,
         (
             *(Learner, MergedLearner, LessonProgress, TaskPass, QuizAnswer, Prediction, ChainAttempt),
-            *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission),
+            *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission, ExamAnswer),
             *(WorkSummary, WorkChange),
         ),
     ),

@@ -1,15 +1,22 @@
 """Reads what an LMS says in a launch or a roster. Any value may be missing or have the wrong type."""
 
+import json
 from dataclasses import dataclass
 from enum import Enum, auto
 from typing import Any
 
+from django.utils.translation import gettext as _
 from lti_tool.lti_core.utils import normalize_role
 from lti_tool.models import LtiDeployment
 
 SPEC = "https://purl.imsglobal.org/spec"
 COURSE_ROLES = "http://purl.imsglobal.org/vocab/lis/v2/membership"
 ID_LENGTH, URL_LENGTH = 255, 2000
+GROUP_PARAMETERS = {
+    "moodle_groups": "$Moodle.Person.userGroupIds",
+    "canvas_sections": "$com.instructure.User.sectionNames",
+}
+"""Custom parameters that ask for the groups of a user. An LMS returns a variable that it lacks unchanged."""
 
 
 class Role(Enum):
@@ -51,6 +58,19 @@ class Launch:
         }
         return person_of(self.claims | as_in_roster)
 
+    @property
+    def groups(self) -> list[str]:
+        """The names of the user's groups. Moodle sends only ids, as "7,12". Canvas sends a list in JSON."""
+        custom = self.section("custom")
+        ids = exact(custom.get("moodle_groups")).split(",")
+        if all(map(str.isdecimal, ids)):
+            return [_("Group %(id)s") % {"id": group_id} for group_id in ids]
+        try:
+            names = json.loads(exact(custom.get("canvas_sections")))
+        except ValueError:
+            return []
+        return [text(name) for name in strings(names)]
+
     def grades_url(self, name: str, scope: str) -> str:
         """That URL of the grade service, or "" if we lack the scope to use it."""
         service = self.section("endpoint", "lti-ags")
@@ -66,6 +86,11 @@ def text(value: object) -> str:
     """A name or a title, as one printable line."""
     line = " ".join(value[:ID_LENGTH].split()) if isinstance(value, str) else ""
     return "".join(filter(str.isprintable, line))
+
+
+def number(value: object) -> float | None:
+    """Points, or None."""
+    return value if isinstance(value, int | float) and 0 <= value < 1e9 else None
 
 
 def strings(value: object) -> list[str]:

@@ -12,8 +12,11 @@ from django.utils.translation import gettext as _
 from lti_tool.models import LtiRegistration
 
 from courses.accounts import merging
-from courses.classroom import classes, roster, team
+from courses.classroom import classes, roster
+from courses.classroom.groups import list_groups
 from courses.errors import Refused
+from courses.limits import GROUPS_MAX
+from courses.lti import staff
 from courses.lti.claims import URL_LENGTH, Launch, Person, Role, exact, text
 from courses.lti.services import LINE_ITEM_SCOPE
 from courses.models import Classroom, Learner, LmsCourse, LmsIdentity, LmsMember
@@ -21,27 +24,27 @@ from k8sarch.sandbox.web.identity import new_owner
 
 
 @transaction.atomic
-def admit(launch: Launch) -> tuple[User, LmsCourse]:
-    """Raises Refused, and then changes nothing."""
+def admit(launch: Launch) -> tuple[User, LmsCourse, Role]:
+    """Return the account, the course, and the role in its class. Raises Refused, and then changes nothing."""
     person, issuer = launch.person, launch.deployment.registration.issuer
     if person.role is None:
         raise Refused(
             _("You are neither a learner nor an instructor of this course. Ask to be enrolled in it.")
         )
-    if launch.is_deep_linking and person.role is not Role.INSTRUCTOR:
-        raise Refused(_("Only an instructor of this course can choose its content."))
     # Two first launches may reach two servers at the same time.
     LtiRegistration.objects.select_for_update(no_key=True).filter(issuer=issuer).first()
     user = _account_of(issuer, person)
     course = _course_of(launch, user)
     classroom = Classroom.objects.select_for_update().get(pk=course.classroom_id)
     _save_services(course, launch)
-    if person.role is not Role.LEARNER:
-        team.set_role(classroom=classroom, user=user, is_assistant=person.role is Role.ASSISTANT)
-    elif classroom.lead_id != user.pk:  # the lead may be trying the LMS's view for learners
-        team.remove(classroom=classroom, user_id=user.pk)
-        _add_learner(classroom, user, person)
-    return user, course
+    role = staff.apply_role(course, classroom, user, person.role)
+    if launch.is_deep_linking and role is not Role.INSTRUCTOR:
+        raise Refused(_("Only an instructor of this class can choose its content."))
+    if role is Role.LEARNER:
+        _update_group(_add_learner(classroom, user, person), launch.groups)
+    else:
+        staff.take_off_roster(classroom, {person.subject})
+    return user, course, role
 
 
 def check_account(user: User) -> None:
@@ -95,6 +98,8 @@ def _save_services(course: LmsCourse, launch: Launch) -> None:
         launch.section("namesroleservice", "lti-nrps").get("context_memberships_url"), URL_LENGTH
     )
     line_items_url = launch.grades_url("lineitems", LINE_ITEM_SCOPE)
+    # Moodle sends the URL of the roster only once the course has a link, so not with the first launch.
+    is_first_url = (roster_url and not course.roster_url) or (line_items_url and not course.line_items_url)
     if course.deployment_id == launch.deployment.pk:
         course.roster_url = roster_url or course.roster_url
         course.line_items_url = line_items_url or course.line_items_url
@@ -105,9 +110,11 @@ def _save_services(course: LmsCourse, launch: Launch) -> None:
             line_items_url,
         )
     course.save(update_fields=["deployment", "roster_url", "line_items_url"])
+    if is_first_url:
+        LmsCourse.objects.filter(pk=course.pk).update(roster_tried_at=None)
 
 
-def _add_learner(classroom: Classroom, user: User, person: Person) -> None:
+def _add_learner(classroom: Classroom, user: User, person: Person) -> LmsMember:
     listed = Learner.objects.filter(
         memberships__classroom=classroom, memberships__lms_member__subject=person.subject
     ).first()
@@ -120,8 +127,27 @@ def _add_learner(classroom: Classroom, user: User, person: Person) -> None:
         )
     learner_id = merging.merge_on_sign_in(browser=listed.pk if listed else new_owner(), user=user)
     [membership] = roster.update(classroom=classroom, entries=[entry_of(person, learner_id)])
-    LmsMember.objects.update_or_create(
+    member, _is_new = LmsMember.objects.update_or_create(
         membership=membership, defaults={"subject": person.subject, "is_enrolled": True}
     )
     Learner.objects.filter(pk=learner_id).update(removed_from="")
     roster.record_visit(membership)
+    return member
+
+
+def _update_group(member: LmsMember, groups: list[str]) -> None:
+    """Put a learner into their group of the LMS, unless an instructor has chosen another one.
+
+    A learner has one group here. Of several, nothing tells which one has the tutor and the dates.
+    """
+    if len(groups) != 1:
+        return
+    membership, group = member.membership, groups[0][: roster.FIELDS["group"]]
+    if group == member.group:
+        return
+    existing = list_groups(membership.classroom)
+    if membership.group == member.group and (group in existing or len(existing) < GROUPS_MAX):
+        membership.group = group
+        membership.save(update_fields=["group"])
+    member.group = group
+    member.save(update_fields=["group"])

@@ -20,6 +20,8 @@ from courses.limits import LMS_RESPONSE_BYTES_MAX
 from k8sarch import __version__
 
 DETAIL_SHOWN = 200  # characters of an error response
+# Besides 5xx. The next attempt has a new access token, and a later timestamp, for which Moodle asks with 409.
+TEMPORARY_STATUSES = (401, 408, 409, 429)
 
 
 class PlatformError(Refused):
@@ -30,6 +32,11 @@ class PlatformError(Refused):
         super().__init__(message)
         self.status = status
         self.detail = detail
+
+    @property
+    def is_temporary(self) -> bool:
+        """Whether the same request may soon succeed."""
+        return self.status is None or self.status >= 500 or self.status in TEMPORARY_STATUSES
 
 
 def check_url(url: str) -> None:

@@ -22,8 +22,7 @@ from courses.lti import links, services
 from courses.lti.claims import URL_LENGTH, Launch, exact
 from courses.lti.handshake import BadLaunch, is_framed
 from courses.lti.pages import from_lms, origin_of, page
-from courses.models import Assignment, Classroom, LineItem
-from courses.term import assignments
+from courses.models import Classroom, Week
 
 SALT = "courses.lti.picker"
 # Open edX accepts several links for one component, but gives them all the same line item. And an empty
@@ -92,7 +91,7 @@ def _respond(request: HttpRequest, token: str, action: str) -> HttpResponse:
         "classroom": classroom,
         "choices": choices.values(),
         "chosen": keys,
-        "linked": set(classroom.assignments.exclude(line_item=None).values_list("pk", flat=True)),
+        "offers_all_weeks": picking.takes_many and classroom.weeks.exists(),
         "picking": token,
         "takes_many": picking.takes_many,
         "can_cancel": OPEN_EDX not in picking.return_url,
@@ -107,6 +106,9 @@ def _add(
     request: HttpRequest, picking: Picking, user: User, choices: dict[str, links.Choice], keys: set[str]
 ) -> list[dict[str, Any]]:
     """Assign what was picked, and return its content items. Raises Refused."""
+    if "weeks" in keys:
+        weeks = {key for key, choice in choices.items() if isinstance(choice.target, Week)}
+        keys = (keys - {"weeks"}) | weeks
     if not keys or not keys <= {"class", *choices} or (len(keys) > 1 and not picking.takes_many):
         raise Refused(_("Choose an entry of the list. Nothing was added."))
     link = {
@@ -114,17 +116,18 @@ def _add(
         "url": request.build_absolute_uri(reverse("courses:lti_launch")),
         "window": {"targetName": "_blank"},
     }
-    rows = [choice.assign(user) for key, choice in choices.items() if key in keys]
-    # The new link may replace a deleted one. The next launch or refresh finds its line item.
-    LineItem.objects.filter(assignment__in=rows).delete()
+    picked = [choice.assign(user) for key, choice in choices.items() if key in keys]
+    for choice in picked:
+        # The new link may replace a deleted one. The next launch or refresh finds its line item.
+        if choice.line_item:
+            choice.line_item.delete()
     whole_class = [link | {"title": "k8sarch"}] if "class" in keys else []
-    return [*whole_class, *(link | _describe(row) for row in rows)]
+    return [*whole_class, *(link | _describe(choice) for choice in picked)]
 
 
-def _describe(assignment: Assignment) -> dict[str, Any]:
+def _describe(choice: links.Choice) -> dict[str, Any]:
     """Without dates: the LMS knows neither extensions nor the rule for late work."""
-    key, title = links.key_of(assignment), assignments.title_of(assignment)
-    item: dict[str, Any] = {"title": title, "custom": {"content": key}}
-    if assignment.points:
-        item["lineItem"] = {"label": title, "scoreMaximum": assignment.points, "resourceId": key}
+    item: dict[str, Any] = {"title": choice.title, "custom": {"content": choice.key}}
+    if choice.points:
+        item["lineItem"] = {"label": choice.title, "scoreMaximum": choice.points, "resourceId": choice.key}
     return item

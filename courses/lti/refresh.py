@@ -10,8 +10,8 @@ from django.utils.translation import gettext as _
 from courses.classroom import roster
 from courses.errors import Refused
 from courses.limits import LMS_IDLE_DAYS, LMS_ROSTER_SECONDS
-from courses.lti import links
-from courses.lti.claims import URL_LENGTH, Role, exact, person_of
+from courses.lti import links, staff
+from courses.lti.claims import URL_LENGTH, Role, exact, number, person_of
 from courses.lti.enrolment import entry_of
 from courses.lti.services import Services
 from courses.models import Classroom, Learner, LineItem, LmsCourse, LmsMember
@@ -46,15 +46,24 @@ def refresh(course: LmsCourse) -> None:
                     save(course, rows)
         except Refused as error:
             failure = str(error)
-    LmsCourse.objects.filter(pk=course.pk).update(roster_tried_at=timezone.now(), roster_error=failure)
+    LineItem.of_class(course.classroom_id).exclude(warning="").update(checked_for="")
+    # A launch may have brought the first URL of the roster in the meantime. That one is still to be read.
+    unchanged = LmsCourse.objects.filter(pk=course.pk, roster_url=course.roster_url)
+    unchanged.update(roster_tried_at=timezone.now(), roster_error=failure)
 
 
 def _save_roster(course: LmsCourse, members: list[dict[str, Any]]) -> None:
     """Those who have left the course are only marked, so that a mistake in the LMS deletes no grades."""
     if not members:
         raise Refused(_("The LMS sent an empty roster."))
-    active = (person_of(each) for each in members if each.get("status", "Active") == "Active")
-    people = {each.subject: each for each in active if each.subject and each.role is Role.LEARNER}
+    teaching = staff.find_subjects(course)
+    staff.take_off_roster(course.classroom, teaching)
+    active = (person_of(member) for member in members if member.get("status", "Active") == "Active")
+    people = {
+        person.subject: person
+        for person in active
+        if person.subject and person.role is Role.LEARNER and person.subject not in teaching
+    }
     known = LmsMember.objects.filter(membership__classroom=course.classroom_id)
     with_account = Learner.objects.filter(
         user__lms_identity__issuer=course.deployment.registration.issuer,
@@ -65,24 +74,30 @@ def _save_roster(course: LmsCourse, members: list[dict[str, Any]]) -> None:
     entries = [
         entry_of(person, learner_ids.get(subject) or new_owner()) for subject, person in people.items()
     ]
-    for subject, membership in zip(
-        people, roster.update(classroom=course.classroom, entries=entries), strict=True
-    ):
-        if subject not in listed:
-            LmsMember.objects.update_or_create(membership=membership, defaults={"subject": subject})
+    memberships = roster.update(classroom=course.classroom, entries=entries)
+    new_members = {
+        membership.pk: LmsMember(membership=membership, subject=subject)
+        for subject, membership in zip(people, memberships, strict=True)
+        if subject not in listed
+    }
+    LmsMember.objects.bulk_create(
+        new_members.values(), update_conflicts=True, unique_fields=["membership"], update_fields=["subject"]
+    )
     known.filter(subject__in=people).update(is_enrolled=True)
     known.exclude(subject__in=people).update(is_enrolled=False)
 
 
 def _save_line_items(course: LmsCourse, items: list[dict[str, Any]]) -> None:
-    """Find the line items of links that nobody has opened yet."""
+    """Find the columns of links that nobody has opened yet, and those whose maximum was changed in the LMS.
+
+    Moodle restores the old maximum whenever somebody saves the settings of the activity.
+    """
     choices = links.assigned(course.classroom)
-    taken = set(
-        LineItem.objects.filter(assignment__classroom=course.classroom_id).values_list("url", flat=True)
-    )
+    linked = {choice.line_item.url: choice for choice in choices.values() if choice.line_item}
     for item in items:
-        choice, url = choices.pop(exact(item.get("resourceId")), None), exact(item.get("id"), URL_LENGTH)
-        if choice and url and url not in taken:
-            LineItem.objects.get_or_create(
-                assignment=choice.assignment, defaults={"deployment": course.deployment, "url": url}
-            )
+        url = exact(item.get("id"), URL_LENGTH)
+        if url in linked:
+            if number(item.get("scoreMaximum")) != linked[url].points:
+                LineItem.objects.filter(**linked[url].lookup).update(checked_for="")
+        elif url and (choice := choices.get(exact(item.get("resourceId")))):
+            LineItem.objects.get_or_create(**choice.lookup, defaults={"deployment": course.deployment, "url": url})

@@ -17,8 +17,10 @@ from courses.lti.http import PlatformError, Session, json_of
 
 SCORE_SCOPE = "https://purl.imsglobal.org/spec/lti-ags/scope/score"
 LINE_ITEM_SCOPE = "https://purl.imsglobal.org/spec/lti-ags/scope/lineitem"
+READ_LINE_ITEM_SCOPE = f"{LINE_ITEM_SCOPE}.readonly"
 ROSTER_SCOPE = "https://purl.imsglobal.org/spec/lti-nrps/scope/contextmembership.readonly"
 CONTENT_ITEMS = "https://purl.imsglobal.org/spec/lti-dl/claim/content_items"
+LINE_ITEM_TYPE = "application/vnd.ims.lis.v2.lineitem+json"
 
 
 class Services:
@@ -51,6 +53,16 @@ class Services:
     def line_items(self, url: str) -> list[Any]:
         pages = self._pages(url, LINE_ITEM_SCOPE, "lis.v2.lineitemcontainer")
         return [item for page in pages for item in json_of(page, list)]
+
+    def read_line_item(self, url: str, *, may_change: bool) -> dict[str, Any]:
+        """`may_change`: the LMS has granted the scope for changes. It may then not grant the one for reading."""
+        scope = LINE_ITEM_SCOPE if may_change else READ_LINE_ITEM_SCOPE
+        return json_of(self.request("GET", url, scope, {"Accept": LINE_ITEM_TYPE}))
+
+    def replace_line_item(self, url: str, line_item: dict[str, Any]) -> None:
+        """Send all fields that were read. Moodle clears those that are left out."""
+        headers = {"Accept": LINE_ITEM_TYPE, "Content-Type": LINE_ITEM_TYPE}
+        self.request("PUT", url, LINE_ITEM_SCOPE, headers, line_item)
 
     def request(
         self, method: str, url: str, scope: str, headers: dict[str, str], body: Any = None

@@ -48,11 +48,11 @@ def login(request: HttpRequest) -> HttpResponse:
 @require_POST
 def launch(request: HttpRequest) -> HttpResponse:
     verified = handshake.verify(request)
-    user, course = enrolment.admit(verified)
+    user, course, role = enrolment.admit(verified)
     if verified.is_deep_linking:
         response = picker.begin(request, verified, course.classroom, user)
     else:
-        title, path = links.follow(verified, course.classroom, user)
+        title, path = links.follow(verified, course.classroom, user, role)
         send_soon(course.classroom)
         ticket = signing.dumps([secrets.token_hex(16), user.pk, path], salt=SALT)
         context = {"title": title, "name": user.get_full_name(), "ticket": ticket}

@@ -15,6 +15,7 @@ from lti_tool.models import LtiRegistration
 from courses.errors import Refused
 from courses.identity import links
 from courses.lti import services
+from courses.lti.claims import GROUP_PARAMETERS
 from courses.lti.http import Session, json_of
 from courses.lti.platforms import keys
 from courses.lti.platforms.forms import PlatformForm
@@ -114,6 +115,7 @@ def describe_tool(tool: ToolUrls, configuration: dict[str, Any]) -> dict[str, An
             "description": _("Learn the architecture of Kubernetes with a live simulated cluster."),
             "target_link_uri": tool.launch,
             "claims": ["iss", "sub", "name", "given_name", "family_name", "email"],
+            "custom_parameters": GROUP_PARAMETERS,
             "messages": [
                 {"type": kind, "target_link_uri": tool.launch}
                 for kind in ("LtiResourceLinkRequest", "LtiDeepLinkingRequest")

@@ -6,7 +6,7 @@ from hashlib import sha256
 from django.db.models import Count, Max, Sum
 from django.utils import timezone
 
-from courses.models import Classroom, Extension, LineItem, ScoreChange
+from courses.models import Classroom, Extension, GroupDates, LineItem, ScoreChange
 
 SUMMARIES = (  # one query for each table, because joins would multiply the rows
     (Max("learner__progress__progressed_at"), Count("learner__progress"), Sum("learner__progress__step")),
@@ -23,17 +23,23 @@ def digests_of(classroom: Classroom) -> dict[str, str]:
     """
     now, in_class = timezone.now(), {"assignment__classroom": classroom}
     members = classroom.memberships.filter(lms_member__is_enrolled=True)
-    assigned = classroom.assignments.exclude(line_item=None).order_by("pk")
+    assigned = classroom.assignments.order_by("pk")
+    group_dates = GroupDates.objects.filter(**in_class).order_by("pk")
     common = [
         now.date(),
         classroom.grades_predictions,
-        *((each, each["due_at"] and each["due_at"] < now) for each in assigned.values()),
+        classroom.weights,
+        classroom.drops,
+        *(
+            (row, row["due_at"] and row["due_at"] < now)
+            for row in (*assigned.values(), *group_dates.values())
+        ),
         *assigned.values_list("exam__released_at", "exam__attempts"),
-        *LineItem.objects.filter(**in_class).order_by("pk").values_list(),
+        *LineItem.of_class(classroom.pk).order_by("pk").values_list("pk", "url", "deployment"),
     ]
     own: dict[int, list[object]] = defaultdict(list)
     for summary in SUMMARIES:
-        for row in members.values_list("pk", "learner", "lms_member__subject").annotate(*summary):
+        for row in members.values_list("pk", "learner", "group", "lms_member__subject").annotate(*summary):
             own[row[0]].append(row)
     for pk, latest in ScoreChange.objects.filter(**in_class).values_list("membership").annotate(Max("pk")):
         own[pk].append(latest)

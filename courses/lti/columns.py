@@ -46,7 +46,9 @@ def check(line_item: LineItem, choice: links.Choice, client: Services, *, may_ch
             client.replace_line_item(line_item.url, wanted)
         except PlatformError as error:
             warning = _compare(column, choice) or _("The column could not be renamed.")
-            row.update(warning=f"{warning} {error}", checked_for="" if error.is_temporary else _describe(choice))
+            row.update(
+                warning=f"{warning} {error}", checked_for="" if error.is_temporary else _describe(choice)
+            )
             return not error.is_temporary
         column = wanted
     row.update(warning=_compare(column, choice), checked_for=_describe(choice), label=choice.title)
@@ -62,5 +64,7 @@ def _compare(column: dict[str, object], choice: links.Choice) -> str:
     maximum = number(column.get("scoreMaximum"))
     if maximum is None or maximum == choice.points:
         return ""
-    message = _("The LMS counts this as %(there)g points, so its total differs. Change that to %(here)d there.")
+    message = _(
+        "The LMS counts this as %(there)g points, so its total differs. Change that to %(here)d there."
+    )
     return message % {"there": maximum, "here": choice.points}

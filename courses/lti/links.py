@@ -1,7 +1,7 @@
 """What a link in an LMS leads to, and which line item gets its scores.
 
-A link names its content in the custom parameter `content`: "lesson:6.1", "exercise:node-not-ready", "exam:17",
-"week:4" or "total". Exams and weeks are named by their ids, so those links do not work in a copied course.
+A link names its content in the custom parameter `content`: "lesson:6.1", "exercise:node-not-ready",
+"exam:17", "week:4" or "total". Exams and weeks are named by id, so their links fail in a copied course.
 """
 
 from dataclasses import dataclass
@@ -56,6 +56,10 @@ class Choice:
             case Week() as week:
                 return str(week)
         return _("Final grade in k8sarch")
+
+    @property
+    def is_week(self) -> bool:
+        return isinstance(self.target, Week)
 
     @property
     def lookup(self) -> dict[str, Target]:
@@ -138,7 +142,9 @@ def follow(launch: Launch, classroom: Classroom, user: User, role: Role) -> tupl
     return choice.title, _find_path(classroom, choice.target, role)
 
 
-def _save_line_item(launch: Launch, classroom: Classroom, choice: Choice, url: str, *, replaces: bool) -> None:
+def _save_line_item(
+    launch: Launch, classroom: Classroom, choice: Choice, url: str, *, replaces: bool
+) -> None:
     """Of several links to the same content, an instructor chooses one by opening it, which `replaces` it."""
     # The link may have led to something else before. The two would overwrite each other's scores.
     LineItem.of_class(classroom.pk).filter(url=url).exclude(**choice.lookup).delete()

@@ -22,7 +22,7 @@ from courses.lti import links, services
 from courses.lti.claims import URL_LENGTH, Launch, exact
 from courses.lti.handshake import BadLaunch, is_framed
 from courses.lti.pages import from_lms, origin_of, page
-from courses.models import Classroom, Week
+from courses.models import Classroom
 
 SALT = "courses.lti.picker"
 # Open edX accepts several links for one component, but gives them all the same line item. And an empty
@@ -91,7 +91,6 @@ def _respond(request: HttpRequest, token: str, action: str) -> HttpResponse:
         "classroom": classroom,
         "choices": choices.values(),
         "chosen": keys,
-        "offers_all_weeks": picking.takes_many and classroom.weeks.exists(),
         "picking": token,
         "takes_many": picking.takes_many,
         "can_cancel": OPEN_EDX not in picking.return_url,
@@ -107,7 +106,7 @@ def _add(
 ) -> list[dict[str, Any]]:
     """Assign what was picked, and return its content items. Raises Refused."""
     if "weeks" in keys:
-        weeks = {key for key, choice in choices.items() if isinstance(choice.target, Week)}
+        weeks = {key for key, choice in choices.items() if choice.is_week}
         keys = (keys - {"weeks"}) | weeks
     if not keys or not keys <= {"class", *choices} or (len(keys) > 1 and not picking.takes_many):
         raise Refused(_("Choose an entry of the list. Nothing was added."))

@@ -100,4 +100,6 @@ def _save_line_items(course: LmsCourse, items: list[dict[str, Any]]) -> None:
             if number(item.get("scoreMaximum")) != linked[url].points:
                 LineItem.objects.filter(**linked[url].lookup).update(checked_for="")
         elif url and (choice := choices.get(exact(item.get("resourceId")))):
-            LineItem.objects.get_or_create(**choice.lookup, defaults={"deployment": course.deployment, "url": url})
+            LineItem.objects.get_or_create(
+                **choice.lookup, defaults={"deployment": course.deployment, "url": url}
+            )

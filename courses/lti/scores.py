@@ -15,15 +15,15 @@ from django.conf import settings
 from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from courses.gradebook.deliveries import Deliveries, Wanted
 from courses.gradebook.digests import digests_of
 from courses.gradebook.scores import is_released, scores_of
-from courses.lti import refresh
+from courses.lti import columns, refresh
 from courses.lti.http import PlatformError
 from courses.lti.services import Services
-from courses.models import LmsCourse, ScoreDelivery, ScoreSync
-from courses.term import assignments
+from courses.models import LineItem, LmsCourse, Membership, ScoreDelivery, ScoreSync
 
 SECOND = timedelta(seconds=1)
 PAUSE_MIN, PAUSE_MAX = 10 * SECOND, 300 * SECOND  # between comparisons; longer while nothing changes
@@ -31,9 +31,9 @@ RETRIES = {  # the first pause, which then doubles, and the longest
     ScoreDelivery.WAITING: (timedelta(seconds=15), timedelta(minutes=15)),
     ScoreDelivery.REFUSED: (timedelta(minutes=5), timedelta(days=1)),
 }
-TEMPORARY_STATUSES = (401, 408, 429)  # besides 5xx; the next attempt has a new access token
 FAILURES_IN_A_ROW_MAX = 3  # after these, the LMS counts as down
 TURN_SECONDS = 60  # then the other classes of the LMS get their turn
+MEMBERS_PER_BATCH = 50  # so that a turn computes little more than it can send
 
 
 def due_courses() -> QuerySet[LmsCourse]:
@@ -69,18 +69,17 @@ def reconcile(course: LmsCourse) -> None:
     lease = Lease(sync)
     if sync.lease_expires_at > timezone.now() or not lease.renew():
         return
+    course.refresh_from_db()  # a launch may have changed it while it waited for its turn
     if refresh.is_due(course):
         refresh.refresh(course)
     digests = digests_of(course.classroom)  # before the scores, so that a change in between is seen next time
-    pending = _pending(course, [int(pk) for pk, digest in digests.items() if sync.digests.get(pk) != digest])
-    if pending:  # if this process dies, the next one must compare everything
-        with transaction.atomic():
-            lease.row.update(digests={})
-    tried, error = _send_all(pending, lease)
-    for wanted in pending[tried:]:
-        digests.pop(str(wanted.score.membership.pk), None)
-    now = timezone.now()
-    active, failures = now if pending else sync.active_at, sync.failures + 1 if error else 0
+    turn = Turn(course, lease)
+    turn.check_columns()
+    changed = {int(pk) for pk, digest in digests.items() if sync.digests.get(pk) != digest}
+    for member_id in turn.send_scores(_select_members(course, changed)):
+        digests.pop(str(member_id), None)
+    now, error = timezone.now(), turn.error
+    active, failures = now if turn.had_work else sync.active_at, sync.failures + 1 if error else 0
     pause = min(PAUSE_MAX, max(PAUSE_MIN, (now - active) / 10))
     due = _retry_time(ScoreDelivery.WAITING, failures) if error else now + pause
     with transaction.atomic():
@@ -90,47 +89,96 @@ def reconcile(course: LmsCourse) -> None:
         lease.row.update(lease_expires_at=now, active_at=active, failures=failures, error=error)
 
 
-def _pending(course: LmsCourse, changed: list[int]) -> list[Wanted]:
-    """What to send now. Scores that failed least come first, so that one bad score holds up no others."""
-    classroom, now = course.classroom, timezone.now()
-    to_retry = ScoreDelivery.objects.filter(membership__classroom=classroom, retry_at__lte=now)
-    chosen = Q(pk__in=changed) | Q(pk__in=to_retry.exclude(assignment__line_item=None).values("membership"))
-    members = list(classroom.memberships.filter(chosen, lms_member__is_enrolled=True).order_by("pk"))
-    if not members:
+def _select_members(course: LmsCourse, changed: set[int]) -> list[Membership]:
+    """The members whose scores may differ. Those with only a retry come last, so that they hold up nobody."""
+    has_column = (
+        Q(assignment__line_item__isnull=False)
+        | Q(week__line_item__isnull=False)
+        | Q(assignment=None, week=None, membership__classroom__line_item__isnull=False)
+    )
+    to_retry = ScoreDelivery.objects.filter(
+        has_column, membership__classroom=course.classroom_id, retry_at__lte=timezone.now()
+    )
+    members = course.classroom.memberships.filter(
+        Q(pk__in=changed) | Q(pk__in=to_retry.values("membership")), lms_member__is_enrolled=True
+    )
+    return sorted(members.order_by("pk"), key=lambda member: member.pk not in changed)
+
+
+class Turn:
+    """The requests for one class, for at most TURN_SECONDS.
+
+    - `had_work`: there was a score to send
+    - `error`: why the LMS counts as down, or ""
+    """
+
+    def __init__(self, course: LmsCourse, lease: Lease) -> None:
+        self.course, self.lease = course, lease
+        self.had_work = False
+        self.error = ""
+        self._ends = time.monotonic() + TURN_SECONDS
+        self._failures = 0  # in a row
+        self._clients: dict[int, Services] = {}  # by the id of the deployment
+
+    def check_columns(self) -> None:
+        may_change = bool(self.course.line_items_url)
+        for line_item, choice in columns.find_unchecked(self.course):
+            if time.monotonic() >= self._ends or not self.lease.renew():
+                return
+            if not columns.check(line_item, choice, self._connect(line_item), may_change=may_change):
+                return
+
+    def send_scores(self, members: list[Membership]) -> set[int]:
+        """Return the ids of the members whose scores were not all tried."""
+        if not LineItem.of_class(self.course.classroom_id).exists():
+            return set()
+        for start in range(0, len(members), MEMBERS_PER_BATCH):
+            end = start + MEMBERS_PER_BATCH
+            untried = self._send_all(self._list_pending(members[start:end]))
+            if untried or self.error:
+                return {wanted.membership.pk for wanted in untried} | {member.pk for member in members[end:]}
+        return set()
+
+    def _list_pending(self, members: list[Membership]) -> list[Wanted]:
+        """What to send now. Scores that failed least come first, so that one bad score holds up no others."""
+        classroom, now = self.course.classroom, timezone.now()
+        pending = [
+            wanted
+            for wanted in Deliveries(classroom, members).list_wanted(scores_of(classroom, members))
+            if (attempt := wanted.attempt) is None
+            or (attempt.retry_at is not None and attempt.retry_at <= now)
+        ]
+        return sorted(pending, key=lambda wanted: wanted.attempt.failures if wanted.attempt else 0)
+
+    def _send_all(self, pending: list[Wanted]) -> list[Wanted]:
+        """Return those that were not tried."""
+        if pending and not self.had_work:  # if this process dies, the next one must compare everything
+            self.had_work = True
+            with transaction.atomic():
+                self.lease.row.update(digests={})
+        for index, wanted in enumerate(pending):
+            attempt = _begin(wanted, self.lease) if time.monotonic() < self._ends else None
+            if attempt is None:
+                return pending[index:]
+            state, error = _send(wanted, attempt, self._connect(wanted.line_item))
+            self._failures = self._failures + 1 if state == ScoreDelivery.WAITING else 0
+            if self._failures >= FAILURES_IN_A_ROW_MAX:
+                self.error = error
+                return pending[index + 1 :]
         return []
-    deliveries = Deliveries(classroom, members)
-    linked = [each for each in assignments.of_class(classroom) if each.pk in deliveries.line_items]
-    scores = (score for row in scores_of(classroom, members, linked).rows.values() for score in row)
-    pending = [
-        wanted
-        for wanted in filter(None, map(deliveries.wanted, scores))
-        if (attempt := wanted.attempt) is None or (attempt.retry_at is not None and attempt.retry_at <= now)
-    ]
-    return sorted(pending, key=lambda each: each.attempt.failures if each.attempt else 0)
 
-
-def _send_all(pending: list[Wanted], lease: Lease) -> tuple[int, str]:
-    """Return how many were tried, and the error if the LMS is down."""
-    clients: dict[int, Services] = {}
-    ends, failures = time.monotonic() + TURN_SECONDS, 0
-    for index, wanted in enumerate(pending):
-        attempt = _begin(wanted, lease) if time.monotonic() < ends else None
-        if attempt is None:
-            return index, ""
-        if wanted.line_item.deployment_id not in clients:
-            clients[wanted.line_item.deployment_id] = Services(wanted.line_item.deployment)
-        state, error = _send(wanted, attempt, clients[wanted.line_item.deployment_id])
-        failures = failures + 1 if state == ScoreDelivery.WAITING else 0
-        if failures >= FAILURES_IN_A_ROW_MAX:
-            return index + 1, error
-    return len(pending), ""
+    def _connect(self, line_item: LineItem) -> Services:
+        if line_item.deployment_id not in self._clients:
+            self._clients[line_item.deployment_id] = Services(line_item.deployment)
+        return self._clients[line_item.deployment_id]
 
 
 @transaction.atomic
 def _begin(wanted: Wanted, lease: Lease) -> ScoreDelivery | None:
-    """Save an attempt. Returns None if the lease is lost, or the exam is no longer released."""
-    score, now = wanted.score, timezone.now()
-    if not lease.renew() or (score.is_released and not is_released(score.assignment)):
+    """Save an attempt. Returns None if the lease is lost, or an exam in it is no longer released."""
+    line_item, now = wanted.line_item, timezone.now()
+    released = (score.assignment for score in wanted.scores if score.is_released)
+    if not lease.renew() or not all(map(is_released, released)):
         return None
     fields = {
         "content": wanted.content,
@@ -143,7 +191,10 @@ def _begin(wanted: Wanted, lease: Lease) -> ScoreDelivery | None:
         "error": "",
     }
     return ScoreDelivery.objects.update_or_create(
-        membership=score.membership, assignment=score.assignment, defaults=fields
+        membership=wanted.membership,
+        assignment_id=line_item.assignment_id,
+        week_id=line_item.week_id,
+        defaults=fields,
     )[0]
 
 
@@ -156,9 +207,13 @@ def _send(wanted: Wanted, attempt: ScoreDelivery, client: Services) -> tuple[str
             wanted.line_item.url, {**wanted.content, "userId": wanted.subject, "timestamp": timestamp}
         )
     except PlatformError as error:
-        is_temporary = error.status is None or error.status >= 500 or error.status in TEMPORARY_STATUSES
-        state = ScoreDelivery.WAITING if is_temporary else ScoreDelivery.REFUSED
+        state = ScoreDelivery.WAITING if error.is_temporary else ScoreDelivery.REFUSED
         detail = "" if error.detail.lstrip().startswith("<") else error.detail  # not an error page
+        if (error.status, detail.strip()) == (
+            400,
+            "[]",
+        ):  # all that Moodle says of a user whom it does not grade
+            detail = _("It may not grade this person. A tutor leaves the roster by opening a link once.")
         message, failures = " ".join(f"{error} {detail}".split())[:300], attempt.failures + 1
         retry = _retry_time(state, failures)
     with transaction.atomic():

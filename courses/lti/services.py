@@ -55,7 +55,7 @@ class Services:
         return [item for page in pages for item in json_of(page, list)]
 
     def read_line_item(self, url: str, *, may_change: bool) -> dict[str, Any]:
-        """`may_change`: the LMS has granted the scope for changes. It may then not grant the one for reading."""
+        """If we `may_change` line items, we have that scope, and perhaps not the one for reading."""
         scope = LINE_ITEM_SCOPE if may_change else READ_LINE_ITEM_SCOPE
         return json_of(self.request("GET", url, scope, {"Accept": LINE_ITEM_TYPE}))
 

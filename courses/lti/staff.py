@@ -1,6 +1,6 @@
 """Keeps the team of a class in step with the staff of its course, and off its roster.
 
-Moodle calls a "Non-editing teacher" an instructor in a launch, and a learner in the roster. The launch counts.
+Moodle calls a "Non-editing teacher" an instructor in a launch, and a learner in the roster. The launch wins.
 """
 
 from django.contrib.auth.models import User
@@ -11,7 +11,15 @@ from courses.accounts.relations import related_rows
 from courses.classroom import classes, team
 from courses.gradebook.scores import scores_of
 from courses.lti.claims import Role
-from courses.models import Classroom, LmsCourse, LmsIdentity, LmsMember, Membership, OneTimeLink, ScoreDelivery
+from courses.models import (
+    Classroom,
+    LmsCourse,
+    LmsIdentity,
+    LmsMember,
+    Membership,
+    OneTimeLink,
+    ScoreDelivery,
+)
 
 
 def apply_role(course: LmsCourse, classroom: Classroom, user: User, role: Role) -> Role:

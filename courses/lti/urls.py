@@ -1,4 +1,4 @@
-"""The URLs that an LMS uses, and those of a class's tab "LMS"."""
+"""The URLs that an LMS uses, and those of a class's page "LMS"."""
 
 from django.urls import path
 from django.views.decorators.http import require_safe

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from courses.models.classroom import Membership
 from courses.models.lti import LmsCourse
-from courses.models.term import Assignment
+from courses.models.term import Assignment, Week
 
 
 class Feedback(models.Model):
@@ -59,6 +59,8 @@ class ScoreComment(Feedback):
 class ScoreDelivery(models.Model):
     """The latest attempt to send a score to an LMS.
 
+    It is the score of an `assignment`, the sum of a `week`, or, with neither, the final grade.
+
     - `content`: what was sent
     - `target`: a digest of where it was sent, and for whom
     - `state`: one of the constants
@@ -71,7 +73,10 @@ class ScoreDelivery(models.Model):
     REFUSED = "refused"
 
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="+")
-    assignment = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="+")
+    assignment = models.ForeignKey(
+        Assignment, null=True, blank=True, on_delete=models.CASCADE, related_name="+"
+    )
+    week = models.ForeignKey(Week, null=True, blank=True, on_delete=models.CASCADE, related_name="+")
     content = models.JSONField(default=dict)
     target = models.CharField(max_length=16)
     state = models.CharField(max_length=8, default=WAITING)
@@ -83,11 +88,17 @@ class ScoreDelivery(models.Model):
     class Meta:
         verbose_name_plural = "score deliveries"
         constraints = [
-            models.UniqueConstraint(fields=["membership", "assignment"], name="one_delivery_a_score")
+            models.UniqueConstraint(fields=["membership", "assignment"], name="one_delivery_a_score"),
+            models.UniqueConstraint(fields=["membership", "week"], name="one_delivery_a_week"),
+            models.UniqueConstraint(
+                fields=["membership"],
+                condition=models.Q(assignment=None, week=None),
+                name="one_delivery_of_the_final_grade",
+            ),
         ]
 
     def __str__(self) -> str:
-        return f"{self.membership}: {self.assignment}, {self.state}"
+        return f"{self.membership}: {self.assignment or self.week or 'final grade'}, {self.state}"
 
 
 class ScoreSync(models.Model):

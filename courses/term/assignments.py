@@ -52,10 +52,11 @@ def assign(
     return row
 
 
-def check_not_in_lms(assignment: Assignment) -> None:
-    """Raise Refused while an LMS has scores of an assignment. Nothing could clear them after its deletion."""
+def check_not_in_lms(graded: Assignment | Week) -> None:
+    """Raise Refused while its column in an LMS has scores. Nothing could clear them after its deletion."""
+    field = "week" if isinstance(graded, Week) else "assignment"
     rows = ScoreDelivery.objects.filter(
-        assignment=assignment, assignment__line_item__isnull=False, membership__lms_member__is_enrolled=True
+        **{field: graded, f"{field}__line_item__isnull": False}, membership__lms_member__is_enrolled=True
     ).exclude(state=ScoreDelivery.REFUSED)
     if any("scoreGiven" in each.content or each.state == ScoreDelivery.WAITING for each in rows):
         raise Refused(

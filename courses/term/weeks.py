@@ -48,7 +48,8 @@ def change(week: Week, **fields: Any) -> None:
 
 @transaction.atomic
 def remove(week: Week) -> None:
-    """Delete a week with its questions. Its assignments stay, without a week."""
+    """Delete a week with its questions. Its assignments stay, without a week. Raises Refused."""
+    assignments.check_not_in_lms(week)
     week.delete()
     _renumber(week.classroom)
 

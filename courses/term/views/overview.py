@@ -57,7 +57,8 @@ def my_term(request: HttpRequest) -> HttpResponse:
         items = schedule.items_of(classroom, member)
         terms.append((classroom, schedule.sections_of(classroom, items), plans.current_week(classroom)))
         all_items += items
-    return render(request, "courses/term/mine.html", {"terms": terms, "asked": schedule.to_do(all_items)})
+    context = {"terms": terms, "asked": schedule.to_do(all_items), "opened": request.GET.get("week")}
+    return render(request, "courses/term/mine.html", context)
 
 
 @term_view(*FORM_METHODS, role=Role.INSTRUCTOR)

@@ -7,6 +7,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 
 from courses.classroom.access import Role
+from courses.errors import Refused
 from courses.models import Classroom, PreparedQuestion
 from courses.models.term import RULE_FIELDS
 from courses.term import assignments, weeks
@@ -61,8 +62,12 @@ def move(request: HttpRequest, classroom: Classroom, week_id: int) -> HttpRespon
 
 @term_view("POST", role=Role.INSTRUCTOR)
 def delete(request: HttpRequest, classroom: Classroom, week_id: int) -> HttpResponse:
-    weeks.remove(get_object_or_404(classroom.weeks, pk=week_id))
-    messages.success(request, _("The week is deleted."))
+    try:
+        weeks.remove(get_object_or_404(classroom.weeks, pk=week_id))
+    except Refused as refusal:
+        messages.error(request, str(refusal))
+    else:
+        messages.success(request, _("The week is deleted."))
     return redirect_to_term(classroom)
 
 

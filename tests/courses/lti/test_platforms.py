@@ -64,6 +64,7 @@ def test_link_registers_once_and_says_to_activate_the_tool_and_use_a_new_window(
     assert client.post(url).status_code == 404
     [tool] = registrar.tools
     assert (tool["redirect_uris"], tool["scope"]) == (["http://testserver/lti/launch/"], ROSTER_SCOPE)
+    assert "$Moodle.Person.userGroupIds" in tool[TOOL]["custom_parameters"].values()
     assert len(client.get(tool["jwks_uri"]).json()["keys"]) == 1
 
 

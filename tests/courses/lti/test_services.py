@@ -31,13 +31,14 @@ def test_score_reaches_the_gradebook_once_and_only_with_its_scope(lms):
         services.request("POST", f"{component.line_item_url}/scores", ROSTER_SCOPE, {}, SCORE)
 
 
-def test_roster_is_read_page_by_page_up_to_a_limit(lms):
+def test_roster_is_read_page_by_page_up_to_a_limit(lms, monkeypatch):
+    monkeypatch.setattr("courses.lti.services.LMS_PAGES_MAX", 3)
     component = lms.connect()
-    for number in range(21):
+    for number in range(5):
         lms.enrol(f"learner-{number}")
     services = Services(component.deployment)
 
-    assert len(services.members(f"{component.roster_url}?limit=10")) == 21
+    assert len(services.members(f"{component.roster_url}?limit=2")) == 5
     with pytest.raises(PlatformError, match="too large"):
         services.members(f"{component.roster_url}?limit=1")
 

@@ -452,7 +452,7 @@ LMS_RESPONSE_BYTES_MAX = 2 * 1024 * 1024
 """Size of one response from an LMS."""
 
 LMS_PAGES_MAX = 30
-"""Pages of a roster, or of a list of line items. Canvas lists 50 people on a page, so a full class takes 21."""
+"""Pages of a roster, or of a list of line items. Canvas lists 50 people a page, so a full class takes 21."""
 
 LMS_LOGIN_SECONDS = 600
 """The longest time from the start of a launch until the LMS has sent its token."""

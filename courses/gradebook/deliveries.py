@@ -50,14 +50,20 @@ class Status(NamedTuple):
 
 
 class Deliveries:
-    """The deliveries for some members of a class. `line_items` are by (id of assignment, id of week)."""
+    """The deliveries for some members of a class.
+
+    - `line_items`: the columns of single assignments, by their ids
+    - `sums`: the columns of weeks by their ids, and that of the final grade under None
+    - `warned`: the columns that differ in the LMS
+    """
 
     def __init__(self, classroom: Classroom, members: list[Membership]) -> None:
         self.sync = ScoreSync.objects.filter(course__classroom=classroom).first()
-        self.line_items = {
-            (item.assignment_id, item.week_id): item for item in LineItem.of_class(classroom.pk)
-        }
-        linked = members if self.line_items else []
+        columns = list(LineItem.of_class(classroom.pk))
+        self.line_items = {column.assignment_id: column for column in columns if column.assignment_id}
+        self.sums = {column.week_id: column for column in columns if not column.assignment_id}
+        self.warned = [column for column in columns if column.warning]
+        linked = members if columns else []
         self.members = {row.membership_id: row for row in LmsMember.objects.filter(membership__in=linked)}
         rows = ScoreDelivery.objects.filter(membership__in=linked)
         self.rows = {(row.membership_id, row.assignment_id, row.week_id): row for row in rows}
@@ -78,12 +84,12 @@ class Deliveries:
         by_week = defaultdict(list)
         for score in row:
             by_week[score.assignment.week_id].append(score)
-            if line_item := self.line_items.get((score.assignment.pk, None)):
+            if line_item := self.line_items.get(score.assignment.pk):
                 yield self._want(line_item, member, [score], _content(score))
-        for (assignment_id, week_id), line_item in self.line_items.items():
+        for week_id, line_item in self.sums.items():
             if week_id:
                 yield self._want(line_item, member, by_week[week_id], _sum_content(by_week[week_id]))
-            elif not assignment_id:
+            else:
                 yield self._want(line_item, member, row, _final_content(final_grade, row))
 
     def _want(
@@ -101,10 +107,10 @@ class Deliveries:
     def status_of(self, score: Score) -> Status:
         if not (self.sync or self.line_items) or score.membership.is_rehearsal:
             return Status()
-        if (score.assignment.pk, None) not in self.line_items:
+        if score.assignment.pk not in self.line_items:
             return Status("", self._explain_missing_column(score))
         wanted = self._want(
-            self.line_items[score.assignment.pk, None], score.membership, [score], _content(score)
+            self.line_items[score.assignment.pk], score.membership, [score], _content(score)
         )
         attempt = wanted.attempt if wanted else None
         if wanted and not attempt:
@@ -116,9 +122,9 @@ class Deliveries:
         return Status("", _("There are no points.") if score.is_released else _("The exam is not released."))
 
     def _explain_missing_column(self, score: Score) -> str:
-        if score.assignment.week_id and (None, score.assignment.week_id) in self.line_items:
+        if score.assignment.week_id and score.assignment.week_id in self.sums:
             return _("It counts in the column of its week.")
-        if (None, None) in self.line_items:
+        if None in self.sums:
             return _("It counts in the column of the final grade.")
         return _("No graded activity in the LMS links to this.")
 

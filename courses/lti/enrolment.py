@@ -25,7 +25,7 @@ from k8sarch.sandbox.web.identity import new_owner
 
 @transaction.atomic
 def admit(launch: Launch) -> tuple[User, LmsCourse, Role]:
-    """Return the account, the course, and the role in its class. Raises Refused, and then changes nothing."""
+    """Return the account, the course, and the role that counts. Raises Refused, and then changes nothing."""
     person, issuer = launch.person, launch.deployment.registration.issuer
     if person.role is None:
         raise Refused(
@@ -40,10 +40,10 @@ def admit(launch: Launch) -> tuple[User, LmsCourse, Role]:
     role = staff.apply_role(course, classroom, user, person.role)
     if launch.is_deep_linking and role is not Role.INSTRUCTOR:
         raise Refused(_("Only an instructor of this class can choose its content."))
-    if role is Role.LEARNER:
-        _update_group(_add_learner(classroom, user, person), launch.groups)
-    else:
+    if role is not Role.LEARNER:
         staff.take_off_roster(classroom, {person.subject})
+    elif classroom.lead_id != user.pk:  # the lead may be trying the LMS's view for learners
+        _update_group(_add_learner(classroom, user, person), launch.groups)
     return user, course, role
 
 

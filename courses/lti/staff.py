@@ -23,7 +23,7 @@ from courses.models import (
 
 
 def apply_role(course: LmsCourse, classroom: Classroom, user: User, role: Role) -> Role:
-    """Give the user the role that a launch names, and return the one that they then have. Raises Refused.
+    """Give the user the role that a launch names, and return the one with which it continues. Raises Refused.
 
     The lead stays an instructor. An instructor who was lowered or removed here gets no more than assistant.
     """
@@ -34,7 +34,7 @@ def apply_role(course: LmsCourse, classroom: Classroom, user: User, role: Role) 
     elif not was_lowered:
         course.appointed.remove(user)
     if classroom.lead_id == user.pk:
-        return Role.INSTRUCTOR
+        return role
     if role is Role.LEARNER:
         team.remove(classroom=classroom, user_id=user.pk)
         return role

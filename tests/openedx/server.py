@@ -158,6 +158,10 @@ class Controls:
     def enrol(self, subject, **person):
         people[subject] = person
 
+    def enrol_many(self, count):
+        for number in range(count):
+            self.enrol(f"learner-{number}", role="student", name=f"Person {number}")
+
     def unenrol(self, subject):
         del people[subject]
 
@@ -205,6 +209,11 @@ class Controls:
     def content_items(self, component):
         items = models.LtiDlContentItem.objects.filter(lti_configuration=component)
         return [each.attributes for each in items.order_by("pk")]
+
+    def line_item(self, component, changes):
+        config = models.LtiConfiguration.objects.get(pk=component)
+        config.ltiagslineitem_set.update_or_create(resource_link_id=config.location, defaults=changes)
+        return config.ltiagslineitem_set.values("label", "score_maximum", "resource_id").get()
 
     def scores(self, component):
         rows = models.LtiAgsScore.objects.filter(line_item__lti_configuration=component)

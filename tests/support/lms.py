@@ -16,6 +16,7 @@ from django.test import Client
 from jwcrypto.jwk import JWK
 from lti_tool.models import Key, LtiDeployment, LtiRegistration
 
+from courses.lti.claims import COURSE_ROLES, SPEC
 from k8sarch.cli.environment import OPEN_EDX, separate_folder
 from tests.support.timeouts import TIMEOUT
 
@@ -122,6 +123,10 @@ class Lms:
     def content_items(self, component: Component) -> list[dict[str, Any]]:
         return self.call("content_items", component=component.id)
 
+    def line_item(self, component: Component, **changes: Any) -> dict[str, Any]:
+        """Create or change the column as a teacher would, and return label, score_maximum, resource_id."""
+        return self.call("line_item", component=component.id, changes=changes)
+
     def scores(self, component: Component) -> dict[str, dict[str, Any]]:
         """The last accepted score of each subject: `score_given`, `score_maximum`, `timestamp` and so on."""
         return self.call("scores", component=component.id)
@@ -165,6 +170,17 @@ class Visitor(Client):
         answer = Form(self.post(picker.action, {**picker.fields, "content": keys, "action": "add"}).content)
         requests.post(answer.action, answer.fields, timeout=TIMEOUT).raise_for_status()
         return answer
+
+
+class NonEditingTeacher(Visitor):
+    """As in Moodle: a learner in the roster, but an instructor in a launch.
+
+    See `lti_get_ims_role` in its mod/lti/locallib.php, which checks another capability for each.
+    """
+
+    def authorize(self, component: Component, claims: dict | None = None, **options: Any) -> dict[str, str]:
+        roles = {f"{SPEC}/lti/claim/roles": [f"{COURSE_ROLES}#Instructor"]}
+        return super().authorize(component, roles | (claims or {}), **options)
 
 
 def claims_in(token: str) -> dict[str, Any]:

@@ -10,7 +10,7 @@ from courses.learning import progress
 from courses.lti.claims import SPEC
 from courses.lti.refresh import refresh
 from courses.lti.scores import reconcile
-from courses.lti.services import Services
+from courses.lti.services import LINE_ITEM_SCOPE, Services
 from courses.models import Assignment, ClassExam, Classroom, LineItem, LmsCourse
 from courses.term.assignments import assign
 from tests.support.lms import Form, claims_in

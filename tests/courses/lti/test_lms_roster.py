@@ -1,24 +1,33 @@
-"""The roster of Open edX, and the tab "LMS"."""
+"""The roster of Open edX, and the page "LMS"."""
 
 from datetime import UTC, datetime
 
 import pytest
+from django.contrib.auth.models import User
 from django.test import Client
 from django.urls import reverse
 
+from courses import rights
 from courses.accounts import merging
 from courses.accounts.sessions import BACKEND
-from courses.classroom import roster
+from courses.classroom import classes, roster, team
 from courses.errors import Refused
+from courses.learning import progress
 from courses.limits import LEARNERS_MAX
+from courses.lti import enrolment
+from courses.lti.claims import COURSE_ROLES, GROUP_PARAMETERS, SPEC
+from courses.lti.refresh import refresh
 from courses.lti.scores import reconcile
 from courses.models import Classroom, Learner, LmsCourse, LmsMember, Membership
-from tests.support.lms import Visitor
+from courses.term.assignments import assign
+from tests.support.lms import NonEditingTeacher, Visitor
+
+ROLES, CUSTOM = f"{SPEC}/lti/claim/roles", f"{SPEC}/lti/claim/custom"
 
 
 @pytest.fixture
 def press(ines):
-    """Ines sends a form of the tab, and gets its text."""
+    """Ines sends a form of the page, and gets its text."""
     browser = Client()
     browser.cookies = ines.cookies
 
@@ -91,15 +100,15 @@ def test_learner_who_left_is_marked_and_kept(lms, amara, press):
     assert Membership.objects.get().name == "Amara Okafor"
 
 
-def test_failed_update_says_why_and_changes_nothing(lms, amara, press):
+def test_failed_update_says_why_and_changes_nothing(lms, amara, press, monkeypatch):
     press("refresh")
     lms.fail(500, at="memberships")
     assert "status 500" in press("refresh")
     lms.call("reset")
     assert "empty roster" in press("refresh")
-    for number in range(LEARNERS_MAX):
-        lms.enrol(str(number))
-    assert f"at most {LEARNERS_MAX}" in press("refresh")
+    monkeypatch.setattr(roster, "LEARNERS_MAX", 3)
+    lms.call("enrol_many", count=3)
+    assert "at most 3" in press("refresh")
 
     assert LmsMember.objects.get().is_enrolled and Membership.objects.count() == 1
 
@@ -131,3 +140,127 @@ def test_roster_is_read_by_itself_while_the_class_is_in_use(lms, component, ines
     assert count_members() == 1
     amara.launch(component)
     assert count_members() == 2
+
+
+def test_roster_is_read_as_soon_as_its_url_is_known(lms, amara, db):
+    component, ines = lms.connect(mode="programmatic"), Visitor(lms, "ines", "instructor")
+    # Moodle sends no URL of the roster until the course has a link.
+    ines.launch(component, {f"{SPEC}/lti-nrps/claim/namesroleservice": None}, picks=True)
+    reconcile(LmsCourse.objects.get())
+    before_launch = LmsCourse.objects.get()
+
+    page = ines.get(ines.launch(component).url).text
+    refresh(before_launch)
+    reconcile(before_launch)
+
+    assert "will be read in a moment" in page and Membership.objects.get().name == "Amara Okafor"
+
+
+def test_full_course_is_read_in_the_pages_of_canvas(lms, component, ines, django_assert_max_num_queries):
+    lms.call("enrol_many", count=LEARNERS_MAX)
+    LmsCourse.objects.update(roster_url=f"{component.roster_url}?limit=50")
+
+    with django_assert_max_num_queries(80):
+        refresh(LmsCourse.objects.get())
+
+    assert LmsMember.objects.count() == LEARNERS_MAX
+
+
+def test_learner_with_one_group_in_the_lms_gets_it(component, ines, amara, monkeypatch):
+    def launch_with(**custom: str) -> str:
+        amara.launch(component, {CUSTOM: GROUP_PARAMETERS | custom})
+        return Membership.objects.get().group
+
+    assert launch_with() == launch_with(moodle_groups="") == launch_with(moodle_groups="7,12") == ""
+    assert launch_with(moodle_groups="7") == "Group 7"
+    assert launch_with(canvas_sections='["Lab 2, Tuesday"]') == "Lab 2, Tuesday"
+
+    Membership.objects.update(group="Chosen here")
+    assert launch_with(moodle_groups="8") == "Chosen here"
+
+    Membership.objects.update(group="Group 8")
+    monkeypatch.setattr(enrolment, "GROUPS_MAX", 1)
+    assert launch_with(moodle_groups="9") == "Group 8"
+
+
+class TestTeam:
+    @pytest.fixture
+    def tom(self, lms, ines):
+        return NonEditingTeacher(lms, "tom", name="Tom Berg")
+
+    @pytest.fixture
+    def room(self, ines):
+        return Classroom.objects.get()
+
+    @pytest.fixture
+    def account(self, component, tom):
+        """Tom has opened a link."""
+        tom.launch(component)
+        return User.objects.get(lms_identity__subject="tom")
+
+    def test_tutor_leaves_the_roster_with_the_first_launch_and_for_good(self, component, room, tom, press):
+        assert "1 learner comes" in press("refresh")
+
+        tom.launch(component)
+        assert not Membership.objects.exists()
+        assert "0 learners come" in press("refresh")
+        team.remove(classroom=room, user_id=User.objects.get(lms_identity__subject="tom").pk)
+        assert "0 learners come" in press("refresh")
+
+    def test_tutor_who_was_imported_earlier_leaves_with_the_next_update(self, room, tom, account, press):
+        member = room.memberships.create(learner_id=tom.session["owner"], nickname="Learner 1")
+        LmsMember.objects.create(membership=member, subject="tom")
+
+        press("refresh")
+
+        assert not Membership.objects.exists() and Learner.objects.filter(user=account).exists()
+
+    @pytest.mark.parametrize("record", ["work", "extension"])
+    def test_learner_who_becomes_a_tutor_keeps_their_place(
+        self, component, room, tom, press, choice_lesson, record
+    ):
+        assignment = assign(classroom=room, by=None, lesson=choice_lesson.number)
+        tom.launch(component, {ROLES: ["Learner"]})
+        member = Membership.objects.get()
+        if record == "work":
+            progress.pass_task(owner=member.learner_id, lesson=choice_lesson, task="cut-it")
+        else:
+            assignment.extensions.create(membership=member)
+
+        tom.launch(component)
+
+        assert "On the team, but" in press("refresh")
+        assert not LmsMember.objects.get(membership=member).is_enrolled
+
+    @pytest.mark.parametrize("detour", ["none", "leaves the team", "comes as a learner"])
+    def test_role_that_the_leader_has_lowered_stays(
+        self, component, room, tom, account, choice_lesson, detour
+    ):
+        team.set_role(classroom=room, user=account, is_assistant=True)
+        if detour == "leaves the team":
+            team.remove(classroom=room, user_id=account.pk)
+        elif detour == "comes as a learner":
+            tom.launch(component, {ROLES: ["Learner"]})
+
+        tom.launch(component, {CUSTOM: {"content": f"lesson:{choice_lesson.number}"}})
+
+        assert room.assistants.get() == account and not room.assignments.exists()
+        tom.lms.enrol("tom", "instructor")
+        assert "Only an instructor" in tom.launch(component, picks=True).text
+
+    @pytest.mark.parametrize("role", ["Learner", f"{COURSE_ROLES}/Instructor#TeachingAssistant"])
+    def test_role_that_the_lms_has_lowered_can_rise_again(self, component, room, tom, account, role):
+        tom.launch(component, {ROLES: [role]})
+        assert not rights.managed_by(account).exists()
+
+        tom.launch(component)
+
+        assert rights.managed_by(account).get() == room and not Membership.objects.exists()
+
+    def test_instructor_stays_one_when_the_course_moves(self, component, room, tom, account, press):
+        prepared = classes.create(instructor=room.lead, name="Prepared")
+        press("move", to=prepared.pk)
+
+        tom.launch(component)
+
+        assert prepared in rights.managed_by(account)

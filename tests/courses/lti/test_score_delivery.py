@@ -17,7 +17,7 @@ from courses.gradebook import feedback
 from courses.gradebook.deliveries import Deliveries, retry_now
 from courses.gradebook.scores import scores_of
 from courses.learning import progress
-from courses.lti import worker
+from courses.lti import scores, worker
 from courses.lti.http import PlatformError
 from courses.lti.scores import due_courses, reconcile
 from courses.lti.services import Services
@@ -121,7 +121,7 @@ def test_an_exam_is_sent_only_on_release(linked):
     assert linked.deliver() == {"amara": 8}
 
 
-@pytest.mark.parametrize(("status", "state"), [(503, "waiting"), (429, "waiting"), (422, "refused")])
+@pytest.mark.parametrize(("status", "state"), [(503, "waiting"), (409, "waiting"), (422, "refused")])
 def test_a_failure_is_shown_and_tried_again_later(linked, lms, signed_in, status, state):
     book = f"/teach/classes/{linked.room.pk}/gradebook/"
     linked.give(4)
@@ -152,6 +152,20 @@ def test_an_lms_that_is_down_gets_few_requests_and_later_every_score(linked, lms
     retry_now(linked.room)
 
     assert len(linked.deliver()) == 6
+
+
+def test_a_turn_scores_no_more_members_than_it_reaches(linked, monkeypatch):
+    for number in range(4):
+        linked.enrol(f"learner{number}")
+    Assignment.objects.update(due_at=timezone.now())
+    monkeypatch.setattr(scores, "MEMBERS_PER_BATCH", 2)
+
+    with monkeypatch.context() as patch, CaptureQueriesContext(connection) as queries:
+        patch.setattr(scores, "TURN_SECONDS", 0)
+        assert linked.deliver() == {}
+
+    assert sum('FROM "courses_worksummary"' in query["sql"] for query in queries) == 1
+    assert len(linked.deliver()) == 5
 
 
 def test_a_request_without_an_answer_cannot_overwrite_a_later_score(linked, lms):

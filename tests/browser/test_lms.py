@@ -66,7 +66,6 @@ def test_instructor_picks_in_a_frame_and_a_learner_gets_a_new_window(lms, compon
 
     ines.goto(lms.page_url(lms.start_url(component, "ines"), in_frame=False))
     ines.get_by_role("link", name="Launch").click()
-    ines.get_by_role("button", name="Update now").click()
     expect(ines.locator("main")).to_contain_text("2 learners come from the LMS")
     tab = ines.url
 
@@ -99,6 +98,6 @@ def test_instructor_picks_in_a_frame_and_a_learner_gets_a_new_window(lms, compon
     expect(window.locator("main")).to_contain_text("open the link there again")
     take_pictures(window, "lms-refused")
     ines.goto(tab)
-    expect(ines.get_by_role("listitem").filter(has_text=lesson.title)).to_contain_text("Has a column")
+    expect(ines.get_by_role("listitem").filter(has_text=lesson.title)).to_contain_text("0 sent")
     take_pictures(ines, "lms-tab")
     assert axe_violations(ines) + axe_violations(window) == []

@@ -109,9 +109,7 @@ class Deliveries:
             return Status()
         if score.assignment.pk not in self.line_items:
             return Status("", self._explain_missing_column(score))
-        wanted = self._want(
-            self.line_items[score.assignment.pk], score.membership, [score], _content(score)
-        )
+        wanted = self._want(self.line_items[score.assignment.pk], score.membership, [score], _content(score))
         attempt = wanted.attempt if wanted else None
         if wanted and not attempt:
             return Status(ScoreDelivery.WAITING, self.sync.error if self.sync else "")

@@ -11,8 +11,8 @@ from courses.gradebook.deliveries import Deliveries
 from courses.gradebook.final_grades import CATEGORIES, explain_final_grades
 from courses.gradebook.grades import total_of
 from courses.gradebook.records import Records, load_records
-from courses.gradebook.sheets import Identifier, Value
 from courses.gradebook.scores import Score, Scores
+from courses.gradebook.sheets import Identifier, Value
 from courses.limits import EXPORT_BATCH_SIZE
 from courses.models import MarkKind, Membership, ScoreChange
 from courses.term.assignments import title_of

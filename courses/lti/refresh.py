@@ -88,7 +88,7 @@ def _save_roster(course: LmsCourse, members: list[dict[str, Any]]) -> None:
 
 
 def _save_line_items(course: LmsCourse, items: list[dict[str, Any]]) -> None:
-    """Find the columns of links that nobody has opened yet, and those whose maximum was changed in the LMS."""
+    """Find the columns of links that nobody has opened yet, and those with another maximum in the LMS."""
     choices = links.assigned(course.classroom)
     linked = {choice.line_item.url: choice for choice in choices.values() if choice.line_item}
     for item in items:

@@ -23,7 +23,7 @@ from courses.gradebook.scores import is_released, scores_of
 from courses.lti import columns, refresh
 from courses.lti.http import PlatformError
 from courses.lti.services import Services
-from courses.models import LineItem, LmsCourse, Membership, ScoreDelivery, ScoreSync
+from courses.models import Assignment, LineItem, LmsCourse, Membership, ScoreDelivery, ScoreSync
 
 SECOND = timedelta(seconds=1)
 PAUSE_MIN, PAUSE_MAX = 10 * SECOND, 300 * SECOND  # between comparisons; longer while nothing changes
@@ -177,8 +177,9 @@ class Turn:
 def _begin(wanted: Wanted, lease: Lease) -> ScoreDelivery | None:
     """Save an attempt. Returns None if the lease is lost, or an exam in it is no longer released."""
     line_item, now = wanted.line_item, timezone.now()
-    released = (score.assignment for score in wanted.scores if score.is_released)
-    if not lease.renew() or not all(map(is_released, released)):
+    counted = (score.assignment for score in wanted.scores if score.is_released)
+    exams = [assignment for assignment in counted if assignment.kind == Assignment.EXAM]
+    if not lease.renew() or not all(map(is_released, exams)):
         return None
     fields = {
         "content": wanted.content,

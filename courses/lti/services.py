@@ -60,7 +60,7 @@ class Services:
         return json_of(self.request("GET", url, scope, {"Accept": LINE_ITEM_TYPE}))
 
     def replace_line_item(self, url: str, line_item: dict[str, Any]) -> None:
-        """Send all fields that were read. Moodle clears those that are left out, and Open edX refuses null."""
+        """Send all fields that were read. Moodle clears those that are missing. Open edX refuses null."""
         fields = {name: value for name, value in line_item.items() if value is not None}
         headers = {"Accept": LINE_ITEM_TYPE, "Content-Type": LINE_ITEM_TYPE}
         self.request("PUT", url, LINE_ITEM_SCOPE, headers, fields)

@@ -113,7 +113,9 @@ class TestMaximum:
         deliver()
 
         assert "counts this as 10 points" in browser.get(reverse("courses:lms", args=[room.pk])).text
-        assert "1 column in the LMS may differ" in browser.get(reverse("courses:gradebook", args=[room.pk])).text
+        assert (
+            "1 column in the LMS may differ" in browser.get(reverse("courses:gradebook", args=[room.pk])).text
+        )
 
 
 class TestSums:

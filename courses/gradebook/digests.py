@@ -23,13 +23,19 @@ def digests_of(classroom: Classroom) -> dict[str, str]:
     """
     now, in_class = timezone.now(), {"assignment__classroom": classroom}
     members = classroom.memberships.filter(lms_member__is_enrolled=True)
-    assigned = classroom.assignments.exclude(line_item=None).order_by("pk")
+    assigned = classroom.assignments.order_by("pk")
+    group_dates = GroupDates.objects.filter(**in_class).order_by("pk")
     common = [
         now.date(),
         classroom.grades_predictions,
-        *((each, each["due_at"] and each["due_at"] < now) for each in assigned.values()),
+        classroom.weights,
+        classroom.drops,
+        *(
+            (row, row["due_at"] and row["due_at"] < now)
+            for row in (*assigned.values(), *group_dates.values())
+        ),
         *assigned.values_list("exam__released_at", "exam__attempts"),
-        *LineItem.objects.filter(**in_class).order_by("pk").values_list(),
+        *LineItem.of_class(classroom.pk).order_by("pk").values_list("pk", "url", "deployment"),
     ]
     own: dict[int, list[object]] = defaultdict(list)
     for summary in SUMMARIES:

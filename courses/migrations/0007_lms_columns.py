@@ -14,7 +14,7 @@ def appoint_teams(apps, schema_editor):
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('courses', '0005_final_grades'),
+        ('courses', '0006_exam_questions'),
         migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 

@@ -40,7 +40,7 @@ def mark_held_misconceptions(apps, schema_editor):
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('courses', '0005_final_grades'),
+        ('courses', '0007_lms_columns'),
     ]
 
     operations = [

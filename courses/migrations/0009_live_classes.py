@@ -16,7 +16,7 @@ CONVERSIONS = [
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('courses', '0004_groups'),
+        ('courses', '0008_overview'),
     ]
 
     operations = [

@@ -6,7 +6,7 @@ from hashlib import sha256
 from django.db.models import Count, Max, Sum
 from django.utils import timezone
 
-from courses.models import Classroom, Extension, LineItem, ScoreChange
+from courses.models import Classroom, Extension, GroupDates, LineItem, ScoreChange
 
 SUMMARIES = (  # one query for each table, because joins would multiply the rows
     (Max("learner__progress__progressed_at"), Count("learner__progress"), Sum("learner__progress__step")),
@@ -39,7 +39,7 @@ def digests_of(classroom: Classroom) -> dict[str, str]:
     ]
     own: dict[int, list[object]] = defaultdict(list)
     for summary in SUMMARIES:
-        for row in members.values_list("pk", "learner", "lms_member__subject").annotate(*summary):
+        for row in members.values_list("pk", "learner", "group", "lms_member__subject").annotate(*summary):
             own[row[0]].append(row)
     for pk, latest in ScoreChange.objects.filter(**in_class).values_list("membership").annotate(Max("pk")):
         own[pk].append(latest)

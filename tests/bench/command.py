@@ -16,7 +16,7 @@ import django
 
 from courses.limits import LEARNERS_MAX
 
-LOAD_SIZES = {"follow": 6, "leave": 6, "together": 30, "path": 200, "fault": 100}  # learners
+LOAD_SIZES = {"follow": 6, "leave": 6, "together": 30, "path": 200, "fault": 100, "lecture": 400}  # learners
 DEFAULT_LOADS = ("follow", "leave", "together", "path")
 FAILOVER_LEARNERS = 100
 

@@ -7,7 +7,7 @@ import { closestToTarget, requireElement } from '../sandbox/dom.js';
 import { stage } from '../sandbox/main.js';
 import { prefersReducedMotion } from '../sandbox/stage/motion.js';
 
-const VERDICT_SPREAD = 2000; // milliseconds over which the pages of a class ask for their verdicts
+const VERDICT_SPREAD = 4000; // milliseconds over which the pages of a class ask for their verdicts
 
 const player = stage ? null : new Player(requireElement('#stage'));
 const readSlide = () => requireElement('#slide').dataset;

@@ -13,6 +13,7 @@ from pathlib import Path
 from tests.bench.classroom.fault import measure_class_fault
 from tests.bench.classroom.figures import Row, load
 from tests.bench.classroom.instructor import Instructor
+from tests.bench.classroom.lecture import measure_lecture
 from tests.bench.classroom.lesson import measure_first_motion, measure_further_learners
 from tests.bench.classroom.main_path import MainPathLoad
 from tests.bench.classroom.server import CLUSTERS, serve
@@ -51,6 +52,8 @@ class ClassRun:
                 return await measure_further_learners(site, count, leave=name == "leave")
             case "together":
                 return await measure_first_motion(site, count)
+            case "lecture":
+                return await measure_lecture(site, count)
             case "fault":
                 return await measure_class_fault(site, count)
             case _:

@@ -52,16 +52,16 @@ class Instructor:
         await self.browser.get("/teach/")
         page = await self.browser.post("/teach/classes/new/", {"name": name})
         number = int(page.path.split("/classes/")[1].split("/")[0])
-        return number, find_join_code(page)
+        return number, find_join_code(await self.browser.get(f"/teach/classes/{number}/live/"))
 
-    async def choose(self, number: int, lesson: str) -> None:
-        """The class is at that lesson from now on."""
-        await self.browser.get(f"/teach/classes/{number}/")
-        await self.browser.post(f"/teach/classes/{number}/lesson/", {"lesson": lesson})
+    async def choose(self, number: int, lesson: str, *, is_alone: bool = True) -> None:
+        """Begin a live class on that lesson."""
+        fields = {"lesson": lesson, "is_alone": "on" if is_alone else ""}
+        await self.browser.post(f"/teach/classes/{number}/live/begin/", fields)
 
     async def class_fault(self, number: int, machine: str) -> None:
         """A power cut for the whole class. Raises Refused with what the console says."""
-        form = {"fault": "power_off", "where": machine, "is_confirmed": "on"}
+        form = {"fault": "power_off", "where": machine}
         page = await self.browser.post(f"/teach/classes/{number}/faults/", form)
         refusal = REFUSAL.search(page.text)
         if refusal is not None:
@@ -69,17 +69,17 @@ class Instructor:
 
     async def watch(self, number: int) -> Page:
         """Open console and projector of a class."""
-        page = await self.browser.get(f"/teach/classes/{number}/")
+        page = await self.browser.get(f"/teach/classes/{number}/live/")
         self.pages[number] = page
         self.consoles += await open_sockets(self.browser, page)
         screen = await self.browser.get(f"/teach/classes/{number}/projector/")
         self.projectors += await open_sockets(self.browser, screen)
         return page
 
-    async def open_class(self, lesson: str = LESSON_NUMBER) -> tuple[int, str]:
+    async def open_class(self, lesson: str = LESSON_NUMBER, *, is_alone: bool = True) -> tuple[int, str]:
         """Create a class at a lesson with console and projector. Returns its number and join code."""
         number, code = await self.new_class(f"Class {len(self.pages) + 1}")
-        await self.choose(number, lesson)
+        await self.choose(number, lesson, is_alone=is_alone)
         await self.watch(number)
         return number, code
 

@@ -41,6 +41,10 @@ class LessonPage:
         self.refreshing = asyncio.create_task(self.keep_strip_fresh())
         self.hint_timer: asyncio.TimerHandle | None = None
 
+    @property
+    def cluster_path(self) -> str:
+        return f"/ws{self.lesson.url}"
+
     async def open(self) -> None:
         """Load the rest, up to the first picture."""
         await self.browser.fetch_assets(self.response)
@@ -48,7 +52,7 @@ class LessonPage:
         if self.recording:
             await self.fetch_when_computed(self.recording[1])
         else:
-            await self.cluster.open(self.browser, f"/ws{self.lesson.url}?beat=1&page={id(self):x}")
+            await self.cluster.open(self.browser, f"{self.cluster_path}?beat=1&page={id(self):x}")
             await self.cluster.wait_for(lambda: self.cluster.verdict, "the first verdict")
         await self.show(self.step, is_chosen=False)
 

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 from asgiref.sync import sync_to_async
+from courses.classroom.recording.frames import current_frame
 from django.contrib.auth.models import AnonymousUser
 from django.db import connection
 from django.test import Client
@@ -13,7 +14,6 @@ from django.utils import timezone
 
 from courses.accounts import merging, own_data
 from courses.classroom.help import copies
-from courses.classroom.recording.frames import current_frame
 from courses.classroom.wall.tiles import wall_of
 from courses.errors import Refused
 from courses.exams import background, results, submissions, variants

@@ -9,7 +9,6 @@ you commit.
 import io
 import math
 import os
-import subprocess
 import sys
 from collections.abc import Callable
 from pathlib import Path
@@ -20,10 +19,10 @@ from PIL import Image, ImageDraw
 from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
 
 from k8sarch.diagrams.layout import lay_out
-from tests.browser.people import post, sign_in
+from tests.browser.people import post
 from tests.browser.stage import Stage
 from tests.support.browsers import start_chromium
-from tests.support.servers import ROOT, Server
+from tests.support.servers import Server
 
 IMAGES = Path(__file__).parent / "images"
 RECORDING_BYTES_MAX = 2_000_000
@@ -129,36 +128,30 @@ def make_recording(browser: Browser, site: Server) -> None:
 
 
 def make_class_screenshots(browser: Browser, site: Server) -> None:
-    """Let simulated learners work on lesson 6.1, and take the console and the projector."""
-    context = browser.new_context(viewport={"width": 1200, "height": 640}, reduced_motion="reduce")
-    context.set_default_timeout(TIMEOUT_MS)
-    console = context.new_page()
-    sign_in(console, site)
-    class_url = console.url.partition("?")[0]
-    console.locator("#class-lesson summary").click()
-    console.locator("#class-lesson").get_by_role("button", name="6.1").click()
-    expect(console.locator("#class-lesson summary")).to_contain_text("6.1")
+    """Let simulated learners follow lesson 6.1 and then work alone. Take the console and the projector."""
+    console = open_demo_class(browser, site, 1366, 720)
+    console.get_by_role("button", name="Try it with simulated learners").click()
+    expect(console.get_by_text("Needs you")).to_be_visible()
+    console.get_by_role("button", name="Let time pass").click()
+    expect(console.locator("[data-main-button]")).to_have_text("Let time pass")
+    save_screenshot(console, "console")
 
-    learners = ["--careful", "6", "--hasty", "3", "--stuck", "3", "--patience", "0.3"]
-    command = [sys.executable, ROOT / "manage.py", "rehearse", site.join_code(), *learners]
-    variables = {**os.environ, "K8SARCH_DATA": str(site.data), "K8SARCH_NO_VENV": "1"}
-    rehearsal = subprocess.Popen(command, env=variables)
-    try:
-        console.locator(".tile.is-asking [data-learner]").first.click()
-        expect(console.get_by_text("Recent activity")).to_be_visible()
-        save_screenshot(console, "console")
+    while not console.url.endswith("#result"):
+        console.locator("[data-main-button]").click()
+    projector = open_demo_class(browser, site, 1280, 720)
+    projector.goto(console.url.replace("live/#result", "projector/"))
+    expect(projector.get_by_text("The result")).to_be_visible()
+    save_screenshot(projector, "projector")
+    projector.close()
 
-        expect(console.locator(".tile.is-done").nth(5)).to_be_attached()
-        console.get_by_role("button", name="Reveal on all screens").first.click()
-        page = context.new_page()
-        page.set_viewport_size({"width": 1600, "height": 900})
-        page.goto(f"{class_url}projector/")
-        expect(page.get_by_text("What did the clusters show?")).to_be_visible()
-        save_screenshot(page, "projector")
-    finally:
-        rehearsal.terminate()
-        rehearsal.wait()
-        context.close()
+    console.get_by_role("button", name="Work alone").click()
+    expect(console.locator(".tile .spark").nth(12)).to_be_visible()
+    console.locator(".tile.is-asking [data-learner]").first.click()
+    expect(console.get_by_text("Open a copy")).to_be_visible()
+    save_screenshot(console, "wall")
+    console.get_by_role("button", name="End the class").click()
+    expect(console.get_by_text("Begin a live class")).to_be_visible()
+    console.close()
 
 
 def open_demo_class(browser: Browser, site: Server, width: int, height: int) -> Page:

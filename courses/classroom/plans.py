@@ -39,7 +39,7 @@ def list_questions(classroom: Classroom, lesson: Lesson | None) -> list[PlanQues
     steps = [step for step in build_plan(week).steps if step.lesson in (None, lesson)] if week else []
     questions = [question for step in steps for question in step.ask]
     if lesson is not None:
-        questions += _step_for(lesson).ask
+        questions += find_step(lesson).ask
         questions += [_as_plan_question(quiz) for quiz in lesson.all_quizzes if quiz.is_for_review]
     return list({question.text: question for question in questions}.values())
 
@@ -71,7 +71,7 @@ def build_plan(week: Week) -> Plan:
     steps = [opening]
     for number, lesson in lessons.items():
         begins = steps[-1].begins + steps[-1].minutes
-        steps.append(_step_for(lesson).replace(begins=begins, ask=tuple(questions[number])))
+        steps.append(find_step(lesson).replace(begins=begins, ask=tuple(questions[number])))
     return Plan.model_construct(
         slug=week.plan_slug,
         title=str(week),
@@ -81,16 +81,16 @@ def build_plan(week: Week) -> Plan:
     )
 
 
-def _step_for(lesson: Lesson) -> PlanStep:
+def find_step(lesson: Lesson) -> PlanStep:
     """How a plan of the course teaches the lesson, or else general advice."""
     for plan in catalogue.current().course.plans:
         for step in plan.steps:
             if step.lesson is lesson:
                 return step
     if lesson.predict:
-        live = _("In **Follow me**, let everybody predict and discuss it with a neighbour before you go on.")
+        live = _("Let everybody predict, and discuss it with a neighbour, before you go on.")
     elif lesson.form == "tour":
-        live = _("Show the tour in **Follow me**. Before each step, ask what comes next.")
+        live = _("Before each step of the tour, ask what comes next.")
     else:
         live = _("In **Work alone**, let learners work in pairs. Open the cluster of whoever is stuck.")
     minutes = 5 * ceil(lesson.minutes * CLASS_TIME_FACTOR / 5)

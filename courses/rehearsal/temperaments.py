@@ -22,8 +22,7 @@ LISTS_MAX = 12  # identical lists before the learner raises a hand
 HAND_MESSAGE = "The pods are Running, so why do requests fail?"
 HAND_SECONDS = 120  # of thinking; after that the learner goes on without an answer
 RIGHT_SHARES = {"careful": 0.9, "hasty": 0.4, "stuck": 0.1}  # of the answers in a lecture
-LECTURE_QUESTIONS = ("Is Unknown the same as NotReady?", "Are the old pods still running?", HAND_MESSAGE)
-ASKING_SHARE = 0.3  # of the stuck learners in a lecture
+LECTURE_QUESTIONS = {"Yara": "Is Unknown the same as NotReady?", "Zeno": "Are the old pods still running?"}
 
 
 async def careful(person: Person) -> None:
@@ -113,15 +112,15 @@ async def do_task(person: Person, task: Task) -> None:
 async def follow(person: Person, temperament: str) -> None:
     """Answer each question of a lecture. Some learners ask one at the first turning point."""
     answered = {""}
-    will_ask = temperament == "stuck" and person.rng.random() < ASKING_SHARE
+    question = LECTURE_QUESTIONS.get(person.nickname.split()[0])
     while True:
         await person.think(0.5, 4)
         if person.question not in answered:
             answered.add(person.question)
             await person.answer_slide(is_right=person.rng.random() < RIGHT_SHARES[temperament])
-        if will_ask and person.slide.startswith("event-"):
-            will_ask = False
-            await person.raise_hand(person.rng.choice(LECTURE_QUESTIONS))
+        if question and person.slide.startswith("event-"):
+            await person.raise_hand(question)
+            question = None
 
 
 TEMPERAMENTS: dict[str, Callable[[Person], Awaitable[None]]] = {

@@ -10,6 +10,7 @@ from django.utils import timezone
 from courses import catalogue, notices
 from courses.catalogue.lesson import Lesson
 from courses.catalogue.tour import tour_of
+from courses.classroom import plans
 from courses.classroom.lectures import slides
 from courses.learning import progress
 from courses.models import Attendance, ClassSession, Lecture, Membership
@@ -42,6 +43,7 @@ def build_page_context(lecture: Lecture) -> dict[str, Any]:
     return {
         "lecture": lecture,
         "lesson": lesson,
+        "advice": plans.find_step(lesson).live,
         "tour": tour_of(lesson),
         "slides": slides.list_slides(lesson).values(),
         "phase_by_slide": {slide.id: slide.phase for slide in slides.list_slides(lesson).values()},

@@ -10,7 +10,7 @@ plans:
     before:
       - Do the four lessons yourself. Their notes have all the answers.
       - Ask learners who are new to Kubernetes to do lesson 0.0 at home.
-      - Try the class alone with a **rehearsal** on the class page. The simulated learners follow the plan with you.
+      - On Live, click **Try it with simulated learners**. They follow you through any lesson.
       - Start the server with `--classroom`, so that other devices reach it. Learners need only a browser.
       - Choose this plan on the class page, and click each step when its time has come. That sets the lesson and the pace, and holds the class before Act.
     steps:
@@ -21,8 +21,7 @@ plans:
       - lesson: "0.1"
         minutes: 20
         live: >-
-          Click **Show the question**. When everybody has predicted, set "Hold before" to **Off**. When most have a result, click
-          **Reveal on all screens**. Leave time for the closing exercise.
+          Stay in **Follow me** up to the result. Then choose **Work alone**, and leave time for the closing exercise.
         ask:
           - question: You did not create the new pod. Who did?
             right: The ReplicaSet controller
@@ -34,7 +33,7 @@ plans:
       - lesson: "3.1"
         minutes: 25
         live: >-
-          When everybody has predicted, set "Hold before" to **Off**. Each learner does the scheduler's work. Afterwards, let the class
+          When everybody has predicted, choose **Work alone**. Each learner does the scheduler's work. Afterwards, let the class
           name what the scheduler looks at, and what it does not.
         ask:
           - question: Which component calls the kubelet when a pod has its node?
@@ -43,10 +42,10 @@ plans:
         skip: Leave the closing exercise for home.
       - title: A break
         minutes: 10
-        live: Look at the class page. It shows who is stuck and who asked for help.
+        live: Look at the wall on Live. It shows who is stuck and who asked for help.
       - lesson: "0.3"
         minutes: 20
-        live: When everybody has predicted, set "Hold before" to **Off**. Learners work alone, at their own pace. Walk around, or open the cluster of whoever is stuck.
+        live: When everybody has predicted, choose **Work alone**. Walk around, or open the cluster of whoever is stuck.
         ask:
           - question: When does the first old pod stop?
             right: When a new one is ready
@@ -59,9 +58,8 @@ plans:
         minutes: 30
         locked: true
         live: >-
-          Click **Show the question**. When everybody has predicted, click **Cut the power of worker-2** and **Apply now**. Click **Next event**
-          until all replacements are ready, then **Reveal on all screens**, then **Curves**. Choose **Gather here** and set "Hold before" to **Off**:
-          the learners restore the power, and explain.
+          At each event, ask the room what comes next. After the result, choose **Work alone**:
+          the learners put the causes in order.
         ask:
           - question: Why does the cluster wait at all?
             right: It may be only a loose cable
@@ -74,13 +72,13 @@ plans:
         minutes: 5
         live: >-
           Everybody names one thing that was new to them. Show where the marks are, and explain that the questions come back after a few days.
-          Whatever is missing can be done at home. Then click **End the session** under "This session".
+          Whatever is missing can be done at home. Then click **End the class**.
   - slug: one-day
     title: A one-day workshop
     about: For people who will run an application on Kubernetes soon. Afterwards they can repair the usual faults, and find a cause from evidence. With breaks, it takes a little more than six hours.
     before:
       - Do all lessons of the plan yourself, and write down what your own clusters do differently.
-      - Try the faults for the whole class with a **rehearsal**.
+      - Try **Break all clusters** with simulated learners.
       - Start the server with `--classroom`, so that other devices reach it. Learners need a laptop, because they will type a lot.
       - Ask learners who are new to Kubernetes to do lesson 0.0 at home.
       - Assign the lessons of the plan to the class. A certificate needs all three marks in each of them.
@@ -91,7 +89,7 @@ plans:
         live: Open the projector. Learners join with the code and a nickname, and say what they want to run on Kubernetes.
       - lesson: "0.1"
         minutes: 20
-        live: Click **Show the question**. When everybody has predicted, set "Hold before" to **Off**. When most have a result, click **Reveal on all screens**.
+        live: Stay in **Follow me** up to the result. Then choose **Work alone** for the closing exercise.
         ask:
           - question: You did not create the new pod. Who did?
             right: The ReplicaSet controller
@@ -100,7 +98,7 @@ plans:
       - lesson: "3.1"
         minutes: 25
         live: >-
-          When everybody has predicted, set "Hold before" to **Off**. Each learner does the scheduler's work.
+          When everybody has predicted, choose **Work alone**. Each learner does the scheduler's work.
           Afterwards, draw the components on a board, with a line for each message.
         ask:
           - question: Which component calls the kubelet when a pod has its node?
@@ -109,18 +107,18 @@ plans:
         skip: Leave the closing exercise for home.
       - lesson: "0.3"
         minutes: 20
-        live: When everybody has predicted, set "Hold before" to **Off**. Learners work alone. Whoever has finished helps a neighbour.
+        live: When everybody has predicted, choose **Work alone**. Whoever has finished helps a neighbour.
         ask:
           - question: When does the first old pod stop?
             right: When a new one is ready
             wrong: [At once, After a fixed time]
       - title: A break
         minutes: 15
-        live: Look at the class page for those who are stuck.
+        live: Look at the wall on Live for those who are stuck.
       - lesson: "0.5"
         minutes: 25
         live: >-
-          Ask first who has seen CrashLoopBackOff at work. When everybody has predicted, set "Hold before" to **Off**. Learners work in pairs,
+          Ask first who has seen CrashLoopBackOff at work. When everybody has predicted, choose **Work alone**. Learners work in pairs,
           but each in their own cluster, so that both get the marks.
         ask:
           - question: What tells you first whether a program gave up or was killed?
@@ -129,7 +127,7 @@ plans:
         skip: Show the log at the front, and let the class repair the setting.
       - lesson: "3.2"
         minutes: 20
-        live: When everybody has predicted, set "Hold before" to **Off**. Learners work in pairs again.
+        live: When everybody has predicted, choose **Work alone**. Learners work in pairs again.
         ask:
           - question: More CPU is free than the pod wants. Why does it not fit?
             right: No single worker has enough
@@ -137,7 +135,7 @@ plans:
         skip: Leave this lesson for home.
       - lesson: "5.3"
         minutes: 25
-        live: Let everybody write down which probe they would give to their own program. When everybody has predicted, set "Hold before" to **Off**.
+        live: Let everybody write down which probe they would give to their own program. When everybody has predicted, choose **Work alone**.
         ask:
           - question: What should a liveness probe never ask?
             right: A service that all pods share
@@ -149,7 +147,7 @@ plans:
       - lesson: "5.7"
         minutes: 20
         live: >-
-          When everybody has predicted, click **Freeze kube-proxy on worker-1** and **Apply now**. Set "Hold before" to **Off**: the learners
+          Stay in **Follow me** until you have frozen kube-proxy. Then choose **Work alone**: the learners
           delete a pod, and later resume kube-proxy. Collect ideas about why only some requests fail.
         ask:
           - question: What would you ask first in a real cluster?
@@ -160,9 +158,8 @@ plans:
         minutes: 35
         locked: true
         live: >-
-          When everybody has predicted, click **Cut the power of worker-2** and **Apply now**. Click **Next event** until all replacements are ready.
-          Then click **Curves**, and let the class explain where the curve falls and rises. Choose **Gather here** and set "Hold before" to **Off**:
-          the learners restore the power, and explain.
+          When everybody has predicted, choose **Work alone**, and click **Break all clusters**. While the learners let time pass,
+          put the recovery curves on the projector. Let the class explain where they fall and rise.
         ask:
           - question: Why does the cluster wait at all?
             right: It may be only a loose cable
@@ -171,7 +168,7 @@ plans:
         skip: Stop after the curves. Learners can restore the power at home.
       - lesson: "6.4"
         minutes: 20
-        live: When everybody has predicted, set "Hold before" to **Off**. Learners work alone. Ask those who finish early to drain two workers at once.
+        live: When everybody has predicted, choose **Work alone**. Ask those who finish early to drain two workers at once.
         ask:
           - question: What does a budget not protect you from?
             right: A power cut
@@ -192,4 +189,4 @@ plans:
         minutes: 20
         live: >-
           Answer the open questions. Everybody writes down one thing to change at work. Show the page "What next", the lessons that are left,
-          and how to get the certificate. Then click **End the session** under "This session".
+          and how to get the certificate. Then click **End the class**.

@@ -232,7 +232,7 @@ SUMMARIES_PER_BATCH = 10
 GRADEBOOK_PAGE_SIZE = 50
 """Learners on one page of a gradebook."""
 
-EXPORT_BATCH_SIZE = 20
+EXPORT_BATCH_SIZE = 10
 """Learners whose evidence an export holds in memory at once."""
 
 SCORE_FEEDBACK_MAX = 50

@@ -3,12 +3,13 @@
 from collections.abc import Callable, Iterator
 from decimal import Decimal
 
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import catalogue
 from courses.gradebook import evidence, sheets
 from courses.gradebook.deliveries import Deliveries
-from courses.gradebook.final_grades import CATEGORIES, explain_final_grades
+from courses.gradebook.final_grades import CATEGORIES, FinalGrade, explain_final_grades
 from courses.gradebook.grades import total_of
 from courses.gradebook.records import Records, load_records
 from courses.gradebook.scores import Score, Scores
@@ -37,8 +38,11 @@ def xlsx_of(scores: Scores) -> bytes:
     )
 
 
-def details_of(scores: Scores) -> bytes:
-    """A CSV file with one row for each learner and assignment, and the evidence."""
+def stream_details(scores: Scores) -> Iterator[bytes]:
+    """A CSV file with one row for each learner and assignment, and the evidence.
+
+    It comes in pieces of a few learners, because that of a large class takes half a minute.
+    """
     parts = [*map(str, MarkKind.labels), _("again, in a different cluster")]
     headings = [
         *_person_headings(),
@@ -48,7 +52,13 @@ def details_of(scores: Scores) -> bytes:
         *(*parts, _("Active minutes"), _("Attempts"), _("Answers"), _("Hints")),
         *(_("%(mark)s: details") % {"mark": part} for part in parts),
     ]
-    return sheets.csv_of(headings, (row + [None] * (len(headings) - len(row)) for row in _details(scores)))
+    yield sheets.csv_of(headings, [])
+    grades = explain_final_grades(scores)
+    for start in range(0, len(scores.memberships), EXPORT_BATCH_SIZE):
+        with timezone.override(scores.classroom.zone):
+            rows = _details(scores, scores.memberships[start : start + EXPORT_BATCH_SIZE], grades)
+            piece = sheets.encode_csv_rows(row + [None] * (len(headings) - len(row)) for row in rows)
+        yield piece
 
 
 def _person_headings() -> list[str]:
@@ -139,21 +149,19 @@ def _describe_change(change: ScoreChange) -> Value:
     return _("excused") if change.is_excused else _("computed")
 
 
-def _details(scores: Scores) -> Iterator[list[Value]]:
-    """The evidence is loaded for a few learners at a time, because that of a class can fill the memory."""
-    grades = explain_final_grades(scores)
-    for start in range(0, len(scores.memberships), EXPORT_BATCH_SIZE):
-        members = scores.memberships[start : start + EXPORT_BATCH_SIZE]
-        records = load_records([member.learner_id for member in members])
-        deliveries = Deliveries(scores.classroom, members)
-        for member in members:
-            dropped = {score.assignment.pk for score in grades[member.pk].dropped}
-            for score in scores.of_learner(member):
-                status = deliveries.status_of(score)
-                yield [
-                    *_score_details(score, is_dropped=score.assignment.pk in dropped),
-                    *(status.state, status.reason, *_lesson_details(score, records)),
-                ]
+def _details(
+    scores: Scores, members: list[Membership], grades: dict[int, FinalGrade]
+) -> Iterator[list[Value]]:
+    records = load_records([member.learner_id for member in members])
+    deliveries = Deliveries(scores.classroom, members)
+    for member in members:
+        dropped = {score.assignment.pk for score in grades[member.pk].dropped}
+        for score in scores.of_learner(member):
+            status = deliveries.status_of(score)
+            yield [
+                *_score_details(score, is_dropped=score.assignment.pk in dropped),
+                *(status.state, status.reason, *_lesson_details(score, records)),
+            ]
 
 
 def _score_details(score: Score, *, is_dropped: bool) -> list[Value]:

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Sequence
 from decimal import Decimal
+from functools import lru_cache
 from heapq import nsmallest
 from typing import NamedTuple
 
@@ -91,7 +92,7 @@ def explain_final_grades(scores: Scores, *, only_released: bool = False) -> dict
 def _sum_part(classroom: Classroom, kind: str, label: str | Promise, scores: list[Score]) -> Part:
     counted = [score for score in scores if score.points is not None]
     drop_count = min(classroom.drops.get(kind, 0), len(counted) - 1)
-    dropped = nsmallest(drop_count, counted, key=_rank) if drop_count > 0 else []
+    dropped = _find_lowest(counted, drop_count) if drop_count > 0 else []
     points, possible = _sum_points(counted)
     dropped_points, dropped_possible = _sum_points(dropped)
     weight = classroom.weights.get(kind, 0) if kind else 100
@@ -103,10 +104,15 @@ def _sum_points(scores: list[Score]) -> tuple[Decimal, int]:
     return points, sum([score.assignment.points for score in scores])
 
 
-def _rank(score: Score) -> tuple[float, int]:
-    """Of two equal shares, dropping the larger assignment helps more."""
-    possible = score.assignment.points
-    return float(score.points or 0) / possible, -possible
+def _find_lowest(scores: list[Score], count: int) -> list[Score]:
+    """The scores with the lowest shares. Of two equal shares, dropping the larger assignment helps more."""
+    ranks = [_rank(score.points, score.assignment.points) for score in scores]
+    return [scores[index] for index in nsmallest(count, range(len(scores)), key=ranks.__getitem__)]
+
+
+@lru_cache(maxsize=4096)  # a class has few different scores
+def _rank(points: Decimal, possible: int) -> tuple[Decimal, int]:
+    return points / possible, -possible
 
 
 def weight_of(assignment: Assignment) -> float | None:

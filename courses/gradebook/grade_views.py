@@ -1,12 +1,15 @@
 """The Grades tab of a class with its exports, and the page with a learner's own points."""
 
 from collections import defaultdict
+from collections.abc import AsyncIterator, Iterator
 from typing import Any
 
+from asgiref.sync import sync_to_async
 from django import forms
 from django.contrib import messages
 from django.contrib.auth.models import User
-from django.http import Http404, HttpRequest, HttpResponse
+from django.core.handlers.asgi import ASGIRequest
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
@@ -38,11 +41,7 @@ from k8sarch.site.htmx import HtmxRequest
 
 CSV = "text/csv; charset=utf-8"
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-FILES = {
-    "csv": (export.csv_of, CSV, ".csv"),
-    "xlsx": (export.xlsx_of, XLSX, ".xlsx"),
-    "details": (export.details_of, CSV, "-details.csv"),
-}
+ENDINGS = {"csv": ".csv", "xlsx": ".xlsx", "details": "-details.csv"}
 
 
 @never_cache
@@ -106,15 +105,26 @@ def _load_details(classroom: Classroom, score: Score) -> dict[str, Any]:
 @never_cache
 @require_safe
 @class_view(role=Role.ASSISTANT)
-def gradebook_file(request: HtmxRequest, classroom: Classroom, kind: str) -> HttpResponse:
-    """Download all pages of the chosen group and search. `kind` is a key of FILES."""
+def gradebook_file(request: HtmxRequest, classroom: Classroom, kind: str) -> HttpResponseBase:
+    """Download all pages of the chosen group and search. `kind` is a key of ENDINGS."""
     search = GradebookForm(request.GET).chosen("search")
     scores = load_gradebook(classroom, group=select_group(request, classroom), **search)
-    export_as, content_type, ending = FILES[kind]
     with timezone.override(classroom.zone):
         name = f"gradebook-{slugify(classroom.name) or classroom.pk}-{timezone.localdate().isoformat()}"
-        headers = {"Content-Disposition": f'attachment; filename="{name}{ending}"'}
-        return HttpResponse(export_as(scores), content_type=content_type, headers=headers)
+        headers = {"Content-Disposition": f'attachment; filename="{name}{ENDINGS[kind]}"'}
+        if kind == "csv":
+            return HttpResponse(export.csv_of(scores), content_type=CSV, headers=headers)
+        if kind == "xlsx":
+            return HttpResponse(export.xlsx_of(scores), content_type=XLSX, headers=headers)
+    pieces = export.stream_details(scores)
+    content = _iterate_in_thread(pieces) if isinstance(request, ASGIRequest) else pieces
+    return StreamingHttpResponse(content, content_type=CSV, headers=headers)
+
+
+async def _iterate_in_thread(pieces: Iterator[bytes]) -> AsyncIterator[bytes]:
+    """Under ASGI, Django would collect all pieces of a plain iterator before it sends the first."""
+    while piece := await sync_to_async(lambda: next(pieces, b""))():
+        yield piece
 
 
 @require_POST

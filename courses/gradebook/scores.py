@@ -8,24 +8,28 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from decimal import ROUND_HALF_UP, Decimal
-from functools import partial
-from math import inf
-from typing import Any
 
-import orjson
 from django.utils import timezone
 
 from courses import catalogue
 from courses.exams.results import Result, results_of
 from courses.gradebook import items, summaries
 from courses.gradebook.items import Item, LessonWork
-from courses.gradebook.summaries import Evidence, Summary, Work
+from courses.gradebook.summaries import (
+    Evidence,
+    Summary,
+    Times,
+    Work,
+    decode_times,
+    decode_work,
+    encode_entry,
+)
 from courses.models import Assignment, ClassExam, Classroom, Membership, ScoreChange
 from courses.term.assignments import of_class
 from courses.term.dates import Dates, effective, extensions_of, group_dates_of
 
-HUNDREDTH, NO_POINTS = Decimal("0.01"), Decimal("0.00")
-_make_work = partial(tuple.__new__, Work)  # like `Work._make`, in half the time
+HUNDREDTH = Decimal("0.01")
+END_OF_TIME = 9_999_999_999  # the timestamp of a missing deadline
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,27 +38,30 @@ class Terms:
 
     - `subject`: the key of its work in a summary, or "" for an exam
     - `merged_lesson`: the assigned lesson if it is now part of `subject`, or ""
-    - `no_work`: the work of somebody who has not begun
-    - `due`: the POSIX timestamp of the deadline, or infinity; `is_due` says whether it has passed
-    - `known_points`: the points of punctual work by its first five fields, which take few different values
+    - `blank_entry`: the entry of somebody who has not begun
+    - `due`: the POSIX timestamp of the deadline; `is_due` says whether it has passed
+    - `late_from`: an entry that sorts before this text has no late work
+    - `outcomes`: (work, is_overdue, points) of punctual work by its text, filled while scoring
     """
 
     assignment: Assignment
     dates: Dates
     subject: str
     merged_lesson: str
-    no_work: Work
+    blank_entry: str
     due: float
     is_due: bool
+    late_from: str
     is_released: bool
     grades_predictions: bool
-    known_points: dict[tuple[Any, ...], Decimal] = field(default_factory=dict)
+    outcomes: dict[str, tuple[Work, bool, Decimal | None]] = field(default_factory=dict)
 
 
 @dataclass(slots=True)
 class Score:
     """One learner's score in one assignment. No learner and no LMS may get it unless it `is_released`.
 
+    - `entry`: its entry in the learner's summary
     - `computed`: the points after the late rule; None until something is done or the deadline has passed
     - `points`: those that count, after a `change`; None also if the learner `is_excused`
     - `items`: the calculation; it is loaded only if `scores_of` is asked for a single learner
@@ -64,9 +71,11 @@ class Score:
     assignment: Assignment
     terms: Terms
     work: Work
+    entry: str
     is_overdue: bool
     computed: Decimal | None
     points: Decimal | None
+    is_late: bool = False
     change: ScoreChange | None = None
     is_excused: bool = False
     exam: Result | None = None
@@ -91,11 +100,11 @@ class Score:
     @property
     def is_finished(self) -> bool:
         """Faster than `finished_at`, for a loop over a whole class."""
-        return self.work.finished is not None
+        return self.work.is_finished
 
     @property
     def finished_at(self) -> datetime | None:
-        finished = self.work.finished
+        finished = decode_times(self.entry).finished
         return None if finished is None else datetime.fromtimestamp(finished, UTC)
 
     @property
@@ -118,14 +127,8 @@ class Score:
 
     @property
     def last_done(self) -> datetime | None:
-        times = [at for at, done, _right in orjson.loads(self.work.timeline) if done]
+        times = [at for at, done, _right in decode_times(self.entry).timeline if done]
         return datetime.fromtimestamp(max(times), UTC) if times else None
-
-    @property
-    def is_late(self) -> bool:
-        if self.work.latest <= self.terms.due:
-            return False
-        return any(done and at > self.terms.due for at, done, _right in orjson.loads(self.work.timeline))
 
     @property
     def late_deduction(self) -> Decimal:
@@ -215,19 +218,20 @@ def _load_terms(
     released = set(exams.exclude(released_at=None).values_list("assignment", flat=True))
 
     subjects = {row.lesson or row.exercise: _find_subject(row) for row in assigned}
-    no_work = {_find_subject(row): _summarize_no_work(row) for row in assigned}
+    blank_entries = {_find_subject(row): _summarize_no_work(row) for row in assigned}
 
     def build_terms(assignment: Assignment, dates: Dates) -> Terms:
         subject = subjects[assignment.lesson or assignment.exercise]
-        due = dates.due_at.timestamp() if dates.due_at else inf
+        due = dates.due_at.timestamp() if dates.due_at else END_OF_TIME
         return Terms(
             assignment=assignment,
             dates=dates,
             subject=subject,
             merged_lesson=assignment.lesson if assignment.lesson != subject else "",
-            no_work=no_work[subject],
+            blank_entry=blank_entries[subject],
             due=due,
             is_due=due < now.timestamp(),
+            late_from=f"{int(due):010}",
             is_released=assignment.kind != Assignment.EXAM or assignment.pk in released,
             grades_predictions=classroom.grades_predictions,
         )
@@ -247,48 +251,50 @@ def _load_terms(
     return terms
 
 
-def _summarize_no_work(assignment: Assignment) -> Work:
+def _summarize_no_work(assignment: Assignment) -> str:
     if assignment.lesson:
         return summaries.summarize_lesson(_find_subject(assignment), LessonWork())
     if assignment.exercise:
         return summaries.summarize_exercise(items.exercise_item(), is_begun=False)
-    return Work(weights=1, lenient_weights=1)
+    return encode_entry(Work(weights=1, lenient_weights=1), Times())
 
 
 def _score_row(member: Membership, row_terms: Sequence[Terms], summary: Summary) -> list[Score]:
-    """This loop runs 83,000 times for a large class, so its common cases call nothing that they can avoid."""
+    """The loop runs 83,000 times for a large class, so its common case decodes and computes nothing."""
     row = []
     for terms in row_terms:
-        if fields := summary.get(terms.subject):
-            score = _score_work(member, terms, _make_work(fields))
-        else:
-            points = NO_POINTS if terms.is_due else None
-            score = Score(member, terms.assignment, terms, terms.no_work, terms.is_due, points, points)
-        if terms.merged_lesson and (old_fields := summary.get(terms.merged_lesson)):
-            score = _choose_merged_score(_score_work(member, terms, _make_work(old_fields)), score)
+        entry = summary.get(terms.subject, terms.blank_entry)
+        work_text = entry.rpartition("|")[2]
+        outcome = terms.outcomes.get(work_text)
+        if outcome is None:
+            outcome = terms.outcomes[work_text] = _compute_outcome(terms, decode_work(entry))
+        work, is_overdue, points = outcome
+        score = Score(member, terms.assignment, terms, work, entry, is_overdue, points, points)
+        if entry >= terms.late_from:
+            _apply_late_rule(score)
+        if terms.merged_lesson and terms.merged_lesson in summary:
+            old_terms = replace(terms, subject=terms.merged_lesson, merged_lesson="")
+            score = _choose_merged_score(_score_row(member, [old_terms], summary)[0], score)
         row.append(score)
     return row
 
 
-def _score_work(member: Membership, terms: Terms, work: Work) -> Score:
-    is_overdue = terms.is_due and work.finished is None
-    if not work.done and not is_overdue:
-        points = None
-    elif terms.is_due and work.latest > terms.due:
-        points = _compute_points(terms, work, *_apply_late_rule(work, terms.dates))
-    elif (points := terms.known_points.get(work[:5])) is None:
-        points = terms.known_points[work[:5]] = _compute_points(terms, work, work.done, work.right)
-    return Score(member, terms.assignment, terms, work, is_overdue, points, points)
+def _compute_outcome(terms: Terms, work: Work) -> tuple[Work, bool, Decimal | None]:
+    is_overdue = terms.is_due and not work.is_finished
+    points = _compute_points(terms, work, work.done, work.right) if work.done or is_overdue else None
+    return work, is_overdue, points
 
 
-def _apply_late_rule(work: Work, dates: Dates) -> tuple[float, float]:
-    """What remains of `done` and `right`. The rule applies to each item, so what was done in time stays."""
-    kept_done = kept_right = 0.0
-    for at, done, right in orjson.loads(work.timeline):
-        share = dates.share_at(datetime.fromtimestamp(at, UTC))
+def _apply_late_rule(score: Score) -> None:
+    """The rule applies to each item, so what was done in time stays."""
+    terms, kept_done, kept_right = score.terms, 0.0, 0.0
+    for at, done, right in decode_times(score.entry).timeline:
+        share = terms.dates.share_at(datetime.fromtimestamp(at, UTC)) if at > terms.due else 1
         kept_done += done * share
         kept_right += right * share
-    return kept_done, kept_right
+        score.is_late |= bool(done) and at > terms.due
+    if score.computed is not None:
+        score.computed = score.points = _compute_points(terms, score.work, kept_done, kept_right)
 
 
 def _choose_merged_score(old: Score, new: Score) -> Score:
@@ -297,8 +303,10 @@ def _choose_merged_score(old: Score, new: Score) -> Score:
     if old.is_finished or not new.is_finished:
         return old
     if (new.computed or 0) >= (old.computed or 0):
-        return replace(new, terms=replace(new.terms, merged_lesson=""))
-    return replace(old, work=old.work._replace(finished=new.work.finished), is_overdue=False)
+        return new
+    times = decode_times(old.entry)._replace(finished=decode_times(new.entry).finished)
+    work = old.work._replace(is_finished=True)
+    return replace(old, work=work, entry=encode_entry(work, times), is_overdue=False)
 
 
 def _list_items(score: Score, evidence: Evidence) -> tuple[Item, ...]:
@@ -307,9 +315,8 @@ def _list_items(score: Score, evidence: Evidence) -> tuple[Item, ...]:
         return (evidence.exercises.get((owner, terms.subject)) or items.exercise_item(),)
     if not score.assignment.lesson:
         return ()
-    number = terms.merged_lesson if (owner, terms.merged_lesson) in evidence.lessons else terms.subject
-    work = evidence.lessons.get((owner, number)) or LessonWork()
-    lesson = catalogue.current().numbered(number)
+    work = evidence.lessons.get((owner, terms.subject)) or LessonWork()
+    lesson = catalogue.current().numbered(terms.subject)
     return items.lesson_items(lesson, work, grades_predictions=terms.grades_predictions)
 
 
@@ -320,7 +327,10 @@ def _add_exams(scores: Scores) -> None:
         score = scores.rows[member_id][exams[assignment_id]]
         weights = 0 if result.share is None else 1
         finished = result.finished_at.timestamp() if result.finished_at else None
-        score.work = Work(1, 1, result.share or 0, weights, weights, is_begun=True, finished=finished)
+        score.work = Work(
+            1, 1, result.share or 0, weights, weights, is_begun=True, is_finished=finished is not None
+        )
+        score.entry = encode_entry(score.work, Times(finished))
         score.exam, score.is_overdue = result, False
         score.computed = None if result.share is None else _round(score.assignment.points * result.share)
         score.points = score.computed

@@ -58,11 +58,16 @@ def _is_invisible(symbol: str) -> bool:
 
 def csv_of(headings: Sequence[str], rows: Iterable[Sequence[Value]]) -> bytes:
     """UTF-8 with a byte order mark, which spreadsheets need, and with every text in quotes."""
+    return BYTE_ORDER_MARK.encode() + encode_csv_rows([headings, *rows])
+
+
+def encode_csv_rows(rows: Iterable[Sequence[Value]]) -> bytes:
+    """More lines for a file that `csv_of` has begun."""
     file = StringIO(newline="")
     writer = csv.writer(file, quoting=csv.QUOTE_NONNUMERIC, lineterminator="\r\n")
-    for row in (headings, *rows):
+    for row in rows:
         writer.writerow([_csv_value(_protect_number(value)) for value in row])
-    return (BYTE_ORDER_MARK + file.getvalue()).encode()
+    return file.getvalue().encode()
 
 
 def _protect_number(value: Value) -> Value:

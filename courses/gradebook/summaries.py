@@ -16,13 +16,13 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import cache
 from hashlib import sha256
+from math import ceil
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import orjson
 from django.db import transaction
-from django.db.models import Exists, OuterRef, TextField
-from django.db.models.functions import Cast
+from django.db.models import Exists, OuterRef
 
 from courses import catalogue
 from courses.gradebook import items
@@ -30,17 +30,19 @@ from courses.gradebook.items import Item, LessonWork
 from courses.limits import SUMMARIES_PER_BATCH
 from courses.models import Learner, Membership, WorkChange, WorkSummary
 
-Summary = dict[str, Sequence[Any]]
-"""The fields of a `Work`, by the number of a lesson or the slug of an exercise."""
+Summary = dict[str, str]
+"""An entry for each number of a lesson or slug of an exercise: "LATEST|TIMES|WORK".
+
+`Times` and `Work` are JSON. LATEST is the last second of the timeline in ten digits, so an entry can be
+compared with a deadline as text. Many learners have the same WORK, so most entries are never decoded.
+"""
 
 
 class Work(NamedTuple):
-    """What a learner did in one assignment. Times are POSIX timestamps.
+    """What a learner did in one assignment.
 
     - `done` of `item_count` items are done, and `right` of their `weights` are earned
     - `lenient_weights`: the weights in a class that does not grade predictions
-    - `latest`: the last time in the timeline, or 0
-    - `timeline`: JSON, a list of [time, items done, weight earned]; only late work needs it decoded
     """
 
     done: int = 0
@@ -49,13 +51,31 @@ class Work(NamedTuple):
     weights: int = 0
     lenient_weights: int = 0
     is_begun: bool = False
+    is_finished: bool = False
     with_class: bool = False
+
+
+class Times(NamedTuple):
+    """When work was done, in POSIX timestamps. The `timeline` has (time, items done, weight earned)."""
+
     finished: float | None = None
-    latest: float = 0
-    timeline: str = "[]"
+    timeline: Sequence[tuple[float, int, float]] = ()
 
 
-def summarize_lesson(number: str, work: LessonWork) -> Work:
+def encode_entry(work: Work, times: Times) -> str:
+    latest = max((at for at, _done, _right in times.timeline), default=0)
+    return f"{ceil(latest):010}|{orjson.dumps(tuple(times)).decode()}|{orjson.dumps(tuple(work)).decode()}"
+
+
+def decode_work(entry: str) -> Work:
+    return Work._make(orjson.loads(entry.split("|")[2]))
+
+
+def decode_times(entry: str) -> Times:
+    return Times._make(orjson.loads(entry.split("|")[1]))
+
+
+def summarize_lesson(number: str, work: LessonWork) -> str:
     lesson = catalogue.current().numbered(number)
     return _summarize(
         items.lesson_items(lesson, work, grades_predictions=True),
@@ -65,26 +85,25 @@ def summarize_lesson(number: str, work: LessonWork) -> Work:
     )
 
 
-def summarize_exercise(item: Item, *, is_begun: bool) -> Work:
+def summarize_exercise(item: Item, *, is_begun: bool) -> str:
     return _summarize([item], [item], is_begun=is_begun, finished_at=item.at)
 
 
 def _summarize(
     graded: Sequence[Item], lenient: Sequence[Item], *, is_begun: bool, finished_at: datetime | None
-) -> Work:
+) -> str:
     timeline = [entry for item in graded for entry in _list_entries(item)]
-    return Work(
+    work = Work(
         done=sum(item.is_done for item in graded),
         item_count=len(graded),
         right=sum(right for _at, _done, right in timeline),
         weights=sum(item.weight for item in graded),
         lenient_weights=sum(item.weight for item in lenient),
         is_begun=is_begun,
+        is_finished=finished_at is not None,
         with_class=any(item.result is items.WITH_CLASS for item in graded),
-        finished=finished_at.timestamp() if finished_at else None,
-        latest=max((at for at, _done, _right in timeline), default=0),
-        timeline=orjson.dumps(timeline).decode(),
     )
+    return encode_entry(work, Times(finished_at.timestamp() if finished_at else None, timeline))
 
 
 def _list_entries(item: Item) -> Iterator[tuple[float, int, float]]:
@@ -139,11 +158,10 @@ def load_summaries(owners: Collection[str], subjects: Collection[str] | None = N
         if subjects is None or subject in subjects:
             outdated[owner].add(subject)
     stored = WorkSummary.objects.filter(learner__in=owners)
-    as_text = Cast("subjects", TextField())  # for orjson, which is several times as fast as Django's decoder
-    for owner, revision, stored_basis, text in stored.values_list("pk", "revision", "basis", as_text):
+    for owner, revision, stored_basis, summary in stored.values_list("pk", "revision", "basis", "subjects"):
         snapshot.revisions[owner] = revision
         if stored_basis == snapshot.basis:
-            snapshot.summaries[owner] = orjson.loads(text)
+            snapshot.summaries[owner] = summary
     _update_subjects(snapshot.summaries, outdated)
     missing = [owner for owner in owners if owner not in snapshot.summaries]
     computed = load_evidence(missing, subjects).summarize()

@@ -19,7 +19,7 @@ class WorkSummary(models.Model):
 
     - `basis`: a digest of the lessons and the code with which it was computed
     - `revision`: how often it was written
-    - `subjects`: {number of a lesson or slug of an exercise: the fields of a `Work`}
+    - `subjects`: {number of a lesson or slug of an exercise: its entry in a `Summary`}
     """
 
     learner = models.OneToOneField(Learner, primary_key=True, on_delete=models.CASCADE, related_name="+")

@@ -12,6 +12,7 @@ from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
 
+from courses.rehearsal import browser
 from tests.bench.classroom.figures import BenchError, Row, load, percentile
 from tests.bench.classroom.instructor import LESSON, Instructor
 from tests.bench.classroom.server import ROOT, Served, cpu_of, serve, until_rests
@@ -21,7 +22,7 @@ PAGES = {"Overview": "", "Grades": "gradebook/", "People": "people/", "Term": "t
 EXPORTS = {"CSV": "gradebook.csv", "XLSX": "gradebook.xlsx", "Details": "gradebook-details.csv"}
 REPEATS = 5
 CLICK_PAUSE, QUIET_SECONDS = 0.25, 5  # real seconds
-SUMMARIES_TIMEOUT = 600  # real seconds
+TIMEOUT = 600  # real seconds
 
 
 async def run_course(learners: int, week: int, report: Callable[[object], None]) -> None:
@@ -44,6 +45,7 @@ def create_large_class(folder: Path, learners: int, week: int) -> int:
 
 
 async def measure_course(folder: Path, class_id: int, report: Callable[[object], None]) -> None:
+    browser.TIMEOUT = TIMEOUT  # for the longest export
     address = f"/teach/classes/{class_id}/"
     async with serve(folder) as server, Instructor(server.address) as instructor:
 
@@ -77,7 +79,7 @@ async def measure_course(folder: Path, class_id: int, report: Callable[[object],
 
 
 async def wait_for_summaries(folder: Path) -> None:
-    async with asyncio.timeout(SUMMARIES_TIMEOUT):
+    async with asyncio.timeout(TIMEOUT):
         with closing(sqlite3.connect(folder / "k8sarch.sqlite3")) as database:
             while database.execute("select count(*) from courses_workchange").fetchone()[0]:
                 await asyncio.sleep(2)

@@ -624,7 +624,7 @@ async def test_clusters_far_ahead_are_reported_and_can_be_skipped(class_of_three
 
 async def page_of(client: Client, room, name: str = "") -> str:
     response = await sync_to_async(client.get)(f"/teach/classes/{room.pk}/{name}")
-    return response.content.decode()
+    return (await sync_to_async(response.getvalue)()).decode()
 
 
 async def test_next_event_advances_class_and_projector(class_of_three, signed_in):

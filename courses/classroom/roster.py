@@ -90,7 +90,8 @@ def update(*, classroom: Classroom, entries: Sequence[Entry]) -> list[Membership
     listed_ids = {entry.learner_id for entry in entries}
     index = _Index(_load_candidates(classroom, listed_ids))
     lines: dict[str, int] = {}  # by the id of the learner
-    members, new_members = [], []
+    members = []
+    new_members: list[Membership] = []
     for entry in entries:
         member = _find_learner(entry, index, listed_ids) if entry.learner_id else _find_person(entry, index)
         if member is None:

@@ -306,7 +306,7 @@ class Term:
         }
 
     def check_queries(self) -> None:
-        """The whole class needs as many as its first learner alone."""
+        """The whole class needs as many as its first learner and those who are behind."""
         urls = [self.url(name) for name in ("gradebook", "gradebook_csv", "class", "people")]
         urls.append(self.url("insights_subject", next(iter(self.columns)).lesson))
 
@@ -317,7 +317,8 @@ class Term:
             return len(queries)
 
         of_all = list(map(count, urls))
-        self.room.memberships.exclude(pk=self.students[0].member.pk).delete()
+        kept = [self.students[0], *self.those("gone")]
+        self.room.memberships.exclude(pk__in=[student.member.pk for student in kept]).delete()
         assert list(map(count, urls)) == of_all and all(of_all)
 
 

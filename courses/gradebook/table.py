@@ -212,7 +212,9 @@ class Table:
             membership__in=self.scores.rows,
             assignment__in=self.deliveries.line_items,
         ).first()
-        return f"?learner={refused.membership_id}&column={key_of(refused.assignment)}" if refused else ""
+        if refused is None or refused.assignment is None:
+            return ""
+        return f"?learner={refused.membership_id}&column={key_of(refused.assignment)}"
 
     # Cells
 

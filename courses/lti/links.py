@@ -5,6 +5,7 @@ A link names its content in the custom parameter `content`: "lesson:6.1", "exerc
 """
 
 from dataclasses import dataclass
+from typing import Any
 
 from django.contrib.auth.models import User
 from django.db import transaction
@@ -62,7 +63,7 @@ class Choice:
         return isinstance(self.target, Week)
 
     @property
-    def lookup(self) -> dict[str, Target]:
+    def lookup(self) -> dict[str, Any]:
         """The field of its LineItem, with its value."""
         return {str(self.target._meta.model_name): self.target}
 

@@ -10,6 +10,7 @@ which the LMS ignores a request that arrives after a newer one.
 
 import time
 from datetime import datetime, timedelta
+from typing import Any
 
 from django.conf import settings
 from django.db import transaction
@@ -191,12 +192,8 @@ def _begin(wanted: Wanted, lease: Lease) -> ScoreDelivery | None:
         "retry_at": now,
         "error": "",
     }
-    return ScoreDelivery.objects.update_or_create(
-        membership=wanted.membership,
-        assignment_id=line_item.assignment_id,
-        week_id=line_item.week_id,
-        defaults=fields,
-    )[0]
+    column: dict[str, Any] = {"assignment_id": line_item.assignment_id, "week_id": line_item.week_id}
+    return ScoreDelivery.objects.update_or_create(membership=wanted.membership, **column, defaults=fields)[0]
 
 
 def _send(wanted: Wanted, attempt: ScoreDelivery, client: Services) -> tuple[str, str]:

@@ -119,7 +119,8 @@ def with_faults(get_response):
             held.append(released := threading.Event())
             released.wait()
             how = 504
-        return HttpResponse("Planted fault", status=how) if how else get_response(request)
+        body = "[]" if how == 400 else "Planted fault"  # as Moodle refuses a user whom it does not grade
+        return HttpResponse(body, status=how) if how else get_response(request)
 
     return respond
 

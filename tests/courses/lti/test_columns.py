@@ -195,12 +195,13 @@ class TestSums:
         ines.pick(component, "total")
         amara.launch(component)
         give(work[0], 8)
-        lms.fail(422, at="/scores")
+        lms.fail(400, at="/scores")
         deliver()
         lms.fail(None)
 
         page = browser.get(reverse("courses:lms", args=[room.pk])).text
-        assert "1 refused" in page and "Amara Okafor" in page and "in no column" not in page
+        assert "1 refused" in page and "Amara Okafor" in page and "may not grade this person" in page
+        assert "in no column" not in page
         ScoreDelivery.objects.update(retry_at=timezone.now())
         assert received() == (80, 100)
 

@@ -145,12 +145,13 @@ def test_roster_is_read_by_itself_while_the_class_is_in_use(lms, component, ines
 def test_roster_is_read_as_soon_as_its_url_is_known(lms, amara, db):
     component, ines = lms.connect(mode="programmatic"), Visitor(lms, "ines", "instructor")
     # Moodle sends no URL of the roster until the course has a link.
-    ines.launch(component, {f"{SPEC}/lti-nrps/claim/namesroleservice": None}, picks=True)
+    ines.launch(component, {f"{SPEC}/lti-nrps/claim/namesroleservice": None})
     reconcile(LmsCourse.objects.get())
     before_launch = LmsCourse.objects.get()
+    assert before_launch.roster_tried_at and not before_launch.roster_url
 
     page = ines.get(ines.launch(component).url).text
-    refresh(before_launch)
+    refresh(before_launch)  # as one that began before the launch
     reconcile(before_launch)
 
     assert "will be read in a moment" in page and Membership.objects.get().name == "Amara Okafor"

@@ -189,7 +189,7 @@ class Term:
 
     def link(self, assignment: Assignment) -> None:
         component = self.columns[assignment] = self.lms.connect(like=self.home)
-        self.teacher.pick(component, links.key_of(assignment))
+        self.teacher.pick(component, links.Choice("", assignment).key)
         assert self.teacher.launch(component).status_code == 302
 
     def those(self, *habits: str) -> list[Student]:

@@ -75,7 +75,7 @@ class ScoredWorkQuerySet(models.QuerySet[Row]):
 
     delete.queryset_only = True  # type: ignore[attr-defined]  # as in Django: no `objects.delete()`
 
-    def _load_keys(self, rows: models.QuerySet[Row]) -> list[tuple[str, str]]:
+    def _load_keys(self, rows: models.QuerySet[Any]) -> list[tuple[str, str]]:
         return list(rows.values_list("learner", self.model.subject_field))
 
 

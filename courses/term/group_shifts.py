@@ -45,8 +45,8 @@ def shift(*, classroom: Classroom, group: str, days: int, week: Week | None = No
 
 def follow(assignment: Assignment) -> None:
     """Shift the present dates of a lesson or an exercise for each group."""
-    shifts = assignment.group_dates.exclude(days=None).values_list("group", "days")
-    _replace_shifts(assignment, list(shifts))
+    shifts = assignment.group_dates.values_list("group", "days")
+    _replace_shifts(assignment, [(group, days) for group, days in shifts if days])
 
 
 def inherit(assignment: Assignment) -> None:
@@ -73,10 +73,11 @@ def _build_dates(assignment: Assignment, group: str, days: int) -> GroupDates:
 
 def list_shifts(classroom: Classroom) -> list[Shift]:
     """The shifts of all groups, by name."""
-    rows = GroupDates.objects.filter(assignment__classroom=classroom).exclude(days=None)
+    rows = GroupDates.objects.filter(assignment__classroom=classroom)
     week_ids: dict[tuple[str, int], list[int | None]] = defaultdict(list)
     for group, days, week_id in rows.values_list("group", "days", "assignment__week"):
-        week_ids[group, days].append(week_id)
+        if days:
+            week_ids[group, days].append(week_id)
     weeks, count = [*classroom.weeks.all(), None], list_shiftable(classroom).count()
     return [
         Shift(group, days, [week for week in weeks if (week and week.pk) in ids], len(ids) == count)

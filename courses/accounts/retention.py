@@ -477,6 +477,7 @@ RULES = (
             GroupDates,
             ClassExam,
             ExamQuestion,
+            ExamAnswer,
         ),
     ),
     Rule(
@@ -485,7 +486,7 @@ RULES = (
         old_learners,
         (
             *(Learner, MergedLearner, LessonProgress, TaskPass, QuizAnswer, Prediction, ChainAttempt),
-            *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission, ExamAnswer),
+            *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission),
             *(WorkSummary, WorkChange),
         ),
     ),

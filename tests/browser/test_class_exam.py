@@ -178,7 +178,7 @@ def test_each_kind_of_question_is_saved_as_it_is_answered(site, new_page, take_p
     page.route(page.url, lambda route: route.fulfill(status=200, body="A proxy answers."), times=1)
     page.get_by_label("It starts the container again").check()
     expect(page.locator("[data-save-status]")).to_contain_text("Not saved yet")
-    page.get_by_role("navigation", name="Breadcrumbs").get_by_role("link").click()
+    page.get_by_role("link", name="Quiz").click()
     expect(page.get_by_text("Not answered yet: 3 of 7.")).to_be_visible()
     post(page, f"{sitting}end/")
 

@@ -384,7 +384,7 @@ def test_export_contains_all_related_rows(room, join, choice_lesson):
     learner_tables = {
         str(model._meta.verbose_name_plural) for model, _name, _rows in related_rows(membership.learner)
     }
-    assert (learner_tables - {"memberships"}) | {"submissions"} == run_command["lessons"].keys()
+    assert (learner_tables - {"memberships"}) | {"submissions", "exam answers"} == run_command["lessons"].keys()
     assert len(list(related_rows(membership))) >= 8, (
         "hands, offers, answers, class_faults, helps, spotlights, notes, events"
     )

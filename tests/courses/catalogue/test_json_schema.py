@@ -20,7 +20,7 @@ def test_command_writes_a_file_for_each_format(tmp_path):
 def test_schema_has_only_the_keys_that_authors_write():
     schema = build_schema("explain")
 
-    assert set(schema["properties"]) == {"ask", "of", "with", "facts", "links", "wrong"}
+    assert set(schema["properties"]) == {"ask", "exam_ask", "of", "with", "facts", "links", "wrong"}
     assert schema["additionalProperties"] is False
 
 

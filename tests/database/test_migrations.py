@@ -122,11 +122,13 @@ class TestUpgrade:
         rows, database = upgrade
 
         for table, old in rows.items():
-            new = database.execute(
-                f"SELECT * FROM {RENAMED_TABLES.get(table, table)} ORDER BY rowid"
-            ).fetchone()
-            for (column, before), after in zip(old.items(), new[: len(old)], strict=True):
-                assert before == after or (table, column) in OLD_VALUES, (table, column)
+            cursor = database.execute(f"SELECT * FROM {RENAMED_TABLES.get(table, table)} ORDER BY rowid")
+            new = dict(zip((column[0] for column in cursor.description), cursor.fetchone(), strict=True))
+            # SQLite rebuilds a table to add a column, so the position does not identify a renamed one.
+            renamed = [value for column, value in new.items() if column not in old]
+            for column, before in old.items():
+                is_kept = before == new[column] if column in new else before in renamed
+                assert is_kept or (table, column) in OLD_VALUES, (table, column)
 
     def test_json_keys_are_renamed(self, upgrade):
         _rows, database = upgrade

@@ -384,7 +384,8 @@ def test_export_contains_all_related_rows(room, join, choice_lesson):
     learner_tables = {
         str(model._meta.verbose_name_plural) for model, _name, _rows in related_rows(membership.learner)
     }
-    assert (learner_tables - {"memberships"}) | {"submissions", "exam answers"} == run_command["lessons"].keys()
+    exam_tables = {"submissions", "exam answers"}
+    assert (learner_tables - {"memberships"}) | exam_tables == run_command["lessons"].keys()
     assert len(list(related_rows(membership))) >= 8, (
         "hands, offers, answers, class_faults, helps, spotlights, notes, events"
     )

@@ -476,6 +476,7 @@ RULES = (
             Tutor,
             ClassExam,
             ExamQuestion,
+            ExamAnswer,
         ),
     ),
     Rule(
@@ -484,7 +485,7 @@ RULES = (
         old_learners,
         (
             *(Learner, MergedLearner, LessonProgress, TaskPass, QuizAnswer, Prediction, ChainAttempt),
-            *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission, ExamAnswer),
+            *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission),
             *(WorkSummary, WorkChange),
         ),
     ),

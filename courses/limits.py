@@ -13,8 +13,8 @@ LEARNERS_MAX = 1_000
 GROUPS_MAX = 60
 """Groups of one class, so that they fit into a menu."""
 
-INSTRUCTORS_MAX = 20
-"""Instructors of one class: a course with its assistants."""
+INSTRUCTORS_MAX = GROUPS_MAX + 20
+"""The team of one class: a tutor for each group, and some more."""
 
 LINK_DAYS = 14
 """How long a one-time link works: it may be sent a week before the term, and read a week late."""

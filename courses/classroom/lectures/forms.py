@@ -10,7 +10,7 @@ from courses.limits import SLIDE_OUTPUT_MAX
 from k8sarch.explain import OF_MAX
 from k8sarch.explain.scenes import SCENES
 
-WORD = r"^[\w-]+$"
+WORD = r"^[\w.-]+$"
 
 
 class ViewForm(forms.Form):

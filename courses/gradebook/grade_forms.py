@@ -103,6 +103,7 @@ class CommentForm(PointerForm):
     """With `help`, it is about the instant `at` of that copy of the learner's cluster."""
 
     message = forms.CharField(label=_("Comment"), max_length=500)
+    help = forms.IntegerField(min_value=1, max_value=2**31, required=False)
     at = forms.IntegerField(min_value=0, required=False)
 
     def clean_message(self) -> str:

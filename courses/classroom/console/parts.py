@@ -21,6 +21,7 @@ from courses.classroom.help import offers
 from courses.classroom.lectures import lectures, slides
 from courses.classroom.memo import followed
 from courses.classroom.predictions import tallies
+from courses.classroom.projector.content import is_joinable
 from courses.classroom.wall.tiles import Tile, wall_of
 from courses.limits import HANDS_SHOWN
 from courses.models import Classroom, Hand, LessonProgress, OfferKind, Spotlight
@@ -42,6 +43,7 @@ def describe_status(classroom: Classroom, learner_id: str) -> Context:
     return {
         "present": len(presence.present_learners(classroom)),
         "hand_count": _raised_hands(classroom).count(),
+        "is_joinable": is_joinable(classroom),
         "layout": f"{classroom.lesson}/{lecture.pk if lecture else ''}",
     }
 

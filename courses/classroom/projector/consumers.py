@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 
 from courses import rights
 from courses.classroom.consumers import LiveClassConsumer
-from courses.classroom.memo import followed, polled
+from courses.classroom.memo import followed
 from courses.classroom.projector import content, spotlight
 from courses.classroom.public_urls import short_url
 from courses.models import Classroom
@@ -46,12 +46,6 @@ def render_update(classroom: Classroom, join_url: str) -> str:
     return render_content(classroom, content.current_content(classroom), join_url)
 
 
-@polled
-def is_joinable(classroom: Classroom) -> bool:
-    """Polled, because a join code can expire."""
-    return classroom.is_joinable
-
-
 def sign_url(url: str) -> str:
     """Sign the URL of the join page for the socket's query string."""
     return signing.dumps(url, salt=JOIN_SALT, compress=True)
@@ -70,7 +64,9 @@ def render_content(classroom: Classroom, shown: content.Content, join_url: str) 
     context = {
         **content.context_of(classroom, shown),
         "join_shown": short_url(join_url),
-        "qr": qr_svg(f"{join_url}?code={classroom.join_code_shown}") if is_joinable(classroom) else "",
+        "qr": qr_svg(f"{join_url}?code={classroom.join_code_shown}")
+        if content.is_joinable(classroom)
+        else "",
         "is_here_only": not settings.CLASSROOM_HOSTS,
     }
     return render_to_string("courses/projector/_shown.html", context)

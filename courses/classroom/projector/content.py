@@ -16,7 +16,7 @@ from courses.classroom.faults import class_faults
 from courses.classroom.faults.recoveries import load_recovery
 from courses.classroom.help import offers
 from courses.classroom.lectures import lectures, slides
-from courses.classroom.memo import followed
+from courses.classroom.memo import followed, polled
 from courses.classroom.predictions import tallies
 from courses.classroom.projector import spotlight
 from courses.classroom.wall.tiles import wall_of
@@ -33,6 +33,12 @@ class Content:
     mode: str
     row: ClassFault | Spotlight | Offer | None = None
     lecture: Lecture | None = None
+
+
+@polled
+def is_joinable(classroom: Classroom) -> bool:
+    """Polled, because a join code can expire."""
+    return classroom.is_joinable
 
 
 @followed

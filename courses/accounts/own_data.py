@@ -27,6 +27,7 @@ from courses.models import (
     ScoreComment,
     ScoreDelivery,
     Submission,
+    Tutor,
 )
 from courses.practice import exams
 from k8sarch.sandbox import api as sandboxes
@@ -72,6 +73,9 @@ def account_data(user: Person) -> dict[str, Any] | None:
             for exercise in user.exercises.all()
         ],
         "teaches": [str(classroom) for classroom in user.classrooms.all()],
+        "tutors": [
+            {"class": tutor.classroom.name, "group": tutor.group} for tutor in Tutor.objects.filter(user=user)
+        ],
     }
 
 

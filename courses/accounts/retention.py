@@ -90,6 +90,7 @@ from courses.models import (
     Submission,
     TaskPass,
     Try,
+    Tutor,
     UsedNonce,
     Week,
     WorkChange,
@@ -465,6 +466,7 @@ RULES = (
         old_classes,
         (
             Classroom,
+            Tutor,
             LmsCourse,
             LineItem,
             ScoreSync,
@@ -474,6 +476,7 @@ RULES = (
             GroupDates,
             ClassExam,
             ExamQuestion,
+            ExamAnswer,
         ),
     ),
     Rule(
@@ -482,7 +485,7 @@ RULES = (
         old_learners,
         (
             *(Learner, MergedLearner, LessonProgress, TaskPass, QuizAnswer, Prediction, ChainAttempt),
-            *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission, ExamAnswer),
+            *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission),
             *(WorkSummary, WorkChange),
         ),
     ),

@@ -163,6 +163,7 @@ def _notify(offer: Offer) -> None:
 
 
 def offer_to(membership: Membership, offer_id: int) -> Offer | None:
-    """An offer to this member or to the whole class, or None."""
+    """An offer to this member or to the live class of which they are a part, or None."""
     offer = Offer.objects.filter(pk=offer_id, classroom=membership.classroom_id).first()
-    return offer if offer is not None and offer.membership_id in (None, membership.pk) else None
+    recipients = (membership.pk, None) if membership.classroom.is_live_for(membership) else (membership.pk,)
+    return offer if offer is not None and offer.membership_id in recipients else None

@@ -7,6 +7,7 @@ to offers are not included; only consoles and projectors show them.
 from dataclasses import dataclass
 from datetime import timedelta
 
+from django.db.models import F, Q
 from django.utils import timezone
 
 from courses import catalogue
@@ -47,7 +48,9 @@ def read_class(class_id: int) -> ClassState | None:
     classroom = Classroom.objects.filter(pk=class_id).first()
     if classroom is None:
         return None
-    class_fault = ClassFault.objects.filter(classroom=class_id, closed_at=None).order_by("-id").first()
+    # A fault that was closed since the class came to this lesson was undone, and its learners are told so.
+    is_current = Q(closed_at=None) | Q(created_at__gte=F("classroom__called_at"))
+    class_fault = classroom.class_faults.filter(is_current).order_by("-id").first()
     since = timezone.now() - timedelta(seconds=OFFER_LIFETIME_SECONDS)
     recent_offers = classroom.offers.filter(withdrawn_at=None, created_at__gte=since)
     open_offers = tuple(recent_offers.order_by("-id")[:CLASS_OFFERS_READ_MAX])
@@ -71,8 +74,8 @@ def read_class(class_id: int) -> ClassState | None:
 
 
 def outcomes_of(class_fault: ClassFault) -> dict[int, FaultOutcome]:
-    """The outcomes of a class fault, by membership, without the large columns."""
-    rows = FaultOutcome.objects.filter(fault=class_fault).only(
+    """The known outcomes of a class fault, by membership, without the large columns."""
+    rows = class_fault.outcomes.exclude(state=FaultOutcome.WAITING).only(
         "membership_id", "fault_id", "state", "message", "branch", "at"
     )
     return {row.membership_id: row for row in rows}

@@ -13,6 +13,7 @@ from k8sarch.sandbox.api.positions import Position
 from k8sarch.sandbox.engine.actions.copies import pack_nearest_snapshot
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
+from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.storage import checkpoints, store
 
 
@@ -40,9 +41,10 @@ async def stop_for_copies(sandbox_id: UUID) -> Position | None:
 
 def copy_for_lesson(source: UUID, position: Position, *, owner: str, lesson: str, name: str) -> None:
     """Replace this person's sandbox for a lesson by a copy of `source` at a position. Nothing happens if no
-    command was given until then, or if `source` no longer exists."""
+    command has changed it until then, or if `source` no longer exists."""
     tape = store.load_tape(source, position.attempt, position.branch)
-    if tape is None or not (tape := tape.cut(position.at)).lines:
+    tape = None if tape is None else tape.cut(position.at)
+    if tape is None or all(is_read_only(line) for _at, line in tape.lines):
         return
     with transaction.atomic():
         remove(list_lesson_sandboxes([owner], lesson))

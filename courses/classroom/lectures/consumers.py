@@ -85,6 +85,8 @@ class PresenterConsumer(SandboxConsumer):
     lesson: Lesson
 
     async def resolve_sandbox(self) -> tuple[UUID, Right]:
+        owner = lectures.owner_of(self.scope["url_route"]["kwargs"]["lecture_id"])
+        open_sockets.register(self.scope, open_sockets.watching_name(owner))  # the end closes these
         lecture = await find_lecture(self.scope, admits_followers=False)
         lesson = catalogue.current().numbered(lecture.lesson) if lecture else None
         if lecture is None or lesson is None or lecture.sandbox is None or lecture.ended_at is not None:

@@ -21,6 +21,11 @@ def can_be_followed(lesson: Lesson) -> bool:
     return tour_of(lesson) is not None or (lesson.task is not None and lesson.variant is None)
 
 
+def owner_of(lecture_id: int) -> str:
+    """The owner ID of a lecture's cluster. No browser has such an ID."""
+    return f"lecture-{lecture_id}"
+
+
 def find_running(classroom_id: int) -> Lecture | None:
     return Lecture.objects.filter(classroom=classroom_id, ended_at=None).first()
 
@@ -72,7 +77,7 @@ def begin(*, session: ClassSession, lesson: Lesson) -> None:
     if tour_of(lesson) is None:
         spec = dict(catalogue.current().clusters[lesson.cluster])
         lecture.sandbox = sandboxes.create_for_lecture(
-            f"lecture-{lecture.pk}", lesson.number, lesson.title, spec
+            owner_of(lecture.pk), lesson.number, lesson.title, spec
         )
         lecture.save(update_fields=["sandbox"])
     show(lecture_id=lecture.pk, lesson=lesson, view={"step": slides.JOIN, "slide": slides.JOIN})
@@ -108,6 +113,7 @@ def end(lecture: Lecture) -> None:
     """End a lecture, and note where its followers continue. Do not call this in a transaction."""
     position = async_to_sync(sandboxes.stop_for_copies)(lecture.sandbox) if lecture.sandbox else None
     Lecture.objects.filter(pk=lecture.pk).update(ended_at=timezone.now(), end=position and asdict(position))
+    sandboxes.recheck_watchers([owner_of(lecture.pk)])  # no console may change the cluster any more
 
 
 # For learners

@@ -32,19 +32,6 @@ async def open_lesson_page() -> tuple[Client, WebsocketCommunicator, dict]:
     return client, socket, await receive_kind(socket, "projection")
 
 
-async def test_a_wall_follows_its_class(room, signed_in):
-    socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
-    first = await socket.receive_from(TIMEOUT)
-
-    await sync_to_async(classes.join)(owner="a" * 32, code=room.join_code, nickname="Amara")
-    second = await socket.receive_from(TIMEOUT)
-
-    assert "Amara" not in first
-    assert "Amara" in second
-    assert 'hx-swap-oob="true"' in second
-    await socket.disconnect()
-
-
 async def test_projector_socket_sends_no_names(room, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/projector/", signed_in)
     await socket.receive_from(TIMEOUT)
@@ -52,24 +39,6 @@ async def test_projector_socket_sends_no_names(room, signed_in):
     await sync_to_async(classes.join)(owner="a" * 32, code=room.join_code, nickname="Amara")
 
     assert "Amara" not in await socket.receive_from(TIMEOUT)
-    await socket.disconnect()
-
-
-async def test_only_what_changed_is_sent_again(room, signed_in, choice_lesson):
-    for number, nickname in enumerate(["Amara", "Birk"]):
-        await sync_to_async(classes.join)(owner=f"{number:032x}", code=room.join_code, nickname=nickname)
-        await sync_to_async(progress.open_lesson)(owner=f"{number:032x}", lesson=choice_lesson)
-    socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
-    await socket.receive_from(TIMEOUT)
-
-    await sync_to_async(progress.commit_prediction)(
-        owner=f"{1:032x}", lesson=choice_lesson, choice="The pods move."
-    )
-    await sync_to_async(progress.record_act)(owner=f"{1:032x}", lesson=choice_lesson)
-    news = await socket.receive_from(TIMEOUT)
-
-    assert "Birk" in news
-    assert "Amara" not in news
     await socket.disconnect()
 
 
@@ -287,4 +256,4 @@ async def test_console_updates_have_no_indentation(room, signed_in, join):
     html = await socket.receive_from(TIMEOUT)
     await socket.disconnect()
 
-    assert "Amara" in html and "\n" not in html
+    assert "<b>1</b> present" in html and "\n" not in html

@@ -5,7 +5,7 @@ from django.test import Client
 
 from courses import rights
 from courses.accounts.views.sign_in import password_slots
-from courses.classroom import classes
+from courses.classroom import classes, live
 from courses.identity.codes import ALPHABET
 from courses.models import Classroom, Learner
 from tests.courses.conftest import PASSWORD
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.django_db
 
 def pages_of(room, learner_id: str) -> list[str]:
     return [
-        f"/teach/classes/{room.pk}/",
+        f"/teach/classes/{room.pk}/live/",
         f"/teach/classes/{room.pk}/projector/",
         f"/teach/learners/{learner_id}/sandbox/",
     ]
@@ -64,10 +64,11 @@ def test_former_member_cannot_be_watched(room, instructor, join):
     assert not rights.may_watch(user=instructor, owner=owner)
 
 
-def test_the_wall_names_learners_and_the_projector_does_not(room, signed_in, join):
+def test_the_wall_names_learners_and_the_projector_does_not(room, signed_in, join, choice_lesson):
     join(room, "Amara")
+    live.teach(classroom=room, lesson=choice_lesson, is_lecture=False)
 
-    assert "Amara" in signed_in.get(f"/teach/classes/{room.pk}/").content.decode()
+    assert "Amara" in signed_in.get(f"/teach/classes/{room.pk}/live/").content.decode()
     assert "Amara" not in signed_in.get(f"/teach/classes/{room.pk}/projector/").content.decode()
 
 
@@ -86,7 +87,7 @@ def test_projector_shows_url_code_and_qr_code(room, signed_in, settings):
 def test_loopback_join_url_shows_warning(room, signed_in, settings):
     settings.CLASSROOM_HOSTS = []
 
-    for page in (f"/teach/classes/{room.pk}/projector/", f"/teach/classes/{room.pk}/"):
+    for page in (f"/teach/classes/{room.pk}/projector/", f"/teach/classes/{room.pk}/live/"):
         assert "up --classroom" in signed_in.get(page).content.decode()
 
 

@@ -5,8 +5,8 @@ from django.conf import settings
 from django.contrib.auth.models import User
 from django.test import Client
 
-from courses.classroom import classes
-from courses.classroom.recording import sessions
+from courses.classroom import classes, live
+from courses.classroom.sessions import sessions
 from courses.limits import SESSION_IDLE_SECONDS
 from courses.models import Help
 from courses.shards import resolve_shard
@@ -71,6 +71,15 @@ def test_a_class_its_sandboxes_and_their_copies_have_one_shard(client, ines):
 
     assert {route_of(instructor, path).shard for path in paths} == {f"class/{room.pk}"}
     assert [route_of(Client(), path).shard for path in paths[:2]] == ["", f"class/{room.pk}"]
+
+
+def test_cluster_and_sockets_of_a_lecture_have_the_shard_of_its_class(client, ines, choice_lesson):
+    room, _member = joined(client, ines)
+    live.teach(classroom=room, lesson=choice_lesson, is_lecture=True)
+    lecture = room.lectures.get()
+
+    assert route_of(client, f"{lecture.socket_prefix}slides/").shard == f"class/{room.pk}"
+    assert route_of(Client(), f"/sandboxes/{lecture.sandbox}/").shard == f"class/{room.pk}"
 
 
 def test_a_session_ends_before_its_idle_class_is_released():

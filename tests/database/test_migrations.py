@@ -5,6 +5,7 @@ import sqlite3
 import zlib
 from collections.abc import Iterator
 from contextlib import closing
+from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -18,6 +19,18 @@ from tests.support.servers import manage
 
 OLD_SCHEMA = Path(__file__).parent / "schema_05e1644a.sql"
 RENAMED_TABLES = {"courses_deed": "courses_learneraction", "courses_mockexam": "courses_sitting"}
+RENAMED_COLUMNS = {
+    **import_module("courses.migrations.0002_convert_old_tables").COLUMNS,
+    **import_module("k8sarch.sandbox.migrations.0002_convert_old_tables").COLUMNS,
+    "gateway_clientkey": {"expires": "expires_at"},
+}
+REMOVED_TABLES = {"courses_board", "courses_sessionframe", "sandbox_scheduledfaultrecord"}
+REMOVED_COLUMNS = {
+    "courses_classfault": {"at", "event", "shown", "shows_curves"},
+    "courses_classroom": {"door_shown", "is_paused", "pace", "plan", "plan_step"},
+    "courses_faultoutcome": {"arrived", "events"},
+    "sandbox_sandboxrecord": {"halted", "held", "read_only"},
+}
 # By type of column. All keys of a type are equal, so every foreign key finds its row.
 VALUES = {
     "char": "a" * 32,
@@ -45,6 +58,11 @@ OLD_BLOCKS = {
 OLD_VALUES = {
     **dict.fromkeys(OLD_JSON, '{"z": [{"says": "says"}], "a": 1}'),
     ("courses_chainattempt", "finished"): None,
+    ("courses_classfault", "at"): 40_000_000,
+    ("courses_classroom", "held_before"): 2,
+    ("courses_classroom", "lesson"): "6.1",
+    ("courses_faultoutcome", "state"): "waiting",
+    ("courses_offer", "kind"): "pointer",
     ("courses_lessonprogress", "blocks"): json.dumps(OLD_BLOCKS),
     ("courses_lessonprogress", "finished"): "2026-02-02 09:00:00",
     ("courses_taskpass", "passed"): "2026-03-03 09:00:00",
@@ -121,12 +139,21 @@ class TestUpgrade:
     def test_other_values_stay(self, upgrade):
         rows, database = upgrade
 
-        for table, old in rows.items():
-            new = database.execute(
-                f"SELECT * FROM {RENAMED_TABLES.get(table, table)} ORDER BY rowid"
-            ).fetchone()
-            for (column, before), after in zip(old.items(), new[: len(old)], strict=True):
-                assert before == after or (table, column) in OLD_VALUES, (table, column)
+        for old_table in rows.keys() - REMOVED_TABLES:
+            table = RENAMED_TABLES.get(old_table, old_table)
+            for column, before in rows[old_table].items():
+                if column not in REMOVED_COLUMNS.get(table, ()) and (table, column) not in OLD_VALUES:
+                    name = RENAMED_COLUMNS.get(table, {}).get(column, column)
+                    assert read(database, table, f"`{name}`") == before, (table, column)
+
+    def test_live_class_gets_the_current_form(self, upgrade):
+        _rows, database = upgrade
+
+        assert read(database, "courses_faultoutcome", "at") == 40_000_000
+        assert read(database, "courses_faultoutcome", "state") == "refused"
+        assert read(database, "courses_offer", "kind") == "message"
+        assert read(database, "courses_classroom", "lesson") == "", "its session has ended"
+        assert read(database, "courses_classroom", "held_before") is None
 
     def test_json_keys_are_renamed(self, upgrade):
         _rows, database = upgrade

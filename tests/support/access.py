@@ -18,7 +18,6 @@ from functools import cache
 from typing import Any
 from uuid import uuid4
 
-from courses.classroom.recording import sessions
 from django.contrib.auth.models import User
 from django.utils import timezone
 from lti_tool.models import LtiRegistration
@@ -31,7 +30,6 @@ from courses.learning import challenges, progress
 from courses.models import (
     Certificate,
     ClassExam,
-    ClassSession,
     LinkKind,
     Mastery,
     ScoreComment,
@@ -128,14 +126,13 @@ FILLINGS: dict[str, Callable[[Any], Any]] = {
     "play_id": lambda world: world.sandbox.id,
     "help_id": lambda world: world.help.pk,
     "member_id": lambda world: world.room.memberships.get(learner=world.amara).pk,
-    "kind": lambda world: "hint",
     "exam_id": lambda world: (
         Sitting.objects.create(learner_id=world.amara, name="CKA", ends_at=timezone.now()).pk
     ),
     "offer_id": lambda world: world.offer.pk,
     "spotlight_id": lambda world: world.spotlight.pk,
-    "session_id": lambda world: session_of(world).pk,
-    "mark_id": lambda world: sessions.add_bookmark(session=session_of(world), message="here").pk,
+    "session_id": lambda world: world.lecture.session_id,
+    "lecture_id": lambda world: world.lecture.pk,
 }
 
 
@@ -249,9 +246,11 @@ def shared_design(world: Any) -> str:
     return str(row.blocks[challenge.key]["token"])
 
 
-def session_of(world: Any) -> ClassSession:
-    """The session of Ines' class that runs, begun at the first call."""
-    return sessions.begin(classroom=world.room)
+def closed_class(world: Any) -> int:
+    """Ines' class after she has closed it, so that no simulated learners are started."""
+    world.room.is_open = False
+    world.room.save(update_fields=["is_open"])
+    return world.room.pk
 
 
 PAGES: dict[str, Page] = {
@@ -302,7 +301,6 @@ PAGES: dict[str, Page] = {
         post=MANAGES,
         fills={"assignment_id": lambda world: world.room.assignments.get_or_create(lesson="0.1")[0].pk},
     ),
-    "courses:plans": Page(get=TEACHES),
     "courses:plan": Page(
         get=TEACHES, post=MANAGES, fills={"plan": lambda world: catalogue.current().course.plans[0].slug}
     ),
@@ -410,21 +408,15 @@ PAGES: dict[str, Page] = {
     "courses:teach": Page(get=SIGNED_IN),
     "courses:class_new": Page(get=MAKES_CLASSES, post=MAKES_CLASSES),
     "courses:live": Page(get=TEACHES),
+    "courses:live_begin": Page(post=TEACHES),
+    "courses:live_end": Page(post=TEACHES),
+    "courses:live_demo": Page(post=TEACHES, fills={"class_id": closed_class}),
     "courses:class_joining": Page(post=TEACHES),
-    "courses:class_list": Page(get=TEACHES),
-    "courses:class_lesson": Page(post=TEACHES, sends={"lesson": ""}),
-    "courses:class_plan": Page(post=TEACHES),
-    "courses:plan_question": Page(post=TEACHES),
-    "courses:note": Page(post=TEACHES, sends={"text": "asks good questions"}),
-    "courses:note_delete": Page(post=TEACHES, fills={"note_id": lambda world: 1}),
     "courses:projector": Page(get=TEACHES),
-    "courses:projector_join_code": Page(post=TEACHES),
+    "courses:projector_show": Page(post=TEACHES),
     "courses:class_fault": Page(post=TEACHES),
-    "courses:class_fault_form": Page(get=TEACHES),
     "courses:class_fault_curves": Page(get=TEACHES),
-    "courses:class_fault_shown": Page(post=TEACHES, sends={"curves": "on"}),
     "courses:class_fault_undo": Page(post=TEACHES),
-    "courses:next_event": Page(post=TEACHES),
     "courses:watch_learner": Page(get=TEACHES),
     # helping: a copy is its opener's alone, a fork and the spotlight are answered by the learner alone
     "courses:help_open": Page(post=who("", anonymous=SIGN_IN, learner=SIGN_IN, stranger=SIGN_IN)),
@@ -437,30 +429,20 @@ PAGES: dict[str, Page] = {
     "courses:spotlight_end": Page(post=TEACHES),
     "courses:answer_fork": Page(post=HERS),
     "courses:answer_spotlight": Page(post=HERS),
-    # sessions and their replay, the board of predictions
-    "courses:sessions": Page(get=TEACHES),
-    "courses:session_begin": Page(post=TEACHES),
-    "courses:session_end": Page(post=TEACHES),
-    "courses:session_rename": Page(post=TEACHES, sends={"name": "Zone B"}),
+    # lectures: Amara follows this one, and Kim has not opened it yet
+    "courses:lecture_steps": Page(get=TEACHES),
+    "courses:lecture_show": Page(post=TEACHES, sends={"step": "end", "slide": "end"}),
+    "courses:follow": Page(get=who("learner account")),
+    "courses:lecture_answers": Page(get=HERS, post=HERS),
+    # sessions
+    "courses:session": Page(get=TEACHES),
     "courses:session_remove": Page(post=TEACHES),
-    "courses:replay": Page(get=TEACHES),
-    "courses:bookmark_now": Page(post=TEACHES, sends={"message": "here"}),
-    "courses:bookmark": Page(post=TEACHES, sends={"message": "here", "at": 0}),
-    "courses:bookmark_remove": Page(post=TEACHES),
-    "courses:board_show": Page(post=TEACHES, sends={"lesson": "2.2"}),
-    "courses:board_votes": Page(post=TEACHES, sends={"lesson": "2.2"}),
-    "courses:board_reveal": Page(post=TEACHES, sends={"lesson": "2.2"}),
-    "courses:board_close": Page(post=TEACHES),
-    # rehearsal: without numbers nobody comes
-    "courses:rehearsal_begin": Page(post=TEACHES),
-    "courses:rehearsal_end": Page(post=TEACHES),
     "courses:rehearsal_remove": Page(post=TEACHES),
-    # pace, hands, offers
-    "courses:pace": Page(post=TEACHES, sends={"pace": "free"}),
-    "courses:clock": Page(post=TEACHES),
+    # the hold, hands, offers
     "courses:hold": Page(post=TEACHES),
     "courses:lower_hand": Page(post=TEACHES),
-    "courses:offer": Page(post=TEACHES, sends={"message": "Look at the lease."}),
+    "courses:send_message": Page(post=TEACHES, sends={"message": "Look at the lease."}),
+    "courses:ask_question": Page(post=TEACHES, sends={"question": "Who leads?"}),
     "courses:reveal_offer": Page(post=TEACHES),
     "courses:withdraw_offer": Page(post=TEACHES),
     "courses:close_removal": Page(post=EVERYBODY),
@@ -538,8 +520,10 @@ STAFF_ONLY = "admin:"
 # What a socket gives: DRIVE and WATCH as the projection says it, SHOWN for a wall, CLOSED with 4404.
 DRIVE, WATCH, SHOWN, CLOSED = "drive", "watch", "shown", "closed"
 
-TEACHERS_WALL = {**dict.fromkeys(PERSONS, CLOSED), "instructor": SHOWN, "assistant": SHOWN}
+NO_SOCKET = dict.fromkeys(PERSONS, CLOSED)
+TEACHERS_WALL = {**NO_SOCKET, "instructor": SHOWN, "assistant": SHOWN}
 OWN_SANDBOX = dict.fromkeys(PERSONS, DRIVE)
+LECTURE = "ws/classes/<int:class_id>/lectures/<int:lecture_id>/"
 
 # Route of a socket → what each gets. Whoever never loaded a page has no cookie, thus no sandbox of a lesson.
 SOCKETS: dict[str, Who] = {
@@ -548,21 +532,22 @@ SOCKETS: dict[str, Who] = {
     "ws/home/<slug:component>/": OWN_SANDBOX,
     "ws/sandbox/": {**OWN_SANDBOX, "anonymous": CLOSED},
     "ws/sandboxes/<uuid:sandbox_id>/": {
-        **dict.fromkeys(PERSONS, CLOSED),
+        **NO_SOCKET,
         "learner": DRIVE,
         "instructor": WATCH,
         "assistant": WATCH,
     },
     "ws/lessons/<slug:module>/<slug:slug>/": {**OWN_SANDBOX, "anonymous": CLOSED},
     # Nobody has begun the lesson's task again: then there is no cluster of another seed, for nobody.
-    "ws/lessons/<slug:module>/<slug:slug>/again/": dict.fromkeys(PERSONS, CLOSED),
+    "ws/lessons/<slug:module>/<slug:slug>/again/": NO_SOCKET,
     "ws/practice/tasks/<slug:exercise>/": {**OWN_SANDBOX, "anonymous": CLOSED},
-    "ws/class/": {**dict.fromkeys(PERSONS, CLOSED), "learner": SHOWN, "stranger": SHOWN, "account": SHOWN},
+    "ws/class/": {**NO_SOCKET, "learner": SHOWN, "stranger": SHOWN, "account": SHOWN},
     "ws/classes/<int:class_id>/": TEACHERS_WALL,
-    "ws/classes/<int:class_id>/presence/": TEACHERS_WALL,
     "ws/classes/<int:class_id>/projector/": TEACHERS_WALL,
-    "ws/classes/<int:class_id>/spotlight/": dict.fromkeys(PERSONS, CLOSED),  # until somebody agreed
-    "ws/classes/<int:class_id>/fault/": dict.fromkeys(PERSONS, CLOSED),  # until a cluster has the fault
+    "ws/classes/<int:class_id>/spotlight/": NO_SOCKET,  # until somebody agreed
+    f"{LECTURE}slides/": {**TEACHERS_WALL, "learner": SHOWN},
+    f"{LECTURE}cluster/": {**NO_SOCKET, "learner": WATCH, "instructor": WATCH, "assistant": WATCH},
+    f"{LECTURE}console/": {**NO_SOCKET, "instructor": DRIVE, "assistant": DRIVE},
 }
 
 # Action of the protocol → (a message, the right that it takes).

@@ -11,11 +11,11 @@ from django.urls import URLPattern, URLResolver
 
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
-from courses.classroom import classes
+from courses.classroom import classes, live
 from courses.classroom.help import copies
 from courses.classroom.projector import spotlight
 from courses.identity.users import allow_creating_classes
-from courses.models import ClassFault, Classroom, Help, Offer, Spotlight
+from courses.models import ClassFault, Classroom, Help, Lecture, Offer, Spotlight
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.actions import moments as engine_moments
 from k8sarch.sandbox.engine.host.host import host
@@ -43,6 +43,7 @@ class World:
     offer: Offer
     spotlight: Spotlight
     class_fault: ClassFault
+    lecture: Lecture
     moment: Moment | None = None
     token: str = ""
 
@@ -85,6 +86,9 @@ def create_world_without_moment() -> World:
     spec = {"control_planes": 1, "workers": 2, "zones": 1}
     sandbox = sandboxes.get_or_create_for_lesson(amara, lesson.number, lesson.title, spec)
     membership = room.memberships.get(learner=amara)
+    live.teach(classroom=room, lesson=lesson, is_lecture=True)
+    lecture = room.lectures.get()
+    lecture.attendances.create(membership=membership)
     copy = copies.open_copy(
         by=accounts["instructor"],
         membership=membership,
@@ -94,11 +98,20 @@ def create_world_without_moment() -> World:
     )
     offer = copies.offer_fork(help=copy, sent=sandboxes.SentFork(sandbox.id, "A", 30_000_000), message="")
     asked = spotlight.ask(membership=membership)
-    affected = ClassFault.objects.create(
-        classroom=room, lesson=lesson.number, lines=[], label="x", at=40_000_000
-    )
+    affected = ClassFault.objects.create(classroom=room, lesson=lesson.number, lines=[], label="x")
     return World(
-        people, room, other_room, amara, lesson.module_slug, lesson, sandbox, copy, offer, asked, affected
+        people,
+        room,
+        other_room,
+        amara,
+        lesson.module_slug,
+        lesson,
+        sandbox,
+        copy,
+        offer,
+        asked,
+        affected,
+        lecture,
     )
 
 

@@ -8,7 +8,7 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from courses.classroom import classes, pace, roster
+from courses.classroom import classes, live, roster
 from courses.errors import Refused
 from courses.limits import JOIN_TRIES_MAX, JOIN_WINDOW_SECONDS, LEARNERS_MAX
 from courses.models import Learner, Membership
@@ -52,12 +52,15 @@ def test_visiting_join_page_stores_nothing(room):
     assert not Session.objects.exists()
 
 
-def test_joining_redirects_to_class_lesson_or_lesson_list(room, choice_lesson):
-    to_all = try_code(Client(), room.join_code).headers["location"]
-    pace.choose_lesson(classroom=room, lesson=choice_lesson)
-    to_one = Client().post("/join/", {"code": room.join_code, "nickname": "Yaw"}).headers["location"]
+def test_joining_leads_to_where_the_class_is(room, choice_lesson):
+    def join_as(nickname: str) -> str:
+        return Client().post("/join/", {"code": room.join_code, "nickname": nickname})["Location"]
 
-    assert (to_all, to_one) == ("/lessons/", "/lessons/first/one-choice/")
+    assert join_as("Amara") == "/lessons/"
+    live.teach(classroom=room, lesson=choice_lesson, is_lecture=False)
+    assert join_as("Birk") == choice_lesson.url
+    live.teach(classroom=room, lesson=choice_lesson, is_lecture=True)
+    assert join_as("Yaw") == room.lectures.get().url
 
 
 def test_joining_keeps_earlier_progress(room, choice_lesson):

@@ -70,7 +70,7 @@ async def test_sign_out_closes_only_sockets_of_its_session(room, instructor):
 
     assert await close_code(one) == TRY_AGAIN
     await sync_to_async(classes.join)(owner="a" * 32, code=room.join_code, nickname="Amara")
-    assert "Amara" in await other.receive_from(TIMEOUT)
+    assert "<b>1</b> present" in await other.receive_from(TIMEOUT)
     assert await close_code(await open_socket(f"/ws/classes/{room.pk}/", here)) == 4404
     await other.disconnect()
 

@@ -15,7 +15,6 @@ from courses.accounts import merging, own_data
 from courses.accounts.relations import related_rows
 from courses.classroom import classes, team
 from courses.classroom.help import copies
-from courses.classroom.recording import frames
 from courses.errors import Refused
 from courses.identity import users
 from courses.learning import progress
@@ -24,7 +23,6 @@ from courses.models import (
     Certificate,
     ChainAttempt,
     Classroom,
-    ClassSession,
     Hand,
     Help,
     Learner,
@@ -35,7 +33,6 @@ from courses.models import (
     Note,
     Prediction,
     QuizAnswer,
-    SessionFrame,
 )
 from k8sarch.cluster import ClusterSpec
 from k8sarch.sandbox import api as sandboxes
@@ -365,29 +362,33 @@ def everything(room, join, choice_lesson) -> tuple[Client, Membership]:
 
 def test_export_contains_all_related_rows(room, join, choice_lesson):
     client, membership = everything(room, join, choice_lesson)
-    session = ClassSession.objects.create(classroom=room)
-    wall = frames.pack(frames.current_frame(room))
-    SessionFrame.objects.create(session=session, recorded_at=timezone.now(), shown=wall)
-    SessionFrame.objects.create(session=session, recorded_at=timezone.now(), shown=wall)
+    lecture = room.lectures.create(session=room.sessions.create(), lesson="0.1")
+    lecture.attendances.create(membership=membership)
 
     response = client.get("/me/export/")
-    run_command = response.json()
+    exported = response.json()
 
     assert "attachment" in response["Content-Disposition"]
-    assert run_command["lessons"]["predictions"][0]["choice"] == "The pods move."
-    assert run_command["classes"][0]["notes"][0]["text"] == "asks about leases"
-    assert "fault power_off machine=worker-1" in run_command["sandboxes"][0]["branches"][0]["tape"]
-    assert [each["name"] for each in run_command["moments"]] == ["A moment"]
-    assert [each["lesson"] for each in run_command["classes"][0]["on the wall"]] == ["0.1"], (
-        "once, for it did not change"
-    )
+    assert exported["lessons"]["predictions"][0]["choice"] == "The pods move."
+    assert exported["classes"][0]["notes"][0]["text"] == "asks about leases"
+    assert "fault power_off machine=worker-1" in exported["sandboxes"][0]["branches"][0]["tape"]
+    assert [each["name"] for each in exported["moments"]] == ["A moment"]
+    assert [row["lecture"] for row in exported["classes"][0]["attendances"]] == [str(lecture)]
     learner_tables = {
         str(model._meta.verbose_name_plural) for model, _name, _rows in related_rows(membership.learner)
     }
-    assert (learner_tables - {"memberships"}) | {"submissions"} == run_command["lessons"].keys()
+    assert (learner_tables - {"memberships"}) | {"submissions", "exam answers"} == exported["lessons"].keys()
     assert len(list(related_rows(membership))) >= 8, (
         "hands, offers, answers, class_faults, helps, spotlights, notes, events"
     )
+
+
+def test_export_names_the_groups_of_a_tutor(room, instructor, signed_in):
+    room.tutors.create(user=instructor, group="Lab A")
+
+    account = signed_in.get("/me/export/").json()["account"]
+
+    assert account["tutors"] == [{"class": room.name, "group": "Lab A"}]
 
 
 def test_the_export_holds_nothing_of_others(room, join, choice_lesson):

@@ -9,7 +9,6 @@ from django.utils import timezone
 
 from courses.classroom import classes, roster, team
 from courses.exams import sittings
-from courses.learning import reports
 from courses.limits import GROUPS_MAX, LEARNERS_MAX
 from courses.models import ClassExam, Learner, Membership, OneTimeLink, Prediction
 from courses.term.dates import effective
@@ -109,7 +108,7 @@ def test_link_survives_a_scanner_and_works_once(room, signed_in, links):
     assert Client().post(links[0]).status_code == 404
     absent = signed_in.get(people_url(room), {"show": "absent"}).context["members"]
     assert [each.name for each in absent] == ["Birk Hansen"]
-    assert [row.nickname for row in reports.class_rows(room)] == ["Amara Okafor"]
+    assert [member.display_name for member in room.live_members] == ["Amara Okafor"]
     assert "Amara" not in signed_in.get(f"/teach/classes/{room.pk}/projector/").text
 
 

@@ -1,40 +1,39 @@
-"""Sets up and waits for the state of a class: its faults, predictions and clocks."""
+"""Sets up and waits for the state of a live class."""
 
 import asyncio
+from collections.abc import Callable
 
 from asgiref.sync import sync_to_async
+from django.test import Client
 
-from courses.classroom.faults import class_faults
 from courses.learning import progress
-from courses.models import FaultOutcome
-from tests.courses.sockets import receive_kind
+from courses.models import Classroom
 from tests.support.timeouts import TIMEOUT
 
 SECOND = 1_000_000
 POWER_CUT = {"fault": "power_off", "where": "worker-2"}
 
 
-async def until(holds) -> None:
-    """Wait until the faults are as they should be."""
-    try:
-        async with asyncio.timeout(TIMEOUT):
-            while not await sync_to_async(holds)():
-                await asyncio.sleep(0.02)
-    except TimeoutError:
-        rows = [row async for row in FaultOutcome.objects.values_list("state", "message")]
-        raise AssertionError(f"after {TIMEOUT} s the clusters of the class are {rows}") from None
+def control(client: Client, room: Classroom, path: str, **fields: object) -> str:
+    """Use a control of the console. Returns the reason if it is refused, and else ""."""
+    response = client.post(f"/teach/classes/{room.pk}/{path}", fields, headers={"HX-Request": "true"})
+    assert response.status_code == 200
+    room.refresh_from_db()
+    return response.text
 
 
-def is_over() -> bool:
-    return (
-        FaultOutcome.objects.exists() and not FaultOutcome.objects.filter(state=FaultOutcome.WAITING).exists()
-    )
+def read_page(client: Client, room: Classroom, path: str = "live/") -> str:
+    """A page of the class, with single spaces."""
+    response = client.get(f"/teach/classes/{room.pk}/{path}")
+    assert response.status_code == 200
+    return " ".join(response.text.split())
 
 
-def has_arrived(room, event: int) -> bool:
-    """Whether all clusters of the class have gone to that event."""
-    class_faults.update_curves(class_id=room.pk)
-    return min(row.arrived for row in FaultOutcome.objects.all()) >= event
+async def until(condition: Callable[[], object]) -> None:
+    """Wait until `condition()`, which may read the database, is true."""
+    async with asyncio.timeout(TIMEOUT):
+        while not await sync_to_async(condition)():
+            await asyncio.sleep(0.02)
 
 
 def save_measurements(owner: str, lesson, **values: object) -> None:
@@ -45,19 +44,3 @@ def save_measurements(owner: str, lesson, **values: object) -> None:
         lesson=lesson,
         measured={kind: {"value": value, **result} for kind, value in values.items()},
     )
-
-
-class Clock:
-    """What the page of a socket knows of its clock: a frame says only what has changed."""
-
-    def __init__(self, socket, projection: dict) -> None:
-        self.socket, self.state = socket, projection
-
-    async def comes_to(self, **wanted) -> None:
-        """Read frames until the clock is as `wanted`."""
-        try:
-            async with asyncio.timeout(TIMEOUT):
-                while (known := {key: self.state.get(key) for key in wanted}) != wanted:
-                    self.state = {**self.state, **await receive_kind(self.socket, "frame")}
-        except TimeoutError:
-            raise AssertionError(f"the clock did not come to {wanted}, it stays at {known}") from None

@@ -6,11 +6,11 @@ from django.test.utils import CaptureQueriesContext
 from django.utils import translation
 
 from courses import notices
-from courses.classroom import pace
+from courses.classroom import live
 from courses.classroom.class_bar.state import class_bar_of
 from courses.classroom.class_cache import ClassCache
 from courses.classroom.help import offers
-from courses.models import Membership
+from courses.models import Membership, Step
 from courses.notices import latest_number, learners_group_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -91,8 +91,8 @@ def test_class_bars_of_one_class_share_one_read(room, join, choice_lesson, instr
     for nickname in nicknames:
         join(room, nickname)
     owners = list(Membership.objects.values_list("learner_id", flat=True))
-    pace.choose_lesson(classroom=room, lesson=choice_lesson)
-    offers.hint(classroom=room, by=instructor, message="Look at the leader.")
+    live.teach(classroom=room, lesson=choice_lesson, is_lecture=False)
+    offers.send_message(classroom=room, by=instructor, message="Look at the leader.")
 
     with CaptureQueriesContext(connection) as asked:
         lines = [class_bar_of(owner, since=latest_number()) for owner in owners]
@@ -105,15 +105,15 @@ def test_page_reflects_notice_sent_just_before(room, join, choice_lesson, instru
     join(room, "Amara")
     owner = Membership.objects.get().learner_id
     seen = [class_bar_of(owner)]
-    pace.choose_lesson(classroom=room, lesson=choice_lesson)
+    live.teach(classroom=room, lesson=choice_lesson, is_lecture=False)
     seen.append(class_bar_of(owner))
-    pace.set_pace(classroom=room, pace="gathered")
+    live.hold(classroom=room, before=Step.ACT)
     seen.append(class_bar_of(owner))
-    hint = offers.hint(classroom=room, by=instructor, message="Look at the leader.")
+    message = offers.send_message(classroom=room, by=instructor, message="Look at the leader.")
     seen.append(class_bar_of(owner))
-    offers.withdraw(offer=hint)
+    offers.withdraw(offer=message)
     seen.append(class_bar_of(owner))
 
     assert [line.lesson for line in seen] == [None, *[choice_lesson] * 4]
-    assert [line.is_gathered for line in seen] == [False, False, True, True, True]
+    assert [line.classroom.held_before for line in seen] == [None, None, *[Step.ACT] * 3]
     assert [line.asks for line in seen] == ["", "", "", "offer", ""]

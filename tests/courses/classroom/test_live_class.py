@@ -11,32 +11,31 @@ from django.test.signals import template_rendered
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone, translation
 
-from courses.classroom import classes, live_class, pace, presence
-from courses.classroom.console import notes
+from courses.classroom import classes, live, live_class, presence
 from courses.classroom.console.consumers import ConsoleConsumer
 from courses.classroom.faults import class_faults
 from courses.classroom.faults.forms import build_fault
 from courses.classroom.help import hands, offers
+from courses.classroom.lectures import lectures
 from courses.classroom.memo import followed
-from courses.classroom.predictions import boards
 from courses.classroom.projector import spotlight
 from courses.classroom.projector.consumers import render_update
-from courses.classroom.recording import sessions
-from courses.classroom.recording.frames import current_frame
 from courses.classroom.render_thread import in_render_thread
 from courses.classroom.wall.tiles import wall_of
 from courses.learning import activity, progress
-from courses.models import Classroom, Membership
+from courses.models import Classroom, Lecture, Membership
+from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sharding import broadcast
-from tests.courses.classroom.class_state import POWER_CUT, SECOND, has_arrived, is_over, until
+from tests.courses.classroom.class_state import POWER_CUT, SECOND, control
+from tests.courses.sockets import open_lesson
 
 pytestmark = pytest.mark.django_db(transaction=True)
 AMARA, BIRK = "a" * 32, "b" * 32
 
 
 class Pages:
-    """A console on which Amara is selected, a projector and a recorder."""
+    """A console on which Amara is selected, and a projector."""
 
     def __init__(self, room, instructor) -> None:
         self.room, self.instructor = room, instructor
@@ -47,7 +46,7 @@ class Pages:
     def new_console(self) -> ConsoleConsumer:
         console = ConsoleConsumer()
         console.scope = {"user": self.instructor}
-        console.learner_id, console.shown, console.sent_counts = AMARA, {}, ()
+        console.learner_id, console.shown = AMARA, {}
         return console
 
     def render(self, classroom, console) -> dict:
@@ -55,7 +54,6 @@ class Pages:
         return console.shown | {
             "projector": render_update(classroom, "http://testserver/join/"),
             "wall": wall_of(classroom),
-            "frame": current_frame(classroom),
         }
 
     async def update(self) -> dict:
@@ -119,12 +117,14 @@ async def test_model_follows_learners_instructor_and_time(pages, room, instructo
     )
     await sync_to_async(classes.set_open)(classroom=room, is_open=True, hours=1)
 
-    await in_class(pace.choose_lesson, lesson=lesson)
+    await in_class(live.teach, lesson=lesson, is_lecture=False)
     await in_lesson(progress.open_lesson)
     await in_lesson(progress.commit_prediction, choice="The pods move.")
     await in_lesson(progress.answer_quiz, quiz=quiz, choice=wrong)
     await pages.after(activity.add, learner_id=AMARA, lesson=lesson.number, kind="travel")
-    await pages.after(class_faults.open_cluster, member=amara, lesson=lesson)
+    await pages.after(
+        sandboxes.get_or_create_for_lesson, owner=AMARA, lesson=lesson.number, name="x", spec={}
+    )
     await pages.after(hands.raise_hand, membership=amara, message="Why?")
     await pages.after(classes.rename, membership=amara, nickname="Ama")
     await pages.after(Membership.objects.update, name="Amara Okafor")
@@ -132,35 +132,34 @@ async def test_model_follows_learners_instructor_and_time(pages, room, instructo
     await pages.after(presence.expect_learner, owner=BIRK, seconds=0)
     await pages.after(pass_time, seconds=20)
     await pages.after(pass_time, hours=2)
-    session = await in_class(sessions.begin)
-    await pages.after(sessions.add_bookmark, session=session, message="Here")
-    await in_class(notes.write, by=instructor, text="Asks well.", membership=amara)
-    await in_class(boards.show, lesson=lesson)
-    await in_class(boards.show_votes, lesson=lesson)
-    await in_class(boards.close)
-    hint = await in_class(offers.hint, by=instructor, message="Look at the leader.")
-    await pages.after(offers.withdraw, offer=hint)
+    await pages.after(Classroom.objects.update, projector="votes")
+    message = await in_class(offers.send_message, by=instructor, message="Look at the leader.")
+    await pages.after(offers.withdraw, offer=message)
     request = await pages.after(spotlight.ask, membership=amara, is_named=True)
     await pages.after(spotlight.agree, spotlight=request)
     await pages.after(classes.rename, membership=amara, nickname="Mara")
-    await pages.after(classes.leave, owner=BIRK, classroom_id=room.pk, is_removed=True)
-    await pages.after(sessions.end, session=session, by_instructor=True)
+    await in_class(live.teach, lesson=lesson, is_lecture=True)
+    lecture = await Lecture.objects.aget()
+    await pages.after(lectures.attend, lecture=lecture, lesson=lesson, membership=amara)
+    await pages.after(lectures.show, lecture_id=lecture.pk, lesson=lesson, view={"slide": "predict"})
     await pages.after(classes.delete_learner, owner=AMARA)
+    await in_class(live.end)
 
 
 @pytest.mark.slow
-async def test_model_follows_clusters_after_a_fault(pages, room, instructor, number_lesson):
-    await pages.after(pace.choose_lesson, classroom=room, lesson=number_lesson)
+async def test_model_follows_clusters_after_a_fault(pages, room, instructor, signed_in, join, number_lesson):
+    await pages.after(live.teach, classroom=room, lesson=number_lesson, is_lecture=False)
+    socket, _projection = await open_lesson(await sync_to_async(join)(room, "Birk"), number_lesson)
     fault = await sync_to_async(class_faults.begin)(
         classroom=room, by=instructor, fault=build_fault(POWER_CUT)
     )
-    await until(lambda: is_over() and has_arrived(room, 1))
+    await socket.disconnect()
     await host.task
-    await sync_to_async(class_faults.update_curves)(class_id=room.pk)  # the clock may have run on
-    await pages.check()
+    pages.model.curves_due = 0
+    await pages.update()  # which saves the curves
+    await pages.after(control, client=signed_in, room=room, path="projector/show/", projector="curves")
     assert await pages.work_of_update() == (0, [])
 
-    await pages.after(class_faults.show, class_fault=fault, curves=True)
     before, outcome = pages.shown, await fault.outcomes.aget()
     sandbox = host.worker.sandboxes[outcome.sandbox]
     host.worker.run_until(sandbox, sandbox.cluster.now + 30 * SECOND)
@@ -179,9 +178,11 @@ async def test_model_follows_clusters_after_a_fault(pages, room, instructor, num
 async def test_only_what_changed_is_read_and_rendered(pages, room, instructor):
     assert await pages.work_of_update() == (0, [])
 
-    await sync_to_async(notes.write)(classroom=room, by=instructor, text="Slow down.")
+    await sync_to_async(offers.send_message)(classroom=room, by=instructor, message="Slow down.")
 
-    assert await pages.work_of_update() == (1, ["courses/console/_notes_list.html"])
+    _queries, templates = await pages.work_of_update()
+    assert "courses/console/_hands.html" in templates
+    assert not {"courses/console/_status.html", "courses/console/_learner.html"} & set(templates)
 
 
 async def test_pages_of_a_class_share_one_wall(pages, room):
@@ -194,24 +195,6 @@ async def test_each_page_keeps_its_language(room):
         with translation.override(language):
             models[language] = live_class.live_class(room.pk)
             assert await models[language].read(language_of, since=0) == language
-
-
-async def test_learner_who_is_selected_during_an_update_gets_their_own_forms(pages, room):
-    console = pages.new_console()
-    console.class_id, console.lesson, console.sent_tiles, console.sent_order = room.pk, None, None, []
-    console.learner_id = console.shown_learner_id = ""
-
-    def select(**kwargs) -> None:
-        console.select_learner(AMARA)
-
-    template_rendered.connect(select)
-    try:
-        html = await pages.model.read(console.changed_html)
-    finally:
-        template_rendered.disconnect(select)
-
-    assert 'id="part-side_notes"' not in html
-    assert 'id="part-side_notes"' in await pages.model.read(console.changed_html)
 
 
 @pytest.mark.parametrize("has_notice", [True, False])

@@ -4,7 +4,6 @@ from datetime import timedelta
 
 import pytest
 from asgiref.sync import sync_to_async
-from courses.classroom.recording.frames import current_frame
 from django.contrib.auth.models import AnonymousUser
 from django.db import connection
 from django.test import Client
@@ -473,12 +472,14 @@ def test_verdicts_before_a_reopening_stay_on_record(exam, task, signed_in, amara
     assert "Old verdict 1" in amara.get("/me/export/").text
 
 
-def test_wall_and_recording_of_another_class_leave_out_a_task(task, room, other_room, client):
+def test_wall_of_another_class_leaves_out_a_task(task, room, other_room, client):
     sandbox = str(attempts.open_sandbox(task))
     other_room.memberships.create(learner_id=task.learner_id, nickname="Amara")
 
     for each, shown in ((room, sandbox), (other_room, "")):
-        assert wall_of(each).tiles[0].sandbox_id == current_frame(each)[0].sandbox == shown
+        each.lesson = "0.1"
+        each.memberships.get().hands.create()  # so that she is on the wall
+        assert wall_of(each).tiles[0].sandbox_id == shown
         client.force_login(each.lead)
         page = client.get(reverse("courses:watch_learner", args=[task.learner_id]))
         assert (sandbox in page.text) == bool(shown)

@@ -10,7 +10,7 @@ from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 from openpyxl import load_workbook
 
-from courses.classroom import classes, pace, roster
+from courses.classroom import classes, live, roster
 from courses.gradebook.evidence import parts_of
 from courses.gradebook.grades import load_gradebook
 from courses.gradebook.records import load_records
@@ -19,7 +19,6 @@ from courses.limits import GRADEBOOK_PAGE_SIZE
 from courses.models import (
     Assignment,
     ClassFault,
-    ClassSession,
     FaultOutcome,
     LessonProgress,
     Prediction,
@@ -165,9 +164,8 @@ def test_a_lesson_taught_in_class_stays_beside_the_homework(
     assign(classroom=room, by=None, lesson=number_lesson.number)
     assert columns_of(room) == ["1.1"]
 
-    ClassSession.objects.create(classroom=room)
-    pace.choose_lesson(classroom=room, lesson=choice_lesson)
-    pace.choose_lesson(classroom=room, lesson=None)
+    live.teach(classroom=room, lesson=choice_lesson, is_lecture=False)
+    live.end(classroom=room)
 
     assert columns_of(room) == ["1.1", "0.1"]
     [row] = rows_of(signed_in.get(f"/teach/classes/{room.pk}/gradebook.csv"))

@@ -30,14 +30,17 @@ def amara(room, choice_lesson):
 def test_actions_update_need_in_learner_row(room, amara):
     activity.write([PendingAction(OWNER, "0.1", "kubectl", "kubectl get pods")] * 9)
 
-    assert reports.class_rows(room)[0].need == "repeated `kubectl get pods` 9 times, never looked at a node"
+    assert (
+        reports.class_rows(room, [OWNER])[0].need
+        == "repeated `kubectl get pods` 9 times, never looked at a node"
+    )
 
 
 def test_progress_clears_need(room, amara, choice_lesson):
     activity.write([PendingAction(OWNER, "0.1", "kubectl", "kubectl get pods")] * 9)
     progress.commit_prediction(owner=OWNER, lesson=choice_lesson, choice="The pods move.")
 
-    assert reports.class_rows(room)[0].need == ""
+    assert reports.class_rows(room, [OWNER])[0].need == ""
 
 
 def test_wrong_answers_to_one_question_are_counted(room, amara, choice_lesson):
@@ -46,7 +49,7 @@ def test_wrong_answers_to_one_question_are_counted(room, amara, choice_lesson):
     for index in (wrong[0], wrong[-1], wrong[0]):
         progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=index)
 
-    assert reports.class_rows(room)[0].need == "answered the same question wrongly 3 times"
+    assert reports.class_rows(room, [OWNER])[0].need == "answered the same question wrongly 3 times"
 
 
 def test_old_actions_are_deleted_and_long_ones_truncated(amara):

@@ -9,14 +9,15 @@ import pytest
 from django.utils.html import strip_tags
 
 from courses import catalogue
+from courses.rehearsal.browser import Browser
 from courses.rehearsal.person import Person
-from courses.rehearsal.rehearsals import NAMES
 from courses.rehearsal.temperaments import TEMPERAMENTS, finish
-from tests.courses.rehearsal.browsers import sign_in
+from courses.rehearsal.views import DEMO_COUNTS
 from tests.support.sampling import sampled
 from tests.support.servers import ROOT, Server
 from tests.support.timeouts import TIMEOUT
 
+CLASS = "/teach/classes/1/"
 THINKING = 0.02  # of a person's thinking time
 
 
@@ -31,10 +32,10 @@ async def console_shows(browser, *texts):
     """The console, once it shows all of these."""
     async with asyncio.timeout(TIMEOUT):
         while True:
-            page = (await browser.get("/teach/classes/1/")).text
+            page = (await browser.get(f"{CLASS}live/")).text
             if all(text in page for text in texts):
                 return page
-            await asyncio.sleep(0.1)
+            await asyncio.sleep(0.5)
 
 
 def lesson(number):
@@ -71,36 +72,21 @@ async def test_a_hasty_person_acts_first_so_that_no_prediction_counts_and_a_stuc
     await hasty.close()
     await stuck.close()
     assert "It is too late to predict" in hers
-    assert "You raised your hand" in his
+    assert "Your hand is raised" in his
 
 
-async def test_console_starts_stops_and_removes_simulated_learners(server):
-    browser = await sign_in(server)
-    await browser.get("/teach/classes/1/")
-    await browser.post("/teach/classes/1/rehearsal/", {"careful": "1", "hasty": "1", "stuck": "0"})
-    running = await console_shows(
-        browser, "2 of 2 simulated learners have joined.", f"{NAMES['careful'][0]} ("
-    )
+async def test_demo_has_simulated_learners_who_follow_and_predict_until_its_end(server):
+    browser = Browser(server.address)
+    name, password = server.login()
+    await browser.get("/sign-in/")
+    await browser.post("/sign-in/", {"username": name, "password": password})
 
-    await browser.post("/teach/classes/1/rehearsal/end/", {})
-    ended = await console_shows(browser, "2 simulated learners are in the class.")
-    await browser.post("/teach/classes/1/rehearsal/remove/", {})
-    removed = await console_shows(browser, "Test the class before")
+    await browser.post(f"{CLASS}live/demo/", {})
+    await console_shows(browser, f"{sum(DEMO_COUNTS.values())} learners are simulated", "seem to think")
+    ended = await browser.post(f"{CLASS}live/end/", {})
     await browser.close()
 
-    assert f"{NAMES['hasty'][0]} (rehearsal)" in running
-    assert "Start the rehearsal" not in running and "Start the rehearsal" in ended
-    assert "(rehearsal)" not in removed
-
-
-async def test_too_many_simulated_learners_are_refused(server):
-    browser = await sign_in(server)
-    await browser.get("/teach/classes/1/")
-
-    page = await browser.post("/teach/classes/1/rehearsal/", {"careful": "60", "hasty": "41", "stuck": "0"})
-    await browser.close()
-
-    assert "1 to 100 learners" in page.text
+    assert "Begin a live class" in ended.text and "are simulated" not in ended.text
 
 
 def test_the_command_finds_the_running_site(server):

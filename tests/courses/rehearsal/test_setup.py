@@ -3,6 +3,7 @@
 import pytest
 from django.core.management import CommandError, call_command
 
+from courses.models import Classroom
 from courses.rehearsal.rehearsals import Rehearsal, Target
 
 
@@ -26,13 +27,24 @@ def test_the_command_without_a_running_site_says_so_once(written, options, messa
 
 def test_second_rehearsal_uses_other_nicknames():
     place = Target(1, "", "http://127.0.0.1")
-    taken = frozenset({"ada (rehearsal)", "ben (rehearsal)"})
+    taken = frozenset({"ada (simulated)", "ben (simulated)"})
     again = Rehearsal(place, {"careful": 2}, taken=taken)
     found = [again.create_person("careful", number).nickname for number in range(2)]
-    assert found == ["Cleo (rehearsal)", "Dana (rehearsal)"]
+    assert found == ["Cleo (simulated)", "Dana (simulated)"]
 
 
 def test_largest_rehearsal_has_no_nickname_twice():
     rehearsal = Rehearsal(Target(1, "", "http://127.0.0.1"), {"stuck": 100})
 
     assert len({rehearsal.create_person("stuck", number).nickname for number in range(100)}) == 100
+
+
+@pytest.mark.parametrize(
+    ("fields", "refusal"),
+    [({"is_open": False}, "The class is closed"), ({"requires_sign_in": True}, "cannot sign in")],
+)
+def test_demo_that_nobody_could_join_begins_nothing(room, signed_in, fields, refusal):
+    Classroom.objects.update(**fields)
+
+    assert refusal in signed_in.post(f"/teach/classes/{room.pk}/live/demo/", follow=True).text
+    assert not room.sessions.exists()

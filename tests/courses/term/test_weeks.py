@@ -1,5 +1,6 @@
 """Weeks, late rules, extensions, prepared questions, copies, and the plan for a term."""
 
+import re
 from datetime import UTC, date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
@@ -182,8 +183,10 @@ def test_a_copy_has_the_term_but_no_people_or_results(room, instructor, week, le
 def test_a_prepared_question_is_asked_from_live(room, week, lesson, signed_in, right, wrong, index):
     url, sent = f"/teach/classes/{room.pk}/", {"text": "How many?", "right": right, "wrong": wrong}
     signed_in.post(f"{url}term/weeks/{week.pk}/questions/", {**sent, "lesson": "0.1"})
+    console = signed_in.post(f"{url}live/begin/", {"lesson": "0.1"}, follow=True).text
 
-    signed_in.post(f"{url}plan/ask/", {"plan": week.plan_slug, "step": 1, "question": 0})
+    choices = re.search(r'data-question="How many\?"\s+data-choices="([^"]*)"', console)[1]
+    signed_in.post(f"{url}offers/question/", {"question": "How many?", "choices": choices})
 
     assert Offer.objects.get().content == {"choices": ["One", "Two"], "right": index}
 
@@ -191,7 +194,7 @@ def test_a_prepared_question_is_asked_from_live(room, week, lesson, signed_in, r
 def test_notes_are_plain_text_and_only_for_the_instructors(room, other_room, week, lesson, signed_in, join):
     weeks.change(week, notes="![secret](javascript:x) <b>")
 
-    page = signed_in.post(f"/teach/classes/{room.pk}/plan/", {"plan": week.plan_slug, "step": 0}, follow=True)
+    page = signed_in.get(f"/teach/classes/{room.pk}/plans/{week.plan_slug}/")
 
     assert "![secret](javascript:x) &lt;b&gt;" in page.text
     assert "secret" not in join(room, "Amara").get("/class/term/").text

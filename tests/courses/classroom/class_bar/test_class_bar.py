@@ -5,18 +5,18 @@ from pathlib import Path
 
 import pytest
 from asgiref.sync import sync_to_async
+from channels.layers import get_channel_layer
 from django.test import Client
 from django.utils import timezone
 
 from courses.classroom import classes
 from courses.classroom.class_bar.state import SLOTS
-from courses.classroom.faults import class_faults
 from courses.classroom.help import copies, offers
 from courses.classroom.projector import spotlight
-from courses.classroom.recorder import recorder
 from courses.limits import CLASS_BARS_PER_BROWSER
 from courses.models import Help, Membership, Offer, OfferKind, Spotlight
-from courses.notices import refresh_class
+from courses.notices import learners_group_of, refresh_class
+from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import SentFork
 from k8sarch.site.limits import FULL
 from tests.courses.sockets import close_code, count_notices, open_socket
@@ -50,7 +50,7 @@ async def test_sockets_per_browser_are_limited(room, join):
     assert await close_code(await open_socket("/ws/class/", amara)) == FULL
     await sockets.pop().disconnect()
     sockets.append(await open_socket("/ws/class/", amara))
-    assert "class-bar-pace" in await sockets[-1].receive_from(TIMEOUT)
+    assert "class-bar-lesson" in await sockets[-1].receive_from(TIMEOUT)
     for socket in sockets:
         await socket.disconnect()
 
@@ -110,7 +110,7 @@ async def test_rendering_error_closes_socket_and_cleans_up(room, join):
     with pytest.raises(KeyError, match="choices"):
         await socket.wait(TIMEOUT)
 
-    assert not recorder.classes[room.pk].sockets
+    assert not get_channel_layer().groups.get(learners_group_of(room.pk))
 
 
 @pytest.mark.parametrize(
@@ -121,7 +121,8 @@ async def test_member_notice_reaches_only_that_member(room, join, instructor, nu
         await sync_to_async(join)(room, nickname)
     amara = await Membership.objects.select_related("classroom").aget(nickname="Amara")
     room.lesson = amara.classroom.lesson = number_lesson.number
-    cluster = await sync_to_async(class_faults.open_cluster)(amara, number_lesson)
+    record = await sync_to_async(sandboxes.get_or_create_for_lesson)(amara.learner_id, room.lesson, "x", {})
+    cluster = record.id
     lit = await Spotlight.objects.acreate(membership=amara, sandbox=cluster)
     copy = await Help.objects.acreate(
         membership=amara, by=instructor, source=cluster, attempt=1, branch="A", at=0, sandbox=cluster

@@ -2,14 +2,12 @@
 
 import pytest
 from asgiref.sync import sync_to_async
-from django.test import Client
 
 from courses.classroom.help import hands
 from courses.errors import Refused
 from courses.limits import HANDS_PER_HOUR
 from courses.models import Hand, Membership
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.models import SandboxRecord
 from tests.courses.sockets import open_lesson, open_socket
 from tests.support.timeouts import TIMEOUT
 
@@ -18,14 +16,6 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 def member(nickname: str) -> Membership:
     return Membership.objects.select_related("classroom").get(nickname=nickname)
-
-
-def with_cluster(nickname: str, lesson) -> Membership:
-    found = member(nickname)
-    SandboxRecord.objects.create(
-        owner=found.learner_id, kind=SandboxRecord.LESSON, lesson=lesson.number, name="x", spec={}
-    )
-    return found
 
 
 def test_hand_in_a_practice_task_names_no_lesson(room, join):
@@ -58,9 +48,8 @@ async def test_hand_refers_to_current_cluster_time(room, join, choice_lesson):
     await socket.disconnect()
 
 
-async def test_class_bar_shows_raised_and_lowered_hand(room, join, choice_lesson):
+async def test_class_bar_shows_raised_and_lowered_hand(room, join):
     amara = await sync_to_async(join)(room, "Amara")
-    await sync_to_async(with_cluster)("Amara", choice_lesson)
     socket = await open_socket("/ws/class/", amara)
     await socket.receive_from(TIMEOUT)
 
@@ -69,29 +58,23 @@ async def test_class_bar_shows_raised_and_lowered_hand(room, join, choice_lesson
     await sync_to_async(hands.lower)(membership=await sync_to_async(member)("Amara"))
     down = await socket.receive_from(TIMEOUT)
 
-    assert "You raised your hand at 30.0 s." in up
+    assert "Your hand is raised." in up
     assert "a &lt;b&gt; in it" in up
     assert 'id="class-bar-hand"' in down
-    assert "You raised your hand" not in down
+    assert "Your hand is raised" not in down
     await socket.disconnect()
 
 
-def test_hand_cannot_refer_to_foreign_sandbox(room, join, choice_lesson):
-    join(room, "Birk")
-    others = SandboxRecord.objects.get(owner=with_cluster("Birk", choice_lesson).learner_id)
+def test_hand_cannot_refer_to_foreign_sandbox(room, join):
+    others = sandboxes.get_or_create_for_lesson(join(room, "Birk").session["owner"], "0.1", "x", {})
+
+    join(room, "Amara").post("/class/hand/", {"sandbox": others.id, "of": "nodes/worker-1"})
+
+    assert list(Hand.objects.values_list("sandbox", "of")) == [(None, "")]
+
+
+def test_a_second_hand_replaces_the_first(room, join):
     amara = join(room, "Amara")
-
-    amara.post("/class/hand/", {"sandbox": str(others.id)})
-    assert not Hand.objects.exists()
-    own = with_cluster("Amara", choice_lesson)
-    amara.post("/class/hand/", {"sandbox": str(others.id)})
-
-    assert sandboxes.load_record(Hand.objects.get().sandbox).owner == own.learner_id
-
-
-def test_a_second_hand_replaces_the_first(room, join, choice_lesson):
-    amara = join(room, "Amara")
-    with_cluster("Amara", choice_lesson)
 
     amara.post("/class/hand/", {"message": "first"})
     amara.post("/class/hand/", {"message": "second"})
@@ -100,9 +83,9 @@ def test_a_second_hand_replaces_the_first(room, join, choice_lesson):
     assert Hand.objects.count() == 2
 
 
-def test_raised_hands_are_rate_limited(room, join, choice_lesson):
+def test_raised_hands_are_rate_limited(room, join):
     join(room, "Amara")
-    membership = with_cluster("Amara", choice_lesson)
+    membership = member("Amara")
     for _time in range(HANDS_PER_HOUR):
         hands.raise_hand(membership=membership)
 
@@ -110,30 +93,8 @@ def test_raised_hands_are_rate_limited(room, join, choice_lesson):
         hands.raise_hand(membership=membership)
 
 
-def test_an_instructor_lowers_a_hand_of_the_own_class_only(
-    room, join, signed_in, other_instructor, choice_lesson
-):
-    join(room, "Amara").post("/class/hand/", {})
-    membership = with_cluster("Amara", choice_lesson)
-    hands.raise_hand(membership=membership)
-    url = f"/teach/classes/{room.pk}/members/{membership.pk}/lower/"
-    otto = Client()
-    otto.force_login(other_instructor, backend="django.contrib.auth.backends.ModelBackend")
-
-    assert otto.post(url).status_code == 404
-    assert Hand.objects.get().lowered_at is None
-    signed_in.post(url)
-    assert Hand.objects.get().lowered_at is not None
-
-
-def test_non_member_cannot_raise_hand(db):
-    assert Client().post("/class/hand/").status_code == 404
-    assert Client().post("/class/hand/lower/").status_code == 404
-
-
-def test_unprintable_message_is_refused(room, join, choice_lesson):
+def test_unprintable_message_is_refused(room, join):
     amara = join(room, "Amara")
-    with_cluster("Amara", choice_lesson)
 
     amara.post("/class/hand/", {"message": "turned \u202e round"})
 

@@ -8,14 +8,13 @@ import pytest
 from asgiref.sync import sync_to_async
 from django.test import Client
 
-from courses.classroom import classes, team
+from courses.classroom import classes, live, team
 from courses.classroom.class_bar.state import class_bar_of
 from courses.classroom.help import copies
 from courses.classroom.projector import content as projector
 from courses.classroom.projector import spotlight
 from courses.errors import Refused
 from courses.models import Hand, Help, Membership, Offer, OfferAnswer, OfferKind, Spotlight
-from k8sarch.asgi import application
 from k8sarch.cluster import ClusterSpec, parse_command
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.actions import moments as engine_moments
@@ -23,7 +22,8 @@ from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import moments
 from k8sarch.sandbox.web.consumers import GONE
-from tests.support.communicators import WebsocketCommunicator
+from tests.courses.classroom.class_state import read_page
+from tests.courses.sockets import open_socket
 from tests.support.refusals import allow_rows, refuse_rows
 from tests.support.timeouts import TIMEOUT
 
@@ -31,7 +31,6 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SECOND = 1_000_000
 CUT, HEAL = "fault power_off machine=worker-2", "heal power_off machine=worker-2"
 SPEC = ClusterSpec(control_planes=1, workers=2, zones=1, seed=7, app="none").plain()
-ORIGIN = [(b"origin", b"http://testserver"), (b"host", b"testserver")]
 
 
 @pytest.fixture
@@ -115,7 +114,7 @@ def test_same_moment_reuses_copy_until_it_is_forked(room, signed_in, amara):
     assert open_copy(signed_in, room, amara).pk != first.pk
 
 
-def test_moment_from_replay_opens_only_members_sandbox(room, signed_in, amara, other_room, join):
+def test_named_moment_opens_only_members_sandbox(room, signed_in, amara, other_room, join):
     named = {"sandbox": amara.record.id, "attempt": 1, "branch": "A", "at": 32 * SECOND}
     assert open_copy(signed_in, room, amara, **named).at == 32 * SECOND
     foreign = SandboxRecord.objects.create(
@@ -127,7 +126,7 @@ def test_moment_from_replay_opens_only_members_sandbox(room, signed_in, amara, o
     )
 
     assert response.status_code == 302 and response["Location"].startswith(
-        f"/teach/classes/{room.pk}/?learner="
+        f"/teach/classes/{room.pk}/live/?learner="
     )
     assert Help.objects.count() == 1
 
@@ -245,7 +244,14 @@ def test_a_fork_goes_back_as_a_branch_with_a_note_and_the_learner_opens_it(room,
 def test_fork_message_stays_until_closed(room, signed_in, amara):
     made = make_fork(room, signed_in, amara)
     post(signed_in, room, f"help/{made.pk}/send/", message="Look at the taint")
-    post(signed_in, room, "help/point/", membership=amara.membership.pk, message="And at the lease")
+    post(
+        signed_in,
+        room,
+        "help/point/",
+        membership=amara.membership.pk,
+        help=made.pk,
+        message="And at the lease",
+    )
     fork, pointer = Offer.objects.order_by("id")
     amara.post(f"/class/forks/{fork.pk}/", answer="taken")
     amara.post(f"/class/offers/{pointer.pk}/", do="take")
@@ -334,31 +340,19 @@ def test_unforked_or_unchanged_copy_is_not_sent(room, signed_in, amara):
 
 
 def test_pointer_opens_learners_own_branch(room, signed_in, amara):
-    post(
-        signed_in,
-        room,
-        "help/point/",
-        membership=amara.membership.pk,
-        message="The taint",
-        of="nodes/worker-2",
-    )
     made = open_copy(signed_in, room, amara)
-    position = {"sandbox": made.source, "attempt": 1, "branch": "A"}
-    late = {**position, "at": 99 * SECOND}  # of the copy's own future, which the learner does not have
-    post(signed_in, room, "help/point/", membership=amara.membership.pk, help=made.pk, **late)
+    pointer = {"membership": amara.membership.pk, "help": made.pk, "sandbox": made.source}
+    pointer |= {"attempt": 1, "branch": "A", "at": 99 * SECOND}  # only the copy has that instant
 
-    first, second = Offer.objects.filter(kind=OfferKind.POINTER).order_by("id")
-    assert first.content["at"] == second.content["at"] == 34 * SECOND
-    assert first.content["of"] == "nodes/worker-2" and first.content["branch"] == "A"
-    assert first.message == "The taint" and first.membership == amara.membership
+    for invalid in ({"message": "x" * 501}, {"of": "<script>"}):
+        post(signed_in, room, "help/point/", **pointer, **invalid)
+    post(signed_in, room, "help/point/", **pointer, message="The taint", of="nodes/worker-2")
 
-
-def test_invalid_pointer_is_refused(room, signed_in, amara):
-    for content in ({"message": "x" * 501}, {"of": "<script>"}):
-        post(signed_in, room, "help/point/", membership=amara.membership.pk, **content)
-    assert not Offer.objects.exists()
-    post(signed_in, room, "help/point/", membership=amara.membership.pk, message="x" * 500)
-    assert Offer.objects.count() == 1
+    offer = Offer.objects.get()
+    assert (offer.membership, offer.message) == (amara.membership, "The taint")
+    assert amara.post(f"/class/offers/{offer.pk}/", do="take")["Location"].endswith(
+        "?at=34000000&of=nodes%2Fworker-2&branch=A"
+    )
 
 
 # The spotlight
@@ -443,19 +437,11 @@ def test_learner_cannot_answer_anothers_spotlight(room, amara, join):
     assert spotlight.running(room) is None
 
 
-async def socket_of(client: Client, room) -> WebsocketCommunicator:
-    cookie = client.cookies["k8sarch_session"].value
-    headers = [*ORIGIN, (b"cookie", f"k8sarch_session={cookie}".encode())]
-    socket = WebsocketCommunicator(application, f"/ws/classes/{room.pk}/spotlight/", headers=headers)
-    assert (await socket.connect(timeout=TIMEOUT))[0]
-    return socket
-
-
 @pytest.mark.asyncio
 async def test_the_projectors_socket_watches_until_the_spotlight_ends(room, signed_in, amara):
     asked = await sync_to_async(spotlight.ask)(membership=amara.membership)
     await sync_to_async(spotlight.agree)(spotlight=asked)
-    socket = await socket_of(signed_in, room)
+    socket = await open_socket(f"/ws/classes/{room.pk}/spotlight/", signed_in)
     await socket.send_to(text_data='{"do": "hello"}')
     projection = orjson.loads(await socket.receive_from(timeout=TIMEOUT))
     await socket.send_to(text_data=orjson.dumps({"do": "pause"}).decode())
@@ -480,7 +466,7 @@ async def test_spotlight_socket_is_for_instructors_only(room, amara, other_instr
         other_instructor, backend="django.contrib.auth.backends.ModelBackend"
     )
     for client in (amara.client, otto):
-        socket = await socket_of(client, room)
+        socket = await open_socket(f"/ws/classes/{room.pk}/spotlight/", client)
         assert "No cluster" in orjson.loads(await socket.receive_from(timeout=TIMEOUT))["message"]
         assert (await socket.receive_output(timeout=TIMEOUT))["code"] == GONE
         await socket.disconnect()
@@ -489,19 +475,11 @@ async def test_spotlight_socket_is_for_instructors_only(room, amara, other_instr
 # The console
 
 
-def test_help_part_shows_selected_learner(room, signed_in, amara):
-    url = f"/teach/classes/{room.pk}/?learner={amara.membership.learner_id}"
-    assert "Open the moment" in signed_in.get(url).content.decode()
-    Hand.objects.create(
-        membership=amara.membership,
-        sandbox=amara.record.id,
-        attempt=1,
-        branch="A",
-        at=33 * SECOND,
-        message="Why?",
-    )
+def test_console_opens_a_copy_at_the_hand_of_the_selected_learner(room, signed_in, amara, number_lesson):
+    live.teach(classroom=room, lesson=number_lesson, is_lecture=False)
+    hand = amara.membership.hands.create(sandbox=amara.record.id, attempt=1, branch="A", at=33 * SECOND)
 
-    page = signed_in.get(url).content.decode()
+    page = read_page(signed_in, room, f"live/?learner={amara.membership.learner_id}")
 
-    assert "Open this moment" in page and "Lower the hand" in page
-    assert "Open this moment" not in signed_in.get(f"/teach/classes/{room.pk}/").content.decode()
+    assert "Open a copy" in page and f'name="hand" value="{hand.pk}"' in page
+    assert "Open a copy" not in read_page(signed_in, room)

@@ -6,13 +6,14 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from courses.classroom import pace
+from courses.classroom import live
 from courses.classroom.class_bar.state import class_bar_of, part_of
 from courses.classroom.help import offers
 from courses.errors import Refused
 from courses.limits import OFFER_LIFETIME_SECONDS, OFFERS_PER_HOUR
 from courses.models import Membership, Offer, OfferAnswer
 from k8sarch.sandbox.models import SandboxRecord
+from tests.courses.classroom.class_state import control
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -36,23 +37,18 @@ def class_bar_html(nickname: str = "Amara") -> str:
     return part_of("offer", class_bar_state(nickname))
 
 
-def send_offer(signed_in, room, kind: str, **form):
-    return signed_in.post(f"/teach/classes/{room.pk}/offers/{kind}/", form, headers={"HX-Request": "true"})
-
-
-def test_a_hint_is_shown_until_it_was_read(room, amara, signed_in):
-    send_offer(signed_in, room, "hint", message="Look at <the> lease.")
+def test_a_message_is_shown_until_it_was_read(room, amara, signed_in):
+    control(signed_in, room, "offers/message/", message="Look at <the> lease.")
     assert "Look at &lt;the&gt; lease." in class_bar_html()
 
     amara.post(f"/class/offers/{Offer.objects.get().pk}/", {"do": "take"})
 
     assert "lease" not in class_bar_html()
-    assert "1 of 1 accepted" in signed_in.get(f"/teach/classes/{room.pk}/").content.decode()
 
 
 def test_offer_to_one_member_is_hidden_from_others(room, amara, join, signed_in):
     birk = join(room, "Birk")
-    send_offer(signed_in, room, "hint", message="For Amara.", to=member().pk)
+    control(signed_in, room, "offers/message/", message="For Amara.", to=member().pk)
 
     assert "For Amara." in class_bar_html()
     assert "For Amara." not in class_bar_html("Birk")
@@ -60,15 +56,24 @@ def test_offer_to_one_member_is_hidden_from_others(room, amara, join, signed_in)
 
 
 def test_an_offer_of_another_class_cannot_be_answered(room, other_room, amara, other_instructor):
-    other = offers.hint(classroom=other_room, by=other_instructor, message="Elsewhere.")
+    other = offers.send_message(classroom=other_room, by=other_instructor, message="Elsewhere.")
 
     assert amara.post(f"/class/offers/{other.pk}/", {"do": "take"}).status_code == 404
     assert not OfferAnswer.objects.exists()
 
 
+def test_question_does_not_reach_another_group(room, amara, instructor, choice_lesson):
+    room.memberships.update(group="B")
+    live.teach(classroom=room, lesson=choice_lesson, is_lecture=False, group="A")
+    question = offers.ask(classroom=room, by=instructor, message="Who leads?", choices=["cp-1", "cp-2"])
+
+    assert "Who leads?" not in class_bar_html()
+    assert amara.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 0}).status_code == 404
+
+
 def test_one_offer_is_shown_at_a_time_and_questions_first(room, amara, signed_in):
-    send_offer(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
-    send_offer(signed_in, room, "hint", message="A crown marks it.")
+    control(signed_in, room, "offers/question/", question="Who leads?", choices="cp-1\ncp-2")
+    control(signed_in, room, "offers/message/", message="A crown marks it.")
 
     assert "Who leads?" in class_bar_html()
     assert "crown" not in class_bar_html()
@@ -78,7 +83,7 @@ def test_one_offer_is_shown_at_a_time_and_questions_first(room, amara, signed_in
 def test_learners_see_no_distribution_before_reveal(room, amara, join, signed_in):
     birk = join(room, "Birk")
     join(room, "Chidi")
-    send_offer(signed_in, room, "question", message="Who leads?", choices="cp-1\n* cp-2\ncp-3")
+    control(signed_in, room, "offers/question/", question="Who leads?", choices="cp-1\n* cp-2\ncp-3")
     question = Offer.objects.get()
     assert question.content == {"choices": ["cp-1", "cp-2", "cp-3"], "right": 1}
     amara.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 0})
@@ -98,7 +103,7 @@ def test_learners_see_no_distribution_before_reveal(room, amara, join, signed_in
 
 def test_a_question_is_answered_once_and_not_after_the_reveal(room, amara, join, signed_in):
     birk = join(room, "Birk")
-    send_offer(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
+    control(signed_in, room, "offers/question/", question="Who leads?", choices="cp-1\ncp-2")
     question = Offer.objects.get()
     amara.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 0})
     amara.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 1})
@@ -111,34 +116,19 @@ def test_a_question_is_answered_once_and_not_after_the_reveal(room, amara, join,
 
 
 def test_a_new_question_closes_the_one_before(room, amara, signed_in):
-    send_offer(signed_in, room, "question", message="First?", choices="a\nb")
-    send_offer(signed_in, room, "question", message="Second?", choices="a\nb")
+    control(signed_in, room, "offers/question/", question="First?", choices="a\nb")
+    control(signed_in, room, "offers/question/", question="Second?", choices="a\nb")
 
     assert "Second?" in class_bar_html()
     assert "First?" not in class_bar_html()
 
 
-@pytest.mark.parametrize(
-    "choices", ["one", "", "same\nsame", "a\nb\nc\nd\ne\nf", "*a\n*b", "a\n" + "x" * 121]
-)
+@pytest.mark.parametrize("choices", ["one", "same\nsame", "a\nb\nc\nd\ne\nf", "*a\n*b", "a\n" + "x" * 121])
 def test_a_question_has_two_to_five_different_choices_and_one_right(choices, room, signed_in):
-    response = send_offer(signed_in, room, "question", message="Who?", choices=choices)
+    refusal = control(signed_in, room, "offers/question/", question="Who?", choices=choices)
 
     assert not Offer.objects.exists()
-    assert 'class="error"' in response.content.decode()
-    assert "Who?" in response.content.decode()
-
-
-def test_a_pointer_leads_into_everybodys_own_cluster(room, amara, signed_in, choice_lesson):
-    refused = send_offer(signed_in, room, "pointer", at="110.4", of="nodes/worker-2")
-    assert "Choose the lesson of the class first" in refused.content.decode()
-    pace.choose_lesson(classroom=room, lesson=choice_lesson)
-    send_offer(signed_in, room, "pointer", at="110.4", of="nodes/worker-2")
-
-    led = amara.post(f"/class/offers/{Offer.objects.get().pk}/", {"do": "take"})
-
-    page = f"/lessons/{choice_lesson.module_slug}/{choice_lesson.slug}/"
-    assert led.headers["Location"] == f"{page}?at=110400000&of=nodes%2Fworker-2"
+    assert refusal.startswith("Choices: ")
 
 
 def test_pointer_into_earlier_attempt_is_refused(room, amara, instructor, choice_lesson):
@@ -146,15 +136,8 @@ def test_pointer_into_earlier_attempt_is_refused(room, amara, instructor, choice
         owner=member().learner_id, kind="lesson", lesson=choice_lesson.number, name="x", spec={}
     )
     for attempt in (1, 2):
-        offers.point(
-            classroom=room,
-            by=instructor,
-            to=member(),
-            at=7,
-            sandbox=str(record.id),
-            attempt=attempt,
-            branch="A",
-        )
+        position = {"sandbox": str(record.id), "attempt": attempt, "branch": "A", "at": 7}
+        offers.send_message(classroom=room, by=instructor, message="", attachment=position, to=member())
     first, second = Offer.objects.order_by("id")
 
     stale = amara.post(f"/class/offers/{second.pk}/", {"do": "take"}, headers={"HX-Request": "true"})
@@ -164,40 +147,37 @@ def test_pointer_into_earlier_attempt_is_refused(room, amara, instructor, choice
     assert led.headers["HX-Redirect"].endswith("?at=7&branch=A")
 
 
-def test_scenario_needs_existing_lesson_or_moment(room, amara, signed_in, number_lesson):
+def test_attachment_is_an_existing_lesson_or_moment(room, amara, signed_in, number_lesson):
     for wrong in ({}, {"lesson": "99.9"}, {"link": "/moments/nothing/"}):
-        send_offer(signed_in, room, "scenario", **wrong)
+        assert control(signed_in, room, "offers/message/", **wrong)
     assert not Offer.objects.exists()
 
-    send_offer(signed_in, room, "scenario", lesson=number_lesson.number)
+    control(signed_in, room, "offers/message/", lesson=number_lesson.number)
     led = amara.post(f"/class/offers/{Offer.objects.get().pk}/", {"do": "take"})
 
     assert led.headers["Location"] == f"/lessons/{number_lesson.module_slug}/{number_lesson.slug}/"
 
 
-def test_withdrawn_expired_and_earlier_offers_are_hidden(room, amara, join, instructor):
-    first = offers.hint(classroom=room, by=instructor, message="Taken back.")
+def test_withdrawn_and_expired_offers_are_hidden(room, amara, instructor):
+    first = offers.send_message(classroom=room, by=instructor, message="Taken back.")
     offers.withdraw(offer=first)
-    old = offers.hint(classroom=room, by=instructor, message="Old.")
+    old = offers.send_message(classroom=room, by=instructor, message="Old.")
     Offer.objects.filter(pk=old.pk).update(
         created_at=timezone.now() - timedelta(seconds=OFFER_LIFETIME_SECONDS + 1)
     )
-    offers.hint(classroom=room, by=instructor, message="Earlier.")
-    join(room, "Birk")
 
     assert "Taken back." not in class_bar_html()
     assert "Old." not in class_bar_html()
-    assert "Earlier." in class_bar_html()
-    assert "Earlier." not in class_bar_html("Birk")
 
 
 def test_offers_are_rate_limited(room, instructor):
     Offer.objects.bulk_create(
-        Offer(classroom=room, by=instructor, kind="hint", message="x") for _number in range(OFFERS_PER_HOUR)
+        Offer(classroom=room, by=instructor, kind="message", message="x")
+        for _number in range(OFFERS_PER_HOUR)
     )
 
     with pytest.raises(Refused):
-        offers.hint(classroom=room, by=instructor, message="One more.")
+        offers.send_message(classroom=room, by=instructor, message="One more.")
 
 
 def test_the_projector_shows_votes_and_what_is_right_only_after_the_reveal(
@@ -224,21 +204,11 @@ def test_the_projector_shows_votes_and_what_is_right_only_after_the_reveal(
 
 
 def test_reply_to_a_hand_comes_first_and_lowers_the_hand(room, amara, signed_in):
-    SandboxRecord.objects.create(owner=member().learner_id, kind=SandboxRecord.LESSON, name="x", spec={})
     amara.post("/class/hand/", {"message": "Why does it wait?"})
-    send_offer(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
+    control(signed_in, room, "offers/question/", question="Who leads?", choices="cp-1\ncp-2")
 
-    send_offer(signed_in, room, "hint", message="Look at the timer.", to=member().pk)
+    control(signed_in, room, "offers/message/", message="Look at the timer.", to=member().pk)
 
     assert "A reply to your raised hand" in class_bar_html() and "Look at the timer." in class_bar_html()
     assert "Who leads?" not in class_bar_html()
     assert class_bar_state().hand is None
-
-
-def test_question_to_one_member_leaves_that_to_the_class_open(room, amara, join, signed_in):
-    join(room, "Birk")
-    send_offer(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
-
-    send_offer(signed_in, room, "question", message="And why?", choices="Luck\nVotes", to=member().pk)
-
-    assert "And why?" in class_bar_html() and "Who leads?" in class_bar_html("Birk")

@@ -2,13 +2,12 @@
 
 from dataclasses import replace
 from datetime import timedelta
-from uuid import UUID
 
 import pytest
 from asgiref.sync import sync_to_async
 from django.utils import timezone
 
-from courses.classroom import classes
+from courses.classroom import classes, live, presence
 from courses.classroom.consumers import LiveClassConsumer, seconds_until_update, updating, wall_period
 from courses.classroom.wall.glyph import GLYPH_WIDTH, boxes
 from courses.classroom.wall.sparklines import SPARK_WIDTH, STEP, WINDOW, Sparklines
@@ -22,6 +21,13 @@ from k8sarch.sandbox.models import SandboxRecord
 from tests.courses.sockets import open_socket, receive_kind
 
 pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def room(room, choice_lesson):
+    """Only a class that works alone has a wall."""
+    live.teach(classroom=room, lesson=choice_lesson, is_lecture=False)
+    return room
 
 
 def learner(room, number: int, nickname: str) -> str:
@@ -82,22 +88,27 @@ async def test_slow_learner_is_stuck_only_while_present(room, join, choice_lesso
 def test_tile_shows_age_and_message_of_hand(room, signed_in, join):
     join(room, "Amara")
     question = "Why does nobody notice that the worker has lost its power, and who would have to tell them?"
-    hand = Hand.objects.create(
-        membership=room.memberships.get(),
-        sandbox=UUID(int=0),
-        attempt=1,
-        branch="A",
-        at=31_200_000,
-        message=question,
-    )
+    hand = room.memberships.get().hands.create(message=question)
     at_first = wall_of(room).tiles[0].hand_up
     Hand.objects.filter(pk=hand.pk).update(raised_at=timezone.now() - timedelta(minutes=4, seconds=30))
 
-    page = signed_in.get(f"/teach/classes/{room.pk}/").content.decode()
+    page = signed_in.get(f"/teach/classes/{room.pk}/live/").content.decode()
 
     assert at_first == "< 1 min"
-    assert "hand raised at 31.2 s, up for 4 min" in page
+    assert " 4 min" in page
     assert "Why does nobody notice that the worker has lost its power, and …" in page
+
+
+def test_wall_has_those_of_the_live_group_who_are_present_or_have_raised_a_hand(room):
+    for number, nickname in enumerate(["Here", "Left", "Asked", "Other group"]):
+        owner = learner(room, number, nickname)
+        if nickname in ("Left", "Asked"):
+            presence.expect_learner(owner, seconds=0)
+    room.memberships.get(nickname="Asked").hands.create()
+    room.memberships.filter(nickname="Other group").update(group="B")
+    room.live_group = "A"
+
+    assert [tile.row.nickname for tile in wall_of(room).tiles] == ["Here", "Asked"]
 
 
 def test_a_misconception_shows_until_it_is_corrected(room, choice_lesson):
@@ -109,11 +120,11 @@ def test_a_misconception_shows_until_it_is_corrected(room, choice_lesson):
     )
 
     progress.answer_quiz(owner=owner, lesson=choice_lesson, quiz=quiz, choice=wrong)
-    before = reports.class_rows(room)[0].misconception
+    before = reports.class_rows(room, [owner])[0].misconception
     progress.answer_quiz(owner=owner, lesson=choice_lesson, quiz=quiz, choice=right)
 
     assert before in {"more-is-safer", "even-is-illegal"}
-    assert reports.class_rows(room)[0].misconception == ""
+    assert reports.class_rows(room, [owner])[0].misconception == ""
 
 
 def test_sparkline_ends_at_right_edge():
@@ -165,7 +176,7 @@ def test_the_wall_shows_the_lesson_worked_on_last_and_what_was_predicted_there(r
     progress.commit_prediction(owner=birk, lesson=first, choice="The pods move.")
     progress.commit_prediction(owner=birk, lesson=second, number=10)
 
-    rows = {row.nickname: row for row in reports.class_rows(room)}
+    rows = {row.nickname: row for row in reports.class_rows(room, [amara, birk])}
 
     assert {name: row.lesson for name, row in rows.items()} == {"Amara": first, "Birk": second}
     assert rows["Amara"].prediction == "The pods move."

@@ -5,11 +5,12 @@ import asyncio
 import orjson
 import pytest
 from asgiref.sync import sync_to_async
+from k8sarch.sandbox.engine.actions.scheduled_faults import DONE, REFUSED
+from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 
 from k8sarch.cluster import ClusterSpec, Tape, parse_command
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.actions import scheduled_faults
-from k8sarch.sandbox.engine.actions.scheduled_faults import DONE, REFUSED
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import WARM_UP
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, ScheduledFaultRecord, TapeLine
@@ -17,7 +18,6 @@ from k8sarch.sandbox.projection.prepared import IDLE, INSIDE, REPLICAS, TOLERATI
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT, Recovery, affected_nodes
 from k8sarch.sandbox.protocol.requests import Go, Pause
 from k8sarch.sandbox.storage import fault_rows, store
-from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.timeline import look_ahead
 from tests.support.timeouts import TIMEOUT
 from tests.support.workers import replay

@@ -9,11 +9,11 @@ from uuid import UUID
 import orjson
 import pytest
 from asgiref.sync import sync_to_async
+from k8sarch.sandbox.engine.actions.scheduled_faults import lead
 
 from k8sarch.cluster import Tape, cost, parse_command, seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.checks import Part
-from k8sarch.sandbox.engine.actions.scheduled_faults import lead
 from k8sarch.sandbox.engine.core.cpu_shares import CpuShares
 from k8sarch.sandbox.engine.core.frames import build_projection, judge_task, summarize_sandbox
 from k8sarch.sandbox.engine.core.tasks import TaskSpec

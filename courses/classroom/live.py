@@ -2,6 +2,7 @@
 
 from datetime import datetime, timedelta
 
+from asgiref.sync import ThreadSensitiveContext, sync_to_async
 from django.db import transaction
 from django.dispatch import Signal
 from django.utils import timezone
@@ -74,8 +75,10 @@ def hold(*, classroom: Classroom, before: int | None) -> None:
     notices.refresh_class(classroom.pk)
 
 
-def end_abandoned() -> None:
+async def end_abandoned() -> None:
     """End the classes that have had no console and no projector for long. The server calls this regularly."""
     before = timezone.now() - timedelta(seconds=SESSION_IDLE_SECONDS)
-    for session in ClassSession.objects.filter(ended_at=None, seen_at__lt=before).select_related("classroom"):
-        end(classroom=session.classroom, at=session.seen_at)
+    abandoned = ClassSession.objects.filter(ended_at=None, seen_at__lt=before).select_related("classroom")
+    async for session in abandoned:
+        async with ThreadSensitiveContext():  # like a view, it waits for the clusters in a thread of its own
+            await sync_to_async(end)(classroom=session.classroom, at=session.seen_at)

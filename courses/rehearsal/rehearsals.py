@@ -65,7 +65,6 @@ class Rehearsal:
         taken: frozenset[str] = frozenset(),
     ) -> None:
         self.target, self.counts, self.seconds, self.taken = target, dict(counts), seconds, taken
-        self.inside = 0
         self.refusals: list[str] = []
         self.loop: asyncio.AbstractEventLoop | None = None
         self.stopped: asyncio.Event | None = None
@@ -143,7 +142,6 @@ class Rehearsal:
                 classroom_id=self.target.classroom_id, nickname=person.nickname
             )
             await person.open_sockets(await person.browser.get("/lessons/"))
-            self.inside += 1
             await person.idle_while(lambda: not person.class_url)
             while True:
                 await take_lesson(person, temperament)

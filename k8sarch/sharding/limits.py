@@ -28,7 +28,7 @@ CLASS_OPENS_WITHIN = 5.0  # how long a new class keeps its process busy; no othe
 # A process with more sockets moves classes away, so that a failure affects fewer people. Each learner has two
 # sockets, so the default is 100 learners.
 SOCKETS_PER_PROCESS = CLUSTERS_MAX * 2 // 3
-# Idle time after which a shard is released. The recorded session of a class ends before that.
+# Idle time after which a shard is released.
 SHARD_IDLE_MAX = 1_000.0
 SHARD_IDLE_MAX_LEAVING = 5.0  # idle time in a process that is leaving; enough to go from one page to the next
 CLOSING_SECONDS_MAX = 30.0  # for the last checkpoints

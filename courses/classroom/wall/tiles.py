@@ -68,8 +68,6 @@ class Wall:
 
     tiles: tuple[Tile, ...]
     numbers: Aggregates
-    stuck: int
-    watched: int
 
     @property
     def answered(self) -> int | None:
@@ -129,12 +127,7 @@ def wall_of(classroom: Classroom) -> Wall:
         for row in rows
     ]
     tiles = tuple(sorted(unsorted, key=urgency))
-    return Wall(
-        tiles=tiles,
-        numbers=reports.aggregates(rows),
-        stuck=sum(tile.is_stuck for tile in tiles),
-        watched=sum(summary["is_open"] for summary in summaries.values()),
-    )
+    return Wall(tiles=tiles, numbers=reports.aggregates(rows))
 
 
 def urgency(tile: Tile) -> tuple[int, float, str]:

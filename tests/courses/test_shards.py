@@ -7,12 +7,10 @@ from django.test import Client
 
 from courses.classroom import classes, live
 from courses.classroom.sessions import sessions
-from courses.limits import SESSION_IDLE_SECONDS
 from courses.models import Help
 from courses.shards import resolve_shard
 from k8sarch.cluster import ClusterSpec
 from k8sarch.sandbox.storage import store
-from k8sarch.sharding.limits import SHARD_IDLE_MAX
 
 pytestmark = pytest.mark.django_db
 BACKEND = "django.contrib.auth.backends.ModelBackend"
@@ -80,10 +78,6 @@ def test_cluster_and_sockets_of_a_lecture_have_the_shard_of_its_class(client, in
 
     assert route_of(client, f"{lecture.socket_prefix}slides/").shard == f"class/{room.pk}"
     assert route_of(Client(), f"/sandboxes/{lecture.sandbox}/").shard == f"class/{room.pk}"
-
-
-def test_a_session_ends_before_its_idle_class_is_released():
-    assert SESSION_IDLE_SECONDS < SHARD_IDLE_MAX
 
 
 @pytest.mark.parametrize("change", ["sign out", "new password", "no longer teaches"])

@@ -425,7 +425,7 @@ PAGES: dict[str, Page] = {
     "courses:help_fork": Page(post={**TEACHES, "assistant": NONE}),
     "courses:help_send": Page(post={**TEACHES, "assistant": NONE}),
     "courses:help_point": Page(post=who("", anonymous=SIGN_IN, learner=SIGN_IN, stranger=SIGN_IN)),
-    "courses:spotlight_ask": Page(post=who("", anonymous=SIGN_IN, learner=SIGN_IN, stranger=SIGN_IN)),
+    "courses:spotlight_ask": Page(post=TEACHES),
     "courses:spotlight_end": Page(post=TEACHES),
     "courses:answer_fork": Page(post=HERS),
     "courses:answer_spotlight": Page(post=HERS),

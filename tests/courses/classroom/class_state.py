@@ -3,7 +3,8 @@
 import asyncio
 from collections.abc import Callable
 
-from asgiref.sync import sync_to_async
+from asgiref.sync import ThreadSensitiveContext, sync_to_async
+from django.db import connections
 from django.test import Client
 
 from courses.learning import progress
@@ -20,6 +21,16 @@ def control(client: Client, room: Classroom, path: str, **fields: object) -> str
     assert response.status_code == 200
     room.refresh_from_db()
     return response.text
+
+
+async def as_view(function: Callable, *arguments: object, **named: object):
+    """Call a function in a thread of its own, as the server calls a view. In the thread that coroutines
+    share, it would block the clusters for which it waits."""
+    async with ThreadSensitiveContext():
+        try:
+            return await sync_to_async(function)(*arguments, **named)
+        finally:
+            await sync_to_async(connections.close_all)()
 
 
 def read_page(client: Client, room: Classroom, path: str = "live/") -> str:

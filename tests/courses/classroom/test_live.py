@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from asgiref.sync import sync_to_async
 from django.test import Client
 from django.utils import timezone
 
@@ -14,7 +15,8 @@ from courses.classroom.sessions import sessions, summary
 from courses.learning import progress
 from courses.limits import SESSION_IDLE_SECONDS
 from courses.models import ClassSession, Learner, Projector, SessionEvent, Step
-from tests.courses.classroom.class_state import control, read_page
+from k8sarch.sandbox.engine.host.host import host
+from tests.courses.classroom.class_state import as_view, control, read_page
 
 pytestmark = pytest.mark.django_db
 
@@ -99,20 +101,23 @@ def test_ending_clears_all_notices_and_deletes_simulated_learners(room, busy_lea
     assert [learner.nickname for learner in Learner.objects.all()] == ["Amara"]
 
 
-def test_abandoned_class_ends_when_it_was_last_seen_and_keeps_hands(
+@pytest.mark.django_db(transaction=True)
+async def test_abandoned_class_ends_when_it_was_last_seen_and_keeps_hands(
     room, other_room, busy_learner, choice_lesson
 ):
     for classroom in (room, other_room):
-        live.teach(classroom=classroom, lesson=choice_lesson, is_lecture=True)
+        await as_view(live.teach, classroom=classroom, lesson=choice_lesson, is_lecture=True)
+    lecture = await room.lectures.aget()
+    await host.open(lecture.sandbox)  # a learner still watches it
     seen_at = timezone.now() - timedelta(seconds=SESSION_IDLE_SECONDS + 1)
-    ClassSession.objects.update(seen_at=seen_at)
-    sessions.keep_running(other_room.pk)
+    await ClassSession.objects.aupdate(seen_at=seen_at)
+    await sync_to_async(sessions.keep_running)(other_room.pk)
 
-    live.end_abandoned()
+    await live.end_abandoned()
 
-    assert [classroom.sessions.get().ended_at for classroom in (room, other_room)] == [seen_at, None]
-    assert room.lectures.get().ended_at is not None
-    assert list_notices(busy_learner) == ["hand"]
+    assert [session.ended_at async for session in ClassSession.objects.order_by("pk")] == [seen_at, None]
+    assert (await room.lectures.aget()).end is not None
+    assert await sync_to_async(list_notices)(busy_learner) == ["hand"]
 
 
 # Sessions

@@ -27,7 +27,7 @@ from courses.models import Classroom, Lecture, Membership
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sharding import broadcast
-from tests.courses.classroom.class_state import POWER_CUT, SECOND, control
+from tests.courses.classroom.class_state import POWER_CUT, SECOND, as_view, control
 from tests.courses.sockets import open_lesson
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -150,9 +150,7 @@ async def test_model_follows_learners_instructor_and_time(pages, room, instructo
 async def test_model_follows_clusters_after_a_fault(pages, room, instructor, signed_in, join, number_lesson):
     await pages.after(live.teach, classroom=room, lesson=number_lesson, is_lecture=False)
     socket, _projection = await open_lesson(await sync_to_async(join)(room, "Birk"), number_lesson)
-    fault = await sync_to_async(class_faults.begin)(
-        classroom=room, by=instructor, fault=build_fault(POWER_CUT)
-    )
+    fault = await as_view(class_faults.begin, classroom=room, by=instructor, fault=build_fault(POWER_CUT))
     await socket.disconnect()
     await host.task
     pages.model.curves_due = 0

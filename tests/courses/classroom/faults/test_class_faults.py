@@ -23,7 +23,7 @@ from k8sarch.sandbox.engine.core.frames import describe_branches
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import TapeLine
 from k8sarch.sandbox.protocol.requests import Go
-from tests.courses.classroom.class_state import POWER_CUT, SECOND, control, read_page, until
+from tests.courses.classroom.class_state import POWER_CUT, SECOND, as_view, control, read_page, until
 from tests.courses.sockets import open_lesson
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -40,7 +40,7 @@ class WorkingClass:
 
     async def go_to(self, lesson) -> None:
         self.lesson = lesson
-        await sync_to_async(live.teach)(classroom=self.room, lesson=lesson, is_lecture=False)
+        await as_view(live.teach, classroom=self.room, lesson=lesson, is_lecture=False)
 
     async def add_learner(self, nickname: str = "Amara", spec: ClusterSpec | None = None) -> UUID:
         """Let a learner join and open the lesson. Returns their sandbox."""
@@ -54,11 +54,11 @@ class WorkingClass:
         return UUID(projection["sandbox"])
 
     async def break_all(self, **settings: str) -> str:
-        return await sync_to_async(control)(self.console, self.room, "faults/", **POWER_CUT | settings)
+        return await as_view(control, self.console, self.room, "faults/", **POWER_CUT | settings)
 
     async def undo(self) -> str:
         class_fault = await ClassFault.objects.alatest("pk")
-        return await sync_to_async(control)(self.console, self.room, f"faults/{class_fault.pk}/undo/")
+        return await as_view(control, self.console, self.room, f"faults/{class_fault.pk}/undo/")
 
     async def read(self, path: str) -> str:
         return await sync_to_async(read_page)(self.console, self.room, path)
@@ -207,7 +207,7 @@ async def test_fault_passes_the_task_and_the_gradebook_says_so(alone, choice_les
 async def test_one_button_undoes_a_fault_for_everybody(alone):
     idle, busy = await alone.add_learner(), await alone.add_learner("Birk")
     await alone.break_all()
-    await sync_to_async(control)(alone.console, alone.room, "projector/show/", projector="curves")
+    await as_view(control, alone.console, alone.room, "projector/show/", projector="curves")
     await host.execute(busy, OWN_FAULT)
 
     assert await alone.undo() == ""
@@ -220,7 +220,7 @@ async def test_one_button_undoes_a_fault_for_everybody(alone):
     assert await LessonProgress.objects.filter(acted=True).acount() == 1
     assert 'data-mode="join"' in await alone.read("projector/")
     assert "Your instructor undid the fault" in await alone.read_notice()
-    await sync_to_async(live.end)(classroom=alone.room)
+    await as_view(live.end, classroom=alone.room)
     assert "fault for" not in await alone.read_notice()
 
 
@@ -317,7 +317,7 @@ async def test_curves_count_from_each_clusters_fault_and_the_projector_names_nob
     curves = await class_faults.read_curves(await sync_to_async(class_faults.open_curves)(alone.room.pk))
     await sync_to_async(class_faults.save_curves)(curves)
 
-    await sync_to_async(control)(alone.console, alone.room, "projector/show/", projector="curves")
+    await as_view(control, alone.console, alone.room, "projector/show/", projector="curves")
     projector = await alone.read("projector/")
     named = await alone.read(f"faults/{(await ClassFault.objects.aget()).pk}/")
     assert 'data-mode="curves"' in projector and len(re.findall('class="thin', projector)) == 1

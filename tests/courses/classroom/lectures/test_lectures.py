@@ -16,7 +16,7 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.web.consumers import GONE
-from tests.courses.classroom.class_state import SECOND, control, read_page, until
+from tests.courses.classroom.class_state import SECOND, as_view, control, read_page, until
 from tests.courses.sockets import close_code, open_lesson, open_socket, receive_kind
 from tests.support.timeouts import TIMEOUT
 
@@ -235,7 +235,7 @@ def test_member_of_another_group_is_led_to_the_lesson(room, join, choice_lesson)
 async def test_lecture_of_another_class_cannot_be_reached_through_ones_own(
     room, other_room, signed_in, choice_lesson
 ):
-    await sync_to_async(live.teach)(classroom=other_room, lesson=choice_lesson, is_lecture=True)
+    await as_view(live.teach, classroom=other_room, lesson=choice_lesson, is_lecture=True)
     path = f"classes/{room.pk}/lectures/{(await Lecture.objects.aget()).pk}/"
 
     for name in ("slides", "cluster", "console"):
@@ -249,7 +249,7 @@ async def test_no_console_can_change_the_cluster_of_an_ended_lecture(room, lectu
     """After "Start over", learners could no longer continue from it."""
     console = await open_cluster(signed_in, lecture, "console")
 
-    await sync_to_async(live.end)(classroom=room)
+    await as_view(live.end, classroom=room)
 
     await close_code(console)
     await console.disconnect()
@@ -272,7 +272,7 @@ async def test_followers_get_the_results_and_continue_in_a_copy(
     await console.send_json_to(CUT)
     await until(Lecture.objects.filter(has_acted=True, is_passed=True, cards__isnull=False).exists)
     assert "too late" in await sync_to_async(answer)(slow, lecture, "predict", RIGHT)
-    await sync_to_async(live.teach)(classroom=room, lesson=choice_lesson, is_lecture=False)
+    await as_view(live.teach, classroom=room, lesson=choice_lesson, is_lecture=False)
     await console.disconnect()
     await sync_to_async(credits.give_due)()
 

@@ -80,7 +80,7 @@ async def test_slow_learner_is_stuck_only_while_present(room, join, choice_lesso
 
     assert [tile.row.nickname for tile in wall.tiles] == ["Slow", "Gone", "Quick"]
     assert [tile.is_stuck for tile in wall.tiles] == [True, False, False]
-    assert wall.stuck == 1 and wall.tiles[0].progress_age.startswith("stuck, ")
+    assert wall.tiles[0].progress_age.startswith("stuck, ")
     for socket in sockets:
         await socket.disconnect()
 

@@ -466,7 +466,6 @@ RULES = (
         old_classes,
         (
             Classroom,
-            Tutor,
             LmsCourse,
             LineItem,
             ScoreSync,
@@ -474,6 +473,7 @@ RULES = (
             PreparedQuestion,
             Assignment,
             GroupDates,
+            Tutor,
             ClassExam,
             ExamQuestion,
             ExamAnswer,

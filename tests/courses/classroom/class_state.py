@@ -37,7 +37,7 @@ def read_page(client: Client, room: Classroom, path: str = "live/") -> str:
     """A page of the class, with single spaces."""
     response = client.get(f"/teach/classes/{room.pk}/{path}")
     assert response.status_code == 200
-    return " ".join(response.text.split())
+    return " ".join(response.getvalue().decode().split())
 
 
 async def until(condition: Callable[[], object]) -> None:

@@ -163,7 +163,7 @@ def page(new_page: Callable[..., Page]) -> Page:
 
 @pytest.fixture
 def classroom(site: Server, new_page: Callable[..., Page]) -> Classroom:
-    """A new class that is at lesson 6.1."""
+    """A new class that works alone on lesson 6.1."""
     return Classroom(site, new_page, lesson="6.1")
 
 

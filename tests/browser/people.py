@@ -31,14 +31,14 @@ def join(page: Page, site: Server, nickname: str) -> None:
 
 
 def sign_in(page: Page, site: Server) -> None:
-    """Sign in as the demo class's instructor and open its wall."""
+    """Sign in as the demo class's instructor and open its overview."""
     name, password = site.login()
     page.goto(f"{site.address}/sign-in/?next=/teach/")
     page.get_by_label("name").first.fill(name)
     page.get_by_label("password").fill(password)
     page.keyboard.press("Enter")
     page.get_by_role("link", name="Demo class").first.click()
-    page.locator("#wall").wait_for()
+    page.wait_for_url("**/teach/classes/*/")
 
 
 class Classroom:
@@ -56,10 +56,14 @@ class Classroom:
         self.address = created.url.partition("?")[0]
         self.code = re.search(r'class="code">([^<]+)', created.text())[1]
         if lesson:
-            post(self.console, f"{self.address}lesson/", lesson=lesson)
+            self.teach(lesson)
+
+    def teach(self, lesson: str, *, is_alone: bool = True) -> None:
+        """Bring the class to a lesson."""
+        post(self.console, f"{self.address}live/begin/", lesson=lesson, is_alone="on" * is_alone)
 
     def open_console(self) -> Page:
-        self.console.goto(self.address)
+        self.console.goto(f"{self.address}live/")
         return self.console
 
     def open_projector(self) -> Page:

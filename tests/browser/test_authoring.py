@@ -1,5 +1,7 @@
 """The tutorial "Make an exercise", with some wrong turns."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -24,7 +26,7 @@ def test_from_a_sandbox_to_an_assigned_exercise(page, site, take_pictures):
     page.goto(f"{site.address}/teach/classes/new/")
     page.locator("#id_name").fill("Authors")
     page.keyboard.press("Enter")
-    page.locator("#wall").wait_for(state="attached")
+    expect(page).to_have_title(re.compile("Authors"))
     page.goto(f"{site.address}/teach/")
     page.get_by_role("link", name="Make an exercise").click()
     take_pictures(page, "authoring-new")

@@ -28,7 +28,8 @@ ELSEWHERE = {
     "lessons/<slug:module>/<slug:slug>/": "test_headline",
     "practice/tasks/<slug:exercise>/": "test_exercise",
     "teach/classes/<int:class_id>/gradebook/": "test_gradebook",
-    "teach/classes/<int:class_id>/sessions/<int:session_id>/": "test_sessions",
+    "teach/classes/<int:class_id>/sessions/<int:session_id>/": "test_lecture",
+    "class/lectures/<int:lecture_id>/": "test_lecture",
     "teach/classes/<int:class_id>/exams/new/": "test_class_exam",
     "components/<slug:component>/": "test_course",
     "accounts/oidc/<slug:provider_id>/login/": "test_other_sites",
@@ -61,6 +62,7 @@ UNCHECKED = ("password/new/<uidb64>/<token>/", "certificates/<str:token>/")
 NO_PAGES = (
     *("tape/", "recording/", "frames/", "picture/", "graph/", ".csv", ".xlsx"),
     *("strip/", "incident/", "tour/", "design/test/", "<slug:quiz>/", "<uuid:play_id>/", "<moved:address>"),
+    *("steps/", "answers/"),
     *("delete/", "start-over/", "joining/", "predict/", "explain/", "hint/", "continue/", "play/"),
 )
 
@@ -106,11 +108,11 @@ def find_names(classroom: Classroom, learner: Stage) -> dict[str, str]:
     week = find("term/", r"weeks/(\d+)/questions/")
     return {
         "<int:class_id>": classroom.address.split("/")[-2],
-        "<int:member_id>": find("list/", r"members/(\d+)/"),
+        "<int:member_id>": find("people/", r"members/(\d+)/"),
         "<int:assignment_id>": find("term/", r"assignments/(\d+)/"),
         "<int:week_id>": week,
         "<int:question_id>": find(f"term/weeks/{week}/questions/", r"questions/(\d+)/"),
-        "<slug:learner_id>": find("", r'data-learner="([^"]+)'),
+        "<slug:learner_id>": find("live/", r'data-learner="([^"]+)'),
         "<uuid:sandbox_id>": learner.page.url.split("/")[-2],
         "moments/<str:token>": re.search(r"moments/[^/]+", link.input_value())[0],
         "<slug:module>/<slug:slug>": LESSON.strip("/").removeprefix("lessons/"),

@@ -19,7 +19,7 @@ from k8sarch.cli import backup
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.controls import Crawler, View
 from tests.browser.lessons import Lesson
-from tests.browser.people import sign_in
+from tests.browser.people import post, sign_in
 from tests.browser.sandboxes import open_new
 from tests.browser.site_pages import PATTERNS_WITH_PARAMETERS, PLAIN_PATTERNS, is_page
 from tests.browser.stage import LESSON, Stage
@@ -33,6 +33,7 @@ MINUTE = 60_000_000  # microseconds
 CUT = {"do": "inject", "fault": "power_off", "machine": "worker-2"}
 # The same in every stage, and each press needs a new cluster. They are pressed in the sandbox on a desktop.
 COMMANDS = "[role=menuitem], .dock .sheet button, .depth-body, .depth-head .aside"
+LESSON_CHANGES = "[action$='/begin/'] *, [action$='/end/'] *"  # they replace the page; see test_lecture.py
 
 
 @pytest.fixture(scope="module")
@@ -155,12 +156,14 @@ def test_page_with_a_cluster(page: Page, site: Server):
     assert_sound(crawler, "/predict/", "gloss", "scene etcd")
 
 
-def test_pace_and_wall_of_the_console(classroom):
+def test_bar_and_wall_of_the_console(classroom):
     classroom.add_learner()
     crawler = Crawler(classroom.console)
-    crawler.explore(View("console", classroom.address, within=".head-pace, .wall-part"))
+    crawler.explore(
+        View("console", f"{classroom.address}live/", within=".console-bar, .wall-area", skip=LESSON_CHANGES)
+    )
 
-    assert_sound(crawler, "/pace/")
+    assert_sound(crawler, "/live/hold/")
 
 
 @pytest.mark.exhaustive
@@ -250,8 +253,10 @@ class Classroom:
         teacher.goto(f"{site.address}/teach/classes/new/")
         teacher.get_by_label("Name of the class").fill("Controls")
         teacher.get_by_role("button", name="Create the class").click()
-        self.code = teacher.locator(".wall-side .code").first.inner_text()
+        self.code = teacher.locator(".code").first.inner_text()
         self.address = teacher.url.partition("?")[0]
+        post(teacher, f"{self.address}live/begin/", lesson="6.1", is_alone="on")
+        teacher.goto(f"{self.address}live/")
         self.joined = 0
         self.stay_in_class()
         Lesson(learner, site, LESSON).wait_until_live()
@@ -279,30 +284,25 @@ class Classroom:
 def test_pages_of_an_instructor(crawler: Crawler, site: Server, new_page):
     classroom = Classroom(site, crawler.page, new_page())
     path = classroom.address.removeprefix(f"{site.address}/")
-    member = crawler.page.request.get(f"{classroom.address}list/").text()
-    # A rehearsal starts learners who never stand still; tests/courses/rehearsal/ covers it.
-    console = {"set_up": classroom.stay_signed_in, "skip": "[action*=rehearsal] *"}
+    member = crawler.page.request.get(f"{classroom.address}people/").text()
+    # The demo starts learners who never stand still; tests/courses/rehearsal/ covers it.
+    console = {"set_up": classroom.stay_signed_in, "skip": f"[action$='/demo/'] *, {LESSON_CHANGES}"}
     learner = crawler.page.locator("#wall [data-learner]").get_attribute("data-learner")
-    crawler.explore(View("a learner in the console", f"{classroom.address}?learner={learner}", **console))
-    crawler.explore(View("console", classroom.address, **console))
-    of_the_class = [
-        each.replace(CLASS, path)
-        for each in PATTERNS_WITH_PARAMETERS
-        if each.startswith(CLASS) and each != CLASS
-    ]
+    crawler.explore(
+        View("a learner in the console", f"{classroom.address}live/?learner={learner}", **console)
+    )
+    crawler.explore(View("console", f"{classroom.address}live/", **console))
+    of_the_class = [each.replace(CLASS, path) for each in PATTERNS_WITH_PARAMETERS if each.startswith(CLASS)]
     paths = [
-        *(each for each in of_the_class if "<" not in each),
+        *(each for each in of_the_class if "<" not in each and not each.endswith("/live/")),
         f"{path}plans/two-hours/",
-        *re.findall(
-            rf"{path}sessions/\d+/(?=\")", crawler.page.request.get(f"{classroom.address}sessions/").text()
-        ),
         *re.findall(rf"{path}members/\d+/(?=\")", member),
         f"{LESSON[1:]}notes/",
         *(each for each in PLAIN_PATTERNS if each.startswith(("teach/", "password/", "operators/", "me/"))),
     ]
     explore_pages(crawler, site, paths, classroom.stay_signed_in)
 
-    assert_sound(crawler, "/pace/", "/term/assign/", "/people/add/", "/sign-out/")
+    assert_sound(crawler, "/live/hold/", "/term/assign/", "/people/add/", "/sign-out/")
 
 
 @pytest.mark.exhaustive

@@ -11,7 +11,7 @@ from django.test import override_settings
 from playwright.sync_api import Page, Route, expect
 
 from courses.shards import EMBED_URL, resolve_shard
-from tests.browser.people import join, sign_in
+from tests.browser.people import join, post, sign_in
 from tests.browser.sandboxes import open_after_power_cut, read_moment_link
 from tests.browser.stage import LESSON, WITHOUT_POWER, Stage
 from tests.support.servers import fill
@@ -66,6 +66,9 @@ def test_pages_continue_without_a_reload_after_failover(
     stage.send(do="inject", fault="power_off", machine="worker-2")
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
     sign_in(instructor, site)
+    console = f"{instructor.url}live/"
+    post(instructor, f"{console}begin/", lesson="6.1", is_alone="on")
+    instructor.goto(console)
     operator = instructor.context.new_page()
     operator.goto(f"{site.address}/operators/")
     expect(instructor.locator("#wall")).to_contain_text("Iris")

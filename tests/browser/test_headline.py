@@ -8,17 +8,14 @@ from playwright.sync_api import expect
 
 from tests.browser.axe import axe_violations
 from tests.browser.lessons import CAUSES, Lesson
-from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, WITHOUT_POWER
 
 GRACE = (40, 62)  # seconds from the cut to Ready=Unknown: 50 s after the last news, checked every 5 s
 TOLERATION = 300
 
 
-def test_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
-    learner, instructor = new_page(), new_page()
-    join(learner, site, "Headline Amara")
-    sign_in(instructor, site)
+def test_worker_dies_and_its_pods_are_replaced(site, classroom, take_pictures):
+    learner, instructor = classroom.add_learner("Headline Amara"), classroom.open_console()
     tile = instructor.locator(".tile", has_text="Headline Amara")
 
     lesson = Lesson(learner, site, LESSON).wait_until_live()
@@ -77,5 +74,5 @@ def test_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
     lesson.press("Check")
     lesson.go_to("Lesson complete")
     assert lesson.marks() == {"predicted", "experiment checked", "explained"}
-    expect(tile).to_contain_text("all 5 steps")
+    expect(tile.locator(".tile-step")).to_contain_text("Complete")
     take_pictures(instructor, "class", phone_at="#wall")

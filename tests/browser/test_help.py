@@ -18,10 +18,10 @@ def test_raised_hand_is_opened_forked_and_sent_back(classroom, take_pictures):
     learner.keyboard.press("Enter")
     expect(learner.locator("#class-bar-hand")).to_contain_text("Why does it wait?")
     teacher = classroom.open_console()
-    expect(teacher.locator(".tile")).to_contain_text(f"hand raised at {paused_at:.1f} s")
+    expect(teacher.locator(".tile")).to_contain_text("Why does it wait?")
     teacher.locator("#wall a", has_text="Amara").click()
 
-    teacher.get_by_role("button", name="Open this moment").click()
+    teacher.get_by_role("button", name="Open a copy").click()
     copy = Stage(teacher).wait_until_live()
     expect(teacher.get_by_text("read-only.")).to_be_visible()
     copy.wait_for_time(paused_at)

@@ -29,7 +29,8 @@ def test_assistant_is_invited_and_removed(classroom, new_page: Callable[..., Pag
     second.get_by_label("Password", exact=True).fill(PASSWORD)
     second.get_by_label("confirmation").fill(PASSWORD)
     second.get_by_role("button", name="Accept the invitation").click()
-    second.locator("#wall").wait_for()
+    second.get_by_role("link", name="Live", exact=True).click()
+    second.locator("#wall").wait_for(state="attached")
 
     lead.reload()
     lead.get_by_role("button", name="Remove nora").click()

@@ -106,7 +106,7 @@ def test_instructor_can_watch_but_not_drive(classroom, take_pictures):
     driver = classroom.open_lesson("Bela")
     instructor = classroom.open_console()
     instructor.get_by_role("link", name="Bela").click()
-    instructor.get_by_role("link", name="Watch the cluster").click()
+    instructor.get_by_role("link", name="Watch", exact=True).click()
     watcher = Stage(instructor).wait_until_live()
 
     expect(watcher.root.locator("[data-live]")).to_contain_text("Watching")

@@ -230,16 +230,6 @@ async def test_past_is_read_only():
         assert len(await lines()) == 1
 
 
-async def test_clients_are_read_only_while_the_instructor_pauses():
-    async with open_page("a") as (record, server):
-        sandbox = host.worker.sandboxes[record.id]
-        sandbox.playback.hold(sandbox.cluster.now, is_halted=True, speed=None)
-        assert (await call("GET", server, NAMESPACES))[0] == 200
-        code, status = await call("POST", server, NAMESPACES, NEW)
-        assert code == 503 and "instructor" in status["message"]
-        assert not await lines()
-
-
 async def test_key_works_for_one_sandbox_and_only_while_its_page_is_open():
     async with open_page("a") as (_record, server), open_page("b") as (other, others):
         key = server.rpartition("/")[2]

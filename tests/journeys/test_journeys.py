@@ -116,7 +116,7 @@ async def test_instructor_breaks_all_clusters_and_reads_the_grades(site, instruc
     for learner in learners:
         await wait_for_fault(learner.page.cluster, [])
         await learner.close()
-    console = await instructor.browser.get(f"/teach/classes/{number}/")
+    console = await instructor.browser.get(f"/teach/classes/{number}/live/")
     assert "Learner 1" in console.text and "Learner 2" in console.text
     instructor.check_sockets()
     points = await download_points(instructor, number)

@@ -98,12 +98,12 @@ describe('playhead', () => {
 
 test('a frame keeps the state of the clock that it omits, and a projection resets it', () => {
   const playback = new Playback();
-  playback.applyFrame({ at: 1, held: true }, 0);
+  playback.applyFrame({ at: 1, past: true }, 0);
   playback.applyFrame({ at: 2 }, 0);
-  assert.equal(playback.isHeld, true);
+  assert.equal(playback.isPast, true);
 
   playback.readProjection({ at: 0 }, 0);
-  assert.equal(playback.isHeld, false);
+  assert.equal(playback.isPast, false);
 });
 
 test('the terminal appends partial output, and ignores output that is sent again', () => {

@@ -423,29 +423,6 @@ async def test_class_bar_socket_closes_when_its_learner_changes_shard(site):
         )
 
 
-async def test_locked_speed_applies_to_a_sandbox_on_another_process(site):
-    other, one = site.servers  # the first one would soon close the socket by itself
-    async with taught(site, owner=one, entry=one) as first, taught(site, owner=other, entry=one) as second:
-        learner = await first.join()
-        clock = f"select speed, held from sandbox_sandboxrecord where id = '{learner.sandbox}'"
-        await learner.stage.send({"do": "pace", "speed": 10})
-        await until(lambda: site.postgresql.rows(clock) == [(10, False)])
-        await learner.join(second.code)
-
-        await second.console()
-        await second.instructor.browser.post(f"/teach/classes/{second.id}/pace/", {"pace": "locked"})
-        await learner.until_closed()
-        await until(
-            lambda: (
-                not site.postgresql.rows(
-                    "select 1 from sharding_sandboxlock where sandbox = %s", learner.sandbox
-                )
-            )
-        )
-
-        assert site.postgresql.rows(clock) == [(1, True)]
-
-
 async def test_rehearsal_ends_when_its_class_moves(site):
     owner, other = site.servers
     async with taught(site, owner=owner, entry=other) as room:
@@ -600,25 +577,24 @@ async def test_owner_frozen_in_a_transaction_is_taken_over_and_fenced(site):
 
 
 async def test_class_fault_survives_an_interrupt_of_the_owner(site):
+    """The successor gives it to a latecomer, and not again to whoever has it."""
     owner, entry = site.servers
     async with taught(site, owner=owner, entry=entry) as room:
-        learners = [await room.join() for _ in range(2)]
-        states = f"""select state from courses_faultoutcome
-            join courses_classfault fault on fault.id = fault_id where classroom_id = {room.id}"""
-        fault = {"fault": "power_off", "where": "worker-2", "at": "300", "is_confirmed": "on"}
-        await room.instructor.browser.post(f"/teach/classes/{room.id}/faults/", fault)
+        early = await room.join()
+        await room.instructor.class_fault(room.id, "worker-2")
         owner.process.send_signal(signal.SIGINT)
         assert await ended(owner) == 0
-        assert ("waiting",) in site.postgresql.rows(states)
-        for learner in learners:
-            await learner.disconnect()
 
-        await room.console()
-        await until(lambda: site.postgresql.rows(states) == [("done",)] * 2)
+        await reconnect(early, entry)
+        late = await room.join()
+        await late.stage.until(lambda: not late.stage.tables["machines"]["worker-2"]["power"])
 
-    instants = """select at from sandbox_tapeline join sandbox_branchrecord branch on branch.id = branch_id
-        where sandbox_id = any(%s::uuid[])"""
-    assert site.postgresql.rows(instants, [each.sandbox for each in learners]) == [(300_000_000,)] * 2
+    lines = """select line from sandbox_tapeline join sandbox_branchrecord branch on branch.id = branch_id
+        where sandbox_id = %s"""
+    for learner in (early, late):
+        assert site.postgresql.rows(lines, learner.sandbox) == [
+            ("instructor fault power_off machine=worker-2",)
+        ]
 
 
 async def test_leaving_process_hands_over_all_its_classes_with_checkpoints(start_site):

@@ -22,7 +22,6 @@ from tests.support.audit import Seen, not_from_tape
 from tests.support.servers import Server
 from tests.support.stuck_steps import NEVER_ENDS, die_in_a_step
 from tests.support.timeouts import TIMEOUT
-from tests.system.visitors import Visitor
 
 LINES = (
     "fault power_off machine=worker-2",
@@ -35,8 +34,6 @@ LINES = (
     "kubectl scale deployment web --replicas=3 -n shop",
 )
 KILLS = 2
-LEARNERS = ("Amara", "Birk")
-FAULT_AT = 300  # cluster seconds; long enough for the server to be killed before the clusters get there
 
 
 @pytest.fixture(scope="module")
@@ -278,45 +275,3 @@ def test_stuck_command_is_undone_after_a_kill(server):
         act(socket, LINES[6])
         while LINES[6] not in [line for _, line in tape_of(server, sandboxes[0])]:
             page.until(socket, "frame")
-
-
-def test_pending_class_fault_survives_a_server_kill(server):
-    """After the restart it reaches every cluster once, at the scheduled instant."""
-    instructor = Visitor(server)
-    instructor.get("/sign-in/")
-    name, password = server.login()
-    instructor.post("/sign-in/", {"username": name, "password": password})
-    for nickname in LEARNERS:
-        learner = Visitor(server)
-        learner.get("/join/")
-        learner.post("/join/", {"code": server.join_code(), "nickname": nickname})
-    (class_id,) = rows(server, "select id from courses_classroom")[0]
-    instructor.get(f"/teach/classes/{class_id}/")
-    instructor.post(f"/teach/classes/{class_id}/lesson/", {"lesson": "6.1"})
-    fault = {"fault": "power_off", "where": "zone:b", "at": str(FAULT_AT), "is_confirmed": "on"}
-    instructor.post(f"/teach/classes/{class_id}/faults/", fault)
-    at_first = rows(server, "select state from courses_faultoutcome")
-    scheduled = rows(server, "select at, sandbox_id from sandbox_scheduledfaultrecord")
-
-    server.kill()
-    server.start()
-    after_restart = rows(server, "select state from courses_faultoutcome")
-    with instructor.connect(f"/ws/classes/{class_id}/projector/"):
-        outcomes = "select state, branch, arrived from courses_faultoutcome"
-        wait_for_rows(server, outcomes, [("done", "A", 1)] * len(LEARNERS))
-
-    assert at_first == after_restart == [("waiting",)] * len(LEARNERS)
-    assert [at for at, _ in scheduled] == [FAULT_AT * 1_000_000] * len(LEARNERS)
-    assert rows(server, "select * from sandbox_scheduledfaultrecord") == []
-    for at, sandbox in scheduled:
-        assert tape_of(server, UUID(sandbox)) == [
-            (at, f"instructor fault power_off machine={machine}")
-            for machine in ("cp-2", "worker-3", "worker-4")
-        ]
-
-
-def wait_for_rows(server: Server, query: str, expected: list[tuple]) -> None:
-    deadline = time.monotonic() + TIMEOUT
-    while (actual := rows(server, query)) != expected:
-        assert time.monotonic() < deadline, actual
-        time.sleep(0.05)

@@ -341,21 +341,19 @@ def test_last_second_can_be_replayed_more_slowly():
     assert ticks > 3 * 20, "usually it takes a second and a half"
 
 
-@pytest.mark.parametrize("is_halted", [False, True])
-def test_kubectl_answers_while_paused_but_not_while_halted(is_halted):
+def test_kubectl_answers_while_paused():
     clock = Clock(Named("node_unknown"))
     clock.act(CUT)
     clock.approach()
     sandbox, at = clock.sandbox, clock.sandbox.cluster.now
-    sandbox.playback.hold(at, is_halted=is_halted, speed=None)
 
     clock.worker.execute(sandbox, parse_command("kubectl get nodes"), "asked")
     for _ in range(20):
         clock.worker.tick(0.05)
 
     still_running = sandbox.output.kubectl
-    assert sandbox.playback.is_paused and bool(still_running) is is_halted
-    assert sandbox.cluster.now - at < (1 if is_halted else PAUSED_READ_TIMEOUT)
+    assert sandbox.playback.is_paused and not still_running
+    assert sandbox.cluster.now - at < PAUSED_READ_TIMEOUT
 
 
 @pytest.mark.parametrize("line", [CUT, "kubectl label node worker-1 disk=fast"])

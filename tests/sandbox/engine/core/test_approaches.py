@@ -13,7 +13,6 @@ from asgiref.sync import sync_to_async
 from k8sarch.cluster import Tape, cost, parse_command, seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.checks import Part
-from k8sarch.sandbox.engine.actions.scheduled_faults import lead
 from k8sarch.sandbox.engine.core.cpu_shares import CpuShares
 from k8sarch.sandbox.engine.core.frames import build_projection, judge_task, summarize_sandbox
 from k8sarch.sandbox.engine.core.tasks import TaskSpec
@@ -293,7 +292,7 @@ def test_class_with_one_history_computes_it_once():
     first = Page()
     second = Page(worker=first.worker)
     for page in (first, second):
-        lead(page.sandbox, 1, LATER)
+        page.sandbox.playback.run_to_next(page.sandbox.now, 4)
         page.worker.stretches.look_ahead(page.sandbox, inf)
 
     assert first.sandbox.playback.approach.look_ahead is second.sandbox.playback.approach.look_ahead
@@ -301,15 +300,6 @@ def test_class_with_one_history_computes_it_once():
     for page in (first, second):
         page.arrive()
         assert_same(page, plain)
-
-
-def test_cluster_passes_several_turning_points():
-    page = Page(named=())
-    lead(page.sandbox, 4, ())
-
-    page.arrive()
-
-    assert_same(page, Page(named=()))
 
 
 @pytest.fixture
@@ -380,7 +370,7 @@ def test_failure_in_a_shared_look_ahead_does_not_reach_the_other_sandbox():
     first = Page()
     second = Page(worker=first.worker)
     for page in (first, second):
-        lead(page.sandbox, 1, LATER)
+        page.sandbox.playback.run_to_next(page.sandbox.now, 4)
         page.worker.stretches.look_ahead(page.sandbox, 0.0)
     recorder = first.sandbox.playback.approach.look_ahead.recorder
     recorder._branch.tape = recorder._branch.tape.with_line(first.sandbox.now + 1, "heal nothing")
@@ -414,7 +404,7 @@ def test_clusters_with_different_specs_share_no_look_ahead():
     second = Page(worker=first.worker, hidden="machines")
     second.sandbox.reveal()
     for page in (first, second):
-        lead(page.sandbox, 1, LATER)
+        page.sandbox.playback.run_to_next(page.sandbox.now, 4)
         page.worker.stretches.look_ahead(page.sandbox, inf)
 
     assert first.sandbox.playback.approach.look_ahead is not second.sandbox.playback.approach.look_ahead

@@ -7,7 +7,6 @@ import pytest
 
 from k8sarch.cluster import Tape, parse_spec, seconds
 from k8sarch.sandbox.checks import Part
-from k8sarch.sandbox.engine.actions import clocks
 from k8sarch.sandbox.engine.core import frames
 from k8sarch.sandbox.engine.core import worker as worker_module
 from k8sarch.sandbox.engine.core.tasks import TaskSpec
@@ -17,7 +16,7 @@ from k8sarch.sandbox.engine.host import host as host_module
 from k8sarch.sandbox.engine.host import saving
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.protocol.requests import ShowScene
+from k8sarch.sandbox.protocol.requests import Pace, ShowScene
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 from tests.support.timeouts import TIMEOUT
 from tests.support.workers import act, opened
@@ -60,7 +59,6 @@ def test_dormant_sandbox_is_not_judged_but_sends_every_change():
         "unsaved verdict": lambda: setattr(sandbox.task, "last", None),
         "speed": lambda: sandbox.playback.set_speed(sandbox.now, 10),
         "search": lambda: sandbox.playback.run_until(sandbox.now + seconds(1)),
-        "hold": lambda: sandbox.playback.hold(sandbox.now, is_halted=True, speed=None),
         "notice": lambda: sandbox.output.notices.append(frames.describe_branches(sandbox)),
         "seek": lambda: worker.seek(sandbox, sandbox.now - 1),
     }
@@ -127,19 +125,13 @@ async def test_requests_wake_an_idle_host(monkeypatch):
         await viewer.send({"do": "hello"})
         await viewer.receive("projection")
         await viewer.send({"do": "pause"})
-        for request, field, value in (
-            (lambda: viewer.send({"do": "pace", "speed": 10}), "speed", 10),
-            (
-                lambda: clocks.hold(
-                    host, [record.id], paused=True, speed=None, is_live=False, read_only=False
-                ),
-                "held",
-                True,
-            ),
+        for request, speed in (
+            (lambda: viewer.send({"do": "pace", "speed": 10}), 10),
+            (lambda: host.change_playback(record.id, Pace(60)), 60),  # not through a socket
         ):
             async with asyncio.timeout(TIMEOUT):
                 while not host.is_idle:
                     await asyncio.sleep(0)
             await request()
-            while (await viewer.receive("frame")).get(field) != value:
+            while (await viewer.receive("frame")).get("speed") != speed:
                 pass

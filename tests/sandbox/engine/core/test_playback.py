@@ -3,7 +3,7 @@
 import pytest
 from hypothesis import settings
 from hypothesis import strategies as st
-from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule
+from hypothesis.stateful import RuleBasedStateMachine, precondition, rule
 
 from k8sarch.sandbox.engine.core.playback import Playback
 from k8sarch.sandbox.limits import BEHIND_MAX, SPEEDS
@@ -26,20 +26,17 @@ class Clock(RuleBasedStateMachine):
     @rule(real_seconds=st.floats(0, 2), is_watched=st.booleans())
     def let_time_pass(self, real_seconds: float, is_watched: bool) -> None:
         playback, before = self.playback, self.now
-        is_watched = is_watched or playback.runs_unwatched
-        playback.grant(self.now, real_seconds, is_moving=is_watched, is_past=self.is_past)
+        playback.grant(self.now, real_seconds, is_moving=is_watched)
         self.now = max(self.now, min(playback.target, self.end) if self.is_past else playback.target)
         self.end = max(self.end, self.now)
 
-        is_standing = playback.search is None and (playback.stands or not is_watched)
+        is_standing = playback.search is None and (playback.is_paused or not is_watched)
         assert not is_standing or self.now == before
         approach = playback.approach
         if approach is not None and is_watched:
             assert approach.to is None or self.now <= approach.to, "it never passes its turning point"
             if self.now == approach.to:
-                is_last = approach.passes == 0
-                playback.arrive(self.now)
-                assert playback.is_paused is is_last
+                playback.pause(self.now)
         elif playback.search is None:
             assert self.now - before <= (max(BEHIND_MAX, real_seconds) + 0.001) * SECOND * playback.speed
         elif self.now >= playback.search.last:
@@ -66,25 +63,17 @@ class Clock(RuleBasedStateMachine):
     def run_until(self, ahead: int, pauses: bool) -> None:
         self.playback.run_until(self.now + ahead, pauses=pauses)
 
-    @rule(
-        ahead=INSTANTS | st.none(),
-        is_slower=st.booleans(),
-        passes=st.integers(0, 2),
-        is_for_class=st.booleans(),
-    )
-    def approach(self, ahead: int | None, is_slower: bool, passes: int, is_for_class: bool) -> None:
-        self.playback.run_to_next(self.now, 4, is_slower=is_slower, passes=passes, is_for_class=is_for_class)
+    @rule(ahead=INSTANTS | st.none(), is_slower=st.booleans())
+    def approach(self, ahead: int | None, is_slower: bool) -> None:
+        self.playback.run_to_next(self.now, 4, is_slower=is_slower)
         assert self.playback.approach is not None and not self.playback.is_paused
         self.playback.approach.stretch = None if ahead is None else Stretch(0, self.now + ahead)
 
     @precondition(lambda self: self.playback.approach is not None)
     @rule()
     def find_no_turning_point(self) -> None:
-        assert self.playback.approach is not None
-        is_for_class = self.playback.approach.is_for_class
         self.playback.give_up(self.now)
-        assert self.playback.is_over and self.playback.approach is None
-        assert self.playback.is_paused is not is_for_class, "a held clock could not start again"
+        assert self.playback.is_over and self.playback.is_paused and self.playback.approach is None
 
     @rule()
     def give_a_command(self) -> None:
@@ -107,44 +96,6 @@ class Clock(RuleBasedStateMachine):
         self.playback.leave_past()
         self.is_past, self.end = False, self.now
         assert not (ran and self.playback.is_paused)
-
-    @rule(is_halted=st.booleans(), speed=st.none() | st.sampled_from(SPEEDS))
-    def hold(self, is_halted: bool, speed: float | None) -> None:
-        before, playback = self.playback.speed, self.playback
-        was_paused, approach = playback.is_paused, playback.approach
-        playback.hold(self.now, is_halted=is_halted, speed=speed)
-        assert (playback.stands, playback.speed) == (was_paused or is_halted, speed or before)
-        assert playback.approach is approach, "it continues afterwards"
-
-    @precondition(lambda self: self.playback.is_held)
-    @rule()
-    def release(self) -> None:
-        was_paused, approach = self.playback.is_paused, self.playback.approach
-        self.playback.release(self.now)
-        assert self.playback.stands is was_paused and self.playback.approach is approach
-
-    @rule()
-    def undo_a_fault(self) -> None:
-        self.playback.recover(self.now)
-        assert self.playback.stands is self.playback.is_halted
-
-    @precondition(lambda self: self.playback.limit is None and not self.is_past)
-    @rule(ahead=INSTANTS)
-    def reserve(self, ahead: int) -> None:
-        self.playback.reserve(self.now + ahead)
-
-    @precondition(lambda self: self.playback.limit is not None and not self.is_past)
-    @rule()
-    def carry_out_the_fault(self) -> None:
-        self.playback.reserve(None)
-
-    @invariant()
-    def only_an_instructor_who_holds_a_clock_halts_it(self) -> None:
-        assert self.playback.is_held or not self.playback.is_halted
-
-    @invariant()
-    def no_live_cluster_passes_a_reserved_instant(self) -> None:
-        assert self.is_past or self.playback.limit is None or self.now <= self.playback.limit
 
 
 Clock.TestCase.settings = settings(max_examples=60, stateful_step_count=30)

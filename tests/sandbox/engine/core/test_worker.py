@@ -153,15 +153,14 @@ def test_clock_runs_at_its_speed_only_while_watched():
     assert sandbox.cluster.now == begun + seconds(20)
 
 
-@pytest.mark.parametrize(("is_held", "goes_on"), [(False, False), (True, True)])
-def test_incident_starts_paused_unless_the_clock_is_held(is_held, goes_on):
+def test_incident_starts_paused():
     worker = new_worker()
     tape = Tape(ClusterSpec(seed=7, hidden="machines"))
-    sandbox = worker.open(ID, tape, 0, is_held=is_held)
+    sandbox = worker.open(ID, tape, 0)
     sandbox.viewers = 1
     worker.tick(0.5)
 
-    assert (sandbox.cluster.now > WARM_UP) is goes_on
+    assert sandbox.cluster.now == WARM_UP
 
 
 def test_commands_get_increasing_instants_while_paused():

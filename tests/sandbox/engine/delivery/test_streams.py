@@ -10,9 +10,10 @@ from hypothesis import strategies as st
 
 from k8sarch.cluster import ClusterSpec, Tape, parse_command
 from k8sarch.sandbox.engine.core.frames import build_projection, take_frame
-from k8sarch.sandbox.engine.delivery.connection import CLOSER, HIDDEN, MAP
+from k8sarch.sandbox.engine.delivery.connection import CLOSER, CROWD, HIDDEN, MAP
 from k8sarch.sandbox.engine.delivery.streams import Streams
 from k8sarch.sandbox.limits import (
+    CROWD_PERIOD,
     HIDDEN_PERIOD,
     KEPT_ROWS_MAX,
     KEPT_SECONDS,
@@ -59,15 +60,19 @@ def started() -> Streams:
     streams = Streams()
     streams.add(frame(1, URGENT), 0.0)
     streams.hurry()
-    assert levels(streams.due(0.0)) == {CLOSER, MAP, HIDDEN}
+    assert levels(streams.due(0.0)) == {CLOSER, MAP, CROWD, HIDDEN}
     return streams
 
 
-def test_changes_are_sent_at_once_except_to_hidden_tabs():
+def test_changes_are_sent_at_once_except_to_a_crowd_and_to_hidden_tabs():
     streams = started()
     streams.add(frame(2, URGENT), 0.1)
 
     assert levels(streams.due(0.1)) == {CLOSER, MAP}
+    streams.add(frame(3, URGENT), 0.2)
+    assert CROWD not in levels(streams.due(CROWD_PERIOD - 0.01))
+    [(level, sent)] = streams.due(CROWD_PERIOD)
+    assert (level, sent["after"], sent["number"]) == (CROWD, 1, 3)
     assert streams.due(HIDDEN_PERIOD - 0.1) == []
     assert levels(streams.due(HIDDEN_PERIOD)) == {HIDDEN}
 
@@ -81,7 +86,8 @@ def test_routine_changes_are_batched_for_the_map_without_chatter():
         assert level == CLOSER and sent["messages"] == chatter
 
     assert streams.due(ROUTINE_PERIOD - 0.1) == []
-    [(level, sent)] = streams.due(ROUTINE_PERIOD)
+    [(level, sent), crowd] = streams.due(ROUTINE_PERIOD)
+    assert crowd == (CROWD, sent)
     assert level == MAP and (sent["after"], sent["number"]) == (1, 4)
     assert sent["rows"] == [RENEWAL] and "messages" not in sent
 
@@ -90,7 +96,7 @@ def test_failures_are_sent_sooner_and_urgent_changes_flush_the_batch():
     streams = started()
     streams.add(frame(2, ["metrics", "shop", {"failed": 3}]), 0.1)
     streams.due(0.1)
-    assert levels(streams.due(MINOR_CHANGE_PERIOD)) == {MAP}
+    assert levels(streams.due(MINOR_CHANGE_PERIOD)) == {MAP, CROWD}
     streams.add(frame(3, RENEWAL), 1.1)
     streams.add(frame(4, URGENT), 1.2)
 
@@ -247,7 +253,7 @@ def test_idle_sandbox_sends_little_but_a_fault_is_sent_at_once(app):
     worker, streams = new_worker(), Streams()
     sandbox = worker.open(uuid4(), Tape(ClusterSpec(seed=7, app=app)), 0)
     sandbox.viewers = 1
-    bytes_sent = dict.fromkeys((CLOSER, MAP, HIDDEN), 0)
+    bytes_sent = dict.fromkeys((CLOSER, MAP, CROWD, HIDDEN), 0)
     for tick in range(600):
         for sent in worker.tick(0.05).values():
             streams.add(sent, tick * 0.05)
@@ -284,7 +290,7 @@ def test_patches_of_the_compared_branch_are_merged_without_loss():
         assert patched({"pods": {"y": {}}}, each["rows"]) == {
             "pods": {"shop/web-x": {"ready": True, "node": "a"}}
         }
-    assert sent_to.keys() == {CLOSER, MAP, HIDDEN}
+    assert sent_to.keys() == {CLOSER, MAP, CROWD, HIDDEN}
     assert [sent["beside"]["rows"] for sent in [streams.gap(1, 0.3)]] == [sent_to[MAP]["rows"]]
 
 

@@ -85,4 +85,6 @@ def test_class_bar_collapses_to_one_row_on_a_phone(classroom):
     expect(amara.locator("#class-bar-lesson")).to_be_visible()
     opener.click()
     amara.get_by_role("button", name="Lower hand").click()
+    expect(amara.locator("#class-bar-hand")).to_be_hidden()
+    opener.click()
     expect(opener).to_be_hidden()

@@ -474,6 +474,7 @@ RULES = (
             PreparedQuestion,
             Assignment,
             GroupDates,
+            Tutor,
             ClassExam,
             ExamQuestion,
             ExamAnswer,

@@ -136,7 +136,11 @@ def hand_over(*, owner: str, lesson: Lesson) -> None:
     lecture = followed.exclude(end=None).defer("slide_html").order_by("ended_at").last()
     if lecture is None or lecture.sandbox is None or lecture.end is None or not lecture.has_acted:
         return
-    if not sandboxes.has_acted_in_lesson(owner, lesson.number):
+    assert lecture.ended_at is not None, "a lecture with an end has ended"
+    during = lecture.started_at, lecture.ended_at  # the class may have worked alone in between
+    if not sandboxes.has_acted_in_lesson(owner, lesson.number) or sandboxes.has_unchanged_copy(
+        lecture.sandbox, owner=owner, lesson=lesson.number, made=during
+    ):
         position = sandboxes.Position(**lecture.end)
         sandboxes.copy_for_lesson(
             lecture.sandbox, position, owner=owner, lesson=lesson.number, name=lesson.title

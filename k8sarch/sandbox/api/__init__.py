@@ -27,7 +27,12 @@ from k8sarch.sandbox.api.experiments import (
     start_design_test,
 )
 from k8sarch.sandbox.api.faults import apply_fault, describe_recovery, has_instructor_command, undo_fault
-from k8sarch.sandbox.api.lectures import copy_for_lesson, create_for_lecture, stop_for_copies
+from k8sarch.sandbox.api.lectures import (
+    copy_for_lesson,
+    create_for_lecture,
+    has_unchanged_copy,
+    stop_for_copies,
+)
 from k8sarch.sandbox.api.lessons import (
     count_lesson_attempts,
     exists_for_lesson,

@@ -1,5 +1,6 @@
 """The cluster that an instructor shows to a whole class, and the copies in which learners continue."""
 
+from datetime import datetime
 from typing import Any
 from uuid import UUID
 
@@ -12,7 +13,7 @@ from k8sarch.sandbox.api.owners import remove
 from k8sarch.sandbox.api.positions import Position
 from k8sarch.sandbox.engine.actions.copies import pack_nearest_snapshot
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.models import SandboxRecord
+from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.storage import checkpoints, store
 
@@ -37,6 +38,18 @@ async def stop_for_copies(sandbox_id: UUID) -> Position | None:
     record = await SandboxRecord.objects.filter(id=sandbox_id).afirst()
     tape = await sync_to_async(store.load_shown_tape)(sandbox_id)
     return Position(record.attempt, record.branch, tape.end) if record and tape else None
+
+
+def has_unchanged_copy(source: UUID, *, owner: str, lesson: str, made: tuple[datetime, datetime]) -> bool:
+    """Whether this person's sandbox for a lesson was made between two times, and has only changes that
+    `source` has too."""
+    copies = SandboxRecord.objects.filter(
+        owner=owner, kind=SandboxRecord.LESSON, lesson=lesson, created_at__range=made
+    )
+    lines = TapeLine.objects.values_list("at", "line")
+    own_lines = lines.filter(branch__sandbox__in=copies).iterator()
+    shared_lines = set(lines.filter(branch__sandbox=source))
+    return copies.exists() and all((at, line) in shared_lines or is_read_only(line) for at, line in own_lines)
 
 
 def copy_for_lesson(source: UUID, position: Position, *, owner: str, lesson: str, name: str) -> None:

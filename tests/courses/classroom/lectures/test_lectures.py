@@ -320,6 +320,25 @@ def test_only_a_changed_cluster_replaces_an_unchanged_one_and_only_once(
     assert TapeLine.objects.get(branch__sandbox=first).line == afterwards
 
 
+@pytest.mark.parametrize("has_own_change", [False, True])
+def test_unchanged_copy_is_renewed_after_the_class_has_followed_again(
+    room, lecture, amara, choice_lesson, has_own_change
+):
+    owner, lines = amara.session["owner"], [CUT_LINE, "kubectl cordon worker-2"]
+    Lecture.objects.update(has_acted=True)
+    for line in lines:
+        live.teach(classroom=room, lesson=choice_lesson, is_lecture=True)
+        give_command(lecture.sandbox, line)
+        live.teach(classroom=room, lesson=choice_lesson, is_lecture=False)
+        lectures.hand_over(owner=owner, lesson=choice_lesson)
+        copy = SandboxRecord.objects.get(owner=owner)
+        if has_own_change and line == CUT_LINE:
+            give_command(copy.id, "kubectl cordon worker-1")
+
+    last = TapeLine.objects.filter(branch__sandbox=copy).last()
+    assert last.line == ("kubectl cordon worker-1" if has_own_change else lines[-1])
+
+
 def test_tour_has_no_cluster_and_counts_at_its_end(room, follow, show, signed_in, settings):
     del settings.LESSON_CONTENT
     lesson = next(lesson for lesson in catalogue.current().lessons if lesson.form == "tour")

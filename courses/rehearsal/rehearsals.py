@@ -211,7 +211,7 @@ def begin(*, classroom: Classroom, target: Target, counts: Mapping[str, int]) ->
     count = sum(counts.values())
     with lock:
         if running(classroom.pk) is not None:
-            raise Refused(_("A rehearsal is already running in this class. End it first."))
+            raise Refused(_("This class already has simulated learners. Remove them first."))
         if not 0 < count <= REHEARSAL_LEARNERS_MAX:
             raise Refused(
                 _("A rehearsal can have 1 to %(count)d learners.") % {"count": REHEARSAL_LEARNERS_MAX}
@@ -234,7 +234,7 @@ def begin(*, classroom: Classroom, target: Target, counts: Mapping[str, int]) ->
         room = REHEARSAL_LEARNERS_MAX - sum(each.count for each in rehearsals.values() if each.is_running)
         if count > room:
             raise Refused(
-                _("Other rehearsals leave room for %(count)d simulated learners. Try fewer, or later.")
+                _("Other rehearsals leave room for %(count)d simulated learners. Try again later.")
                 % {"count": room}
             )
         nicknames = classroom.memberships.values_list("nickname", flat=True)

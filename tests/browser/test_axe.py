@@ -51,13 +51,18 @@ ELSEWHERE = {
     "teach/classes/<int:class_id>/exams/<int:assignment_id>/tapes/<int:submission_id>/": "test_class_exam",
     "teach/classes/<int:class_id>/exams/<int:assignment_id>/tapes/<int:submission_id>/file/": "test_class_exam",
     "practice/exams/<int:exam_id>/": "test_exercise",
+    "practice/exams/<int:exam_id>/questions/<int:number>/": "test_class_exam",
     "invitations/<str:link_token>/": "test_people",
     "lessons/<slug:module>/<slug:slug>/post-mortem/": "test_lessons_as_written",
     "teach/classes/<int:class_id>/help/<int:help_id>/": "test_help",
     "teach/classes/<int:class_id>/faults/<int:fault_id>/": "test_class_fault",
 }
 # Pages with the same layout as their neighbours, whose set-up would cost more than the check is worth.
-UNCHECKED = ("password/new/<uidb64>/<token>/", "certificates/<str:token>/")
+UNCHECKED = (
+    "password/new/<uidb64>/<token>/",
+    "certificates/<str:token>/",
+    "teach/classes/<int:class_id>/exams/<int:assignment_id>/sittings/",
+)
 # The ends of URLs that are files, parts of a page, or redirects.
 NO_PAGES = (
     *("tape/", "recording/", "frames/", "picture/", "graph/", ".csv", ".xlsx"),

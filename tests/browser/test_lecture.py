@@ -66,7 +66,7 @@ def test_class_follows_the_main_button_and_then_works_alone(site, new_page):
     console.expect_step(step)  # so the other clicks did nothing
 
     lead(console, phone, until_button="Reveal the answer")
-    expect(own_answer).not_to_contain_text("Right.")
+    expect(phone.locator("#own-answers")).not_to_contain_text("Right.")
     console.press()
     expect(own_answer).to_contain_text("Right.")
     expect(projector.locator("#slide")).to_contain_text("Right: 1 of 1")

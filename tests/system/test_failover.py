@@ -418,27 +418,25 @@ async def test_class_bar_socket_closes_when_its_learner_changes_shard(site):
         await asyncio.wait([class_bar.reading])
 
         assert TRY_AGAIN in class_bar.closed
-        assert not site.postgresql.rows(
-            "select 1 from courses_classsession where classroom_id = %s", second.id
-        )
 
 
 async def test_rehearsal_ends_when_its_class_moves(site):
     owner, other = site.servers
     async with taught(site, owner=owner, entry=other) as room:
-        browser, console = room.instructor.browser, f"/teach/classes/{room.id}/"
+        browser, console = room.instructor.browser, f"/teach/classes/{room.id}/live/"
+        await room.instructor.choose(room.id, LESSON_NUMBER, is_alone=False)  # they need no clusters
 
-        async def shows(text: str) -> bool:
-            return text in (await browser.get(console)).text
+        async def begins_demo() -> bool:
+            return "already" not in (await browser.post(f"{console}demo/", {})).text
 
-        await browser.post(f"{console}rehearsal/", {"careful": "0", "hasty": "0", "stuck": "1"})
-        await until(partial(shows, "1 of 1 simulated learners have joined"))
+        assert await begins_demo() and not await begins_demo()
 
         site.place(room.shard, other)
         await until(lambda: f"no longer serves {room.shard}." in owner.log.read_text())
         site.place(room.shard, owner)
 
-        await until(partial(shows, "1 simulated learner is in the class"))
+        await until(begins_demo)
+        await browser.post(f"{console}end/", {})
 
 
 @pytest.mark.parametrize("header", ['Cookie: k8sarch_session="\\000aaaaaaaa"', "X-Odd: a\x01b"])

@@ -86,7 +86,7 @@ def test_invalid_fault_gives_no_command(content):
         ({"do": "fly"}, "This page cannot 'fly'."),
         ({"say": "hello"}, "The message does not say what to do."),
         ({"do": "go", "at": "41"}, "at is missing or not valid."),
-        ({"do": "attend", "level": "all"}, "level must be one of: 'closer', 'map', 'hidden'."),
+        ({"do": "attend", "level": "all"}, "level must be one of: 'closer', 'map', 'crowd', 'hidden'."),
         ({"do": "approach", "seconds": 3}, "seconds must be one of: 4, 2, 0."),
         ({"do": "kubectl", "line": " "}, f"A command has 1 to {LINE_LENGTH_MAX} printable characters."),
         (

@@ -9,7 +9,6 @@ from uuid import UUID
 import orjson
 import pytest
 from asgiref.sync import sync_to_async
-from k8sarch.sandbox.engine.actions.scheduled_faults import lead
 
 from k8sarch.cluster import Tape, cost, parse_command, seconds
 from k8sarch.explain.scenes import SCENES

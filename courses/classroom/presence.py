@@ -2,9 +2,11 @@
 
 import time
 
+from django.db.models import QuerySet
+
 from courses.classroom.memo import followed, polled
 from courses.limits import LEFT_AFTER_SECONDS
-from courses.models import Classroom
+from courses.models import Classroom, Membership
 from k8sarch.sandbox.web import open_sockets
 
 expected_until: dict[str, float] = {}  # learner → until when they count as present without a page (monotonic)
@@ -37,6 +39,10 @@ def has_learner(owner: str) -> bool:
 def present_learners(classroom: Classroom) -> frozenset[str]:
     """The IDs of the learners who take part in the live class, and have not left."""
     return frozenset(filter(has_learner, _learners_of(classroom)))
+
+
+def select_present(classroom: Classroom) -> QuerySet[Membership]:
+    return classroom.memberships.filter(learner__in=present_learners(classroom))
 
 
 @followed

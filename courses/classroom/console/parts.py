@@ -67,7 +67,8 @@ def describe_answers(classroom: Classroom, learner_id: str) -> Context:
         slide = slides.find_shown(lecture, lesson)
         is_revealed = (slide.question or slides.PREDICTION) in lecture.revealed
         return {**context, "tallies": slides.tally(lecture, lesson, slide), "is_revealed": is_revealed}
-    return {**context, "tallies": tallies.tally_prediction(lesson, classroom.live_members) if lesson else []}
+    present = presence.select_present(classroom)
+    return {**context, "tallies": tallies.tally_prediction(lesson, present) if lesson else []}
 
 
 def describe_hands(classroom: Classroom, learner_id: str) -> Context:

@@ -96,7 +96,7 @@ def _describe_predictions(classroom: Classroom) -> dict[str, Any]:
     lesson = catalogue.current().numbered(classroom.lesson)
     assert lesson is not None, "this mode needs a lesson"
     measured: tallies.Measured | None = None if classroom.projector == Projector.RESULTS else {}
-    counted = tallies.tally_prediction(lesson, classroom.live_members, measured=measured)
+    counted = tallies.tally_prediction(lesson, presence.select_present(classroom), measured=measured)
     return {"tallies": counted, "answered": _describe_answered(classroom, counted[0].distribution.whole)}
 
 

@@ -232,8 +232,11 @@ SUMMARIES_PER_BATCH = 10
 GRADEBOOK_PAGE_SIZE = 50
 """Learners on one page of a gradebook."""
 
-EXPORT_BATCH_SIZE = 10
-"""Learners whose evidence an export holds in memory at once."""
+EXPORT_BATCH_SIZE = 5
+"""Learners whose evidence the detailed export holds in memory at once."""
+
+EXPORT_PAUSE_FACTOR = 2
+"""That export pauses this many times as long as it has computed, so it takes at most a third of a core."""
 
 SCORE_FEEDBACK_MAX = 50
 """Changes of one score, and also comments on it."""

@@ -41,7 +41,7 @@ def xlsx_of(scores: Scores) -> bytes:
 def stream_details(scores: Scores) -> Iterator[bytes]:
     """A CSV file with one row for each learner and assignment, and the evidence.
 
-    It comes in pieces of a few learners, because that of a large class takes half a minute.
+    It comes in pieces of a few learners, because that of a large class takes half a minute of CPU time.
     """
     parts = [*map(str, MarkKind.labels), _("again, in a different cluster")]
     headings = [

@@ -1,5 +1,7 @@
 """The Grades tab of a class with its exports, and the page with a learner's own points."""
 
+import asyncio
+import time
 from collections import defaultdict
 from collections.abc import AsyncIterator, Iterator
 from typing import Any
@@ -32,7 +34,7 @@ from courses.gradebook.grades import find_score, load_gradebook, total_of
 from courses.gradebook.records import load_records
 from courses.gradebook.scores import Score, is_released, scores_of
 from courses.gradebook.table import FINAL, Table
-from courses.limits import CERTIFICATES_SHOWN, GRADED_CLASSES_SHOWN
+from courses.limits import CERTIFICATES_SHOWN, EXPORT_PAUSE_FACTOR, GRADED_CLASSES_SHOWN
 from courses.models import Classroom, Membership, ScoreChange, ScoreComment
 from courses.term.views.class_pages import FORM_METHODS, post_data, term_view
 from k8sarch.sandbox import api as sandboxes
@@ -122,9 +124,18 @@ def gradebook_file(request: HtmxRequest, classroom: Classroom, kind: str) -> Htt
 
 
 async def _iterate_in_thread(pieces: Iterator[bytes]) -> AsyncIterator[bytes]:
-    """Under ASGI, Django would collect all pieces of a plain iterator before it sends the first."""
-    while piece := await sync_to_async(lambda: next(pieces, b""))():
+    """Compute each piece in a thread, and pause after it, so that the export leaves time to live classes.
+
+    Under ASGI, Django would collect all pieces of a plain iterator before it sends the first.
+    """
+    while True:
+        started = time.monotonic()
+        piece = await sync_to_async(lambda: next(pieces, b""))()
+        if not piece:
+            return
+        pause = EXPORT_PAUSE_FACTOR * (time.monotonic() - started)
         yield piece
+        await asyncio.sleep(pause)
 
 
 @require_POST

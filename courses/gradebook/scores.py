@@ -8,6 +8,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from decimal import ROUND_HALF_UP, Decimal
+from functools import cache
 
 from django.utils import timezone
 
@@ -220,7 +221,9 @@ def _load_terms(
     subjects = {row.lesson or row.exercise: _find_subject(row) for row in assigned}
     blank_entries = {_find_subject(row): _summarize_no_work(row) for row in assigned}
 
-    def build_terms(assignment: Assignment, dates: Dates) -> Terms:
+    @cache  # groups with equal dates then share their outcomes
+    def build_terms(index: int, dates: Dates) -> Terms:
+        assignment = assigned[index]
         subject = subjects[assignment.lesson or assignment.exercise]
         due = dates.due_at.timestamp() if dates.due_at else END_OF_TIME
         return Terms(
@@ -238,7 +241,10 @@ def _load_terms(
 
     dated_groups = {group for group, _assignment_id in group_dates}
     by_group = {
-        group: [build_terms(row, effective(row, None, group_dates.get((group, row.pk)))) for row in assigned]
+        group: [
+            build_terms(index, effective(row, None, group_dates.get((group, row.pk))))
+            for index, row in enumerate(assigned)
+        ]
         for group in {"", *dated_groups}
     }
     terms = {member.pk: by_group.get(member.group, by_group[""]).copy() for member in members}
@@ -247,7 +253,7 @@ def _load_terms(
     for (member_id, assignment_id), extension in extensions_of(classroom, members).items():
         if (index := indexes.get(assignment_id)) is not None:
             dates = effective(assigned[index], extension, group_dates.get((groups[member_id], assignment_id)))
-            terms[member_id][index] = build_terms(assigned[index], dates)
+            terms[member_id][index] = build_terms(index, dates)
     return terms
 
 

@@ -7,6 +7,7 @@ others is one column with the share of its points. An exam always has a column o
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from decimal import Decimal
 from html import escape
 from statistics import fmean, median
 from typing import Any, NamedTuple
@@ -36,7 +37,7 @@ class Column:
     """One `assignment`, or else a folded section. `indexes` select its scores in a learner's row."""
 
     key: str
-    section_key: str
+    section_link: str
     indexes: list[int]
     points: int
     assignment: Assignment | None = None
@@ -127,26 +128,41 @@ class Table:
             if key not in sections:
                 link = "" if is_exam else self._link(week="none" if key == open_key else key)
                 sections[key] = Section(key, assignment.week, key == open_key, link)
-            columns = sections[key].columns
+            columns, link = sections[key].columns, sections[key].link
             if is_exam or key == open_key:
                 columns.append(
-                    Column(key_of(assignment), key, [index], assignment.points, assignment, not columns)
+                    Column(key_of(assignment), link, [index], assignment.points, assignment, not columns)
                 )
             elif columns:
                 columns[0].indexes.append(index)
                 columns[0].points += assignment.points
             else:
-                columns.append(Column(key, key, [index], assignment.points))
+                columns.append(Column(key, link, [index], assignment.points))
         return list(sections.values())
 
     def _add_averages(self) -> None:
-        rows = self.scores.rows.values()
-        for column in self.columns:
-            share = _compute_share([row[index] for row in rows for index in column.indexes], column)
-            column.average = _format_figure(share, column)
+        by_learner = [[score.points for score in row] for row in self.scores.rows.values()]
+        by_assignment = list(zip(*by_learner, strict=True))
+        if by_learner:
+            for column in self.columns:
+                column.average = _format_figure(self._compute_average(column, by_assignment), column)
         self._finals = {member_id: grade.share for member_id, grade in self.grades.items()}
         self._known_finals = [share for share in self._finals.values() if share is not None]
         self.final.average = format_percent(fmean(self._known_finals) if self._known_finals else None)
+
+    def _compute_average(
+        self, column: Column, by_assignment: list[tuple[Decimal | None, ...]]
+    ) -> float | None:
+        """Like `_compute_share` for all learners, but faster, because it reads only their points."""
+        if not column.points:
+            rows = self.scores.rows.values()
+            return _compute_share([row[index] for row in rows for index in column.indexes], column)
+        earned, possible = Decimal(), 0
+        for index in column.indexes:
+            counted = [points for points in by_assignment[index] if points is not None]
+            earned += sum(counted)
+            possible += len(counted) * self.scores.assignments[index].points
+        return float(earned) / possible if possible else None
 
     @property
     def median(self) -> float | None:
@@ -276,7 +292,7 @@ class Table:
         classes = ["grade", "is-folded", *(flag for flag in ("is-missing", "is-refused") if counts[flag])]
         if share is not None and share < LOW_SHARE:
             classes.append("is-low")
-        link = f"{self._link(week=column.section_key)}#learner-{scores[0].membership.pk}"
+        link = f"{column.section_link}#learner-{scores[0].membership.pk}"
         attributes = f'class="{" ".join(classes)}" href="{escape(link)}" title="{escape(title)}"'
         return f"<a {attributes}>{format_percent(share)}</a>"
 

@@ -241,16 +241,6 @@ def find_stop_deadline(rows: dict[str, Row], named: tuple[Named, ...], now: int,
     return None
 
 
-def stops_after(since: int, shown: dict[str, TurningPointRow]) -> list[TurningPointRow]:
-    """Return the turning points after the instant `since`. Where several happen at the same instant, the
-    clock stops once."""
-    stops: dict[int, TurningPointRow] = {}
-    for row in sorted(shown.values(), key=lambda row: row["at"]):
-        if row["event"] != COMMAND and row["at"] > since:
-            stops.setdefault(row["at"], row)
-    return list(stops.values())
-
-
 class Point(NamedTuple):
     """Where a turning point happened, and the sentence about it. It counts once after a command, or with
     `once` as often as that differs. `pod`: the key of its pod, unless `of` refers to it."""

@@ -34,11 +34,7 @@ async def test_class_held_before_act_can_look_but_not_change(room, join, choice_
         pass
     await socket.disconnect()
 
-    assert [line async for line in TapeLine.objects.order_by("pk").values_list("line", flat=True)] == [
-        "kubectl get nodes",
-        "fault power_off machine=worker-1",
-        "kubectl get pods",
-    ]
+    assert (await TapeLine.objects.aget()).line == "fault power_off machine=worker-1"
 
 
 def test_class_held_before_explain_gets_no_questions(room, join, choice_lesson, signed_in):

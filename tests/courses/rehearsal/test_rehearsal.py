@@ -82,7 +82,8 @@ async def test_demo_has_simulated_learners_who_follow_and_predict_until_its_end(
     await browser.post("/sign-in/", {"username": name, "password": password})
 
     await browser.post(f"{CLASS}live/demo/", {})
-    await console_shows(browser, f"{sum(DEMO_COUNTS.values())} learners are simulated", "seem to think")
+    count = sum(DEMO_COUNTS.values())
+    await console_shows(browser, f"{count} learners are simulated", f"{count} answered.")
     ended = await browser.post(f"{CLASS}live/end/", {})
     await browser.close()
 

@@ -123,7 +123,7 @@ def test_a_new_question_closes_the_one_before(room, amara, signed_in):
     assert "First?" not in class_bar_html()
 
 
-@pytest.mark.parametrize("choices", ["one", "same\nsame", "a\nb\nc\nd\ne\nf", "*a\n*b", "a\n" + "x" * 121])
+@pytest.mark.parametrize("choices", ["one", "same\nsame", "a\nb\nc\nd\ne\nf", "*a\n*b", "a\n" + "x" * 201])
 def test_a_question_has_two_to_five_different_choices_and_one_right(choices, room, signed_in):
     refusal = control(signed_in, room, "offers/question/", question="Who?", choices=choices)
 

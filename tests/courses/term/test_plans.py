@@ -14,10 +14,15 @@ def plan_url(room, plan: str = "an-hour/") -> str:
     return f"/teach/classes/{room.pk}/plans/{plan}"
 
 
-def test_the_term_leads_to_a_plan_with_its_times(room, signed_in):
+def test_an_empty_term_leads_to_the_plans(room, signed_in, settings):
+    del settings.LESSON_CONTENT  # the real course, which also has a plan for a term
+
+    assert f'href="{plan_url(room, "two-hours/")}"' in signed_in.get(f"/teach/classes/{room.pk}/term/").text
+
+
+def test_a_plan_has_its_times_and_questions(room, signed_in):
     text = signed_in.get(plan_url(room)).content.decode()
 
-    assert f'href="{plan_url(room)}"' in signed_in.get(f"/teach/classes/{room.pk}/term/").text
     assert all(f"<b>{clock}</b>" in text for clock in ("0:00", "0:05", "0:35"))
     assert "Why is it dark?" in text and "Leave it dark." in text
 

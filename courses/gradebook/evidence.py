@@ -175,6 +175,9 @@ def _task_facts(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
         yield Fact(_("This lesson has no experiment."))
     elif task_pass is None:
         yield Fact(_("The task “%(task)s” has not been completed yet.") % {"task": lesson.task.name})
+    elif task_pass.with_class and not task_pass.sandbox:
+        message = _("The task “%(task)s” was completed in a lecture that the learner followed.")
+        yield Fact(message % {"task": task_pass.task})
     else:
         message = _(
             "The task “%(task)s” was completed, according to the history of the learner's own cluster."

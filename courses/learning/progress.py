@@ -261,7 +261,7 @@ def pass_task(
     with_class: bool = False,
 ) -> Recorded:
     """Record that the learner passed `task` in `sandbox`, and store the cards of the causal chain. Passing
-    again changes nothing. `with_class`: a fault for the whole class had a part in it.
+    again changes nothing. `with_class`: it happened in a lecture, or with a fault for the whole class.
     """
     progress = open_lesson(owner=owner, lesson=lesson)
     of_lesson = {"learner_id": owner, "lesson": lesson.number}

@@ -78,7 +78,7 @@ class TaskPass(ScoredWork):
 
     - `sandbox`, `attempt`, `branch`, `at`: where, if that is known
     - `judged`: how an incident was handled, or {} for other tasks; see `learning/incidents.py`
-    - `with_class`: that history contains a fault for the whole class
+    - `with_class`: that history contains a fault for the whole class, or it is that of a lecture
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="task_passes")

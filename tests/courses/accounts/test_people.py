@@ -164,7 +164,7 @@ def test_instructors_per_class_are_limited(room):
     for number in range(INSTRUCTORS_MAX - 1):
         team.set_role(classroom=room, user=User.objects.create_user(f"t{number}"), is_assistant=True)
 
-    with pytest.raises(Refused, match="20"):
+    with pytest.raises(Refused, match=str(INSTRUCTORS_MAX)):
         team.set_role(classroom=room, user=User.objects.create_user("late"), is_assistant=False)
 
 

@@ -109,9 +109,7 @@ def test_evidence_mentions_instructor_commands(room, amara, choice_lesson):
 
 
 def test_evidence_mentions_class_fault_before_prediction(room, amara, choice_lesson):
-    class_fault = ClassFault.objects.create(
-        classroom=room, lesson=choice_lesson.number, lines=[], label="", at=1
-    )
+    class_fault = ClassFault.objects.create(classroom=room, lesson=choice_lesson.number, lines=[], label="")
     member = room.memberships.get(learner=AMARA)
     FaultOutcome.objects.create(
         fault=class_fault, membership=member, sandbox=SANDBOX, state=FaultOutcome.DONE

@@ -284,6 +284,8 @@ async def test_followers_get_the_results_and_continue_in_a_copy(
     }
     assert await TaskPass.objects.filter(with_class=True).acount() == 2
     assert not await Attendance.objects.filter(is_credit_due=True).aexists()
+    assert "A bound pod stays bound." in (await sync_to_async(amara.get)(choice_lesson.url)).text
+    assert "in a lecture" in await sync_to_async(read_page)(signed_in, room, "gradebook-details.csv")
     for client, has_power in ((amara, False), (absent, True)):
         socket, projection = await open_lesson(client, choice_lesson)
         await socket.disconnect()

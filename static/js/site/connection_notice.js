@@ -25,12 +25,15 @@ document.body.addEventListener('htmx:wsClose', (event) => {
 document.body.addEventListener('htmx:wsOpen', () => showNotice(''));
 
 // A stage is set up only when its page loads.
-const readLayout = () => document.querySelector('[data-layout]')?.getAttribute('data-layout');
-const loadedLayout = readLayout();
+const loadedLayout = document.querySelector('[data-layout]')?.getAttribute('data-layout');
+let layout = loadedLayout;
 let isLeaving = false; // loading again would cancel the form that has changed the layout
 addEventListener('beforeunload', () => (isLeaving = true));
-document.body.addEventListener('htmx:wsAfterMessage', () => {
-  if (readLayout() !== loadedLayout && !isLeaving) location.reload();
+document.body.addEventListener('htmx:wsBeforeMessage', (event) => {
+  layout = /<[^<>]* data-layout="([^"]*)"/.exec(event.detail.message)?.[1] ?? layout;
+  if (layout === loadedLayout) return;
+  event.preventDefault(); // this page has no place for the parts of another layout
+  if (!isLeaving) location.reload();
 });
 
 /** @param {string} text */

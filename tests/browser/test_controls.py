@@ -163,7 +163,7 @@ def test_bar_and_wall_of_the_console(classroom):
         View("console", f"{classroom.address}live/", within=".console-bar, .wall-area", skip=LESSON_CHANGES)
     )
 
-    assert_sound(crawler, "/live/hold/")
+    assert_sound(crawler, "before", "Break all")
 
 
 @pytest.mark.exhaustive
@@ -302,7 +302,7 @@ def test_pages_of_an_instructor(crawler: Crawler, site: Server, new_page):
     ]
     explore_pages(crawler, site, paths, classroom.stay_signed_in)
 
-    assert_sound(crawler, "/live/hold/", "/term/assign/", "/people/add/", "/sign-out/")
+    assert_sound(crawler, "before", "Break all", "/term/assign/", "/people/add/", "/sign-out/")
 
 
 @pytest.mark.exhaustive

@@ -74,5 +74,5 @@ def test_worker_dies_and_its_pods_are_replaced(site, classroom, take_pictures):
     lesson.press("Check")
     lesson.go_to("Lesson complete")
     assert lesson.marks() == {"predicted", "experiment checked", "explained"}
-    expect(tile.locator(".tile-step")).to_contain_text("Complete")
+    expect(tile.locator(".tile-step")).to_contain_text("Done")
     take_pictures(instructor, "class", phone_at="#wall")

@@ -66,19 +66,17 @@ def test_class_follows_the_main_button_and_then_works_alone(site, new_page):
     console.expect_step(step)  # so the other clicks did nothing
 
     lead(console, phone, until_button="Reveal the answer")
+    end = console.stage.now
     expect(phone.locator("#own-answers")).not_to_contain_text("Right.")
     console.press()
     expect(own_answer).to_contain_text("Right.")
     expect(projector.locator("#slide")).to_contain_text("Right: 1 of 1")
 
-    console.stage.send(do="live")
-    expect(page.locator("[data-live=past]")).to_have_count(0)
-    end = console.stage.now
     classroom.press("Work alone")
-    phone.wait_for_url(f"**{LESSON}*")
-    Stage(phone).wait_until_live().send(do="live")
+    phone.wait_for_url(f"**{LESSON}#cards")  # the first thing that the class has not done
     Stage(phone).wait_for_time(end)
     assert Stage(phone).now == end
+    expect(phone.locator("[data-live]")).to_have_text("Paused")
     expect(page.locator(".tile")).to_contain_text("Amara")
 
     classroom.press("End the class")

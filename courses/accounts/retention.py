@@ -466,7 +466,6 @@ RULES = (
         old_classes,
         (
             Classroom,
-            Tutor,
             LmsCourse,
             LineItem,
             ScoreSync,

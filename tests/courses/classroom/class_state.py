@@ -3,7 +3,8 @@
 import asyncio
 from collections.abc import Callable
 
-from asgiref.sync import sync_to_async
+from asgiref.sync import ThreadSensitiveContext, sync_to_async
+from django.db import connections
 from django.test import Client
 
 from courses.learning import progress
@@ -22,11 +23,21 @@ def control(client: Client, room: Classroom, path: str, **fields: object) -> str
     return response.text
 
 
+async def as_view(function: Callable, *arguments: object, **named: object):
+    """Call a function in a thread of its own, as the server calls a view. In the thread that coroutines
+    share, it would block the clusters for which it waits."""
+    async with ThreadSensitiveContext():
+        try:
+            return await sync_to_async(function)(*arguments, **named)
+        finally:
+            await sync_to_async(connections.close_all)()
+
+
 def read_page(client: Client, room: Classroom, path: str = "live/") -> str:
     """A page of the class, with single spaces."""
     response = client.get(f"/teach/classes/{room.pk}/{path}")
     assert response.status_code == 200
-    return " ".join(response.text.split())
+    return " ".join(response.getvalue().decode().split())
 
 
 async def until(condition: Callable[[], object]) -> None:

@@ -150,6 +150,7 @@ def make_class_screenshots(browser: Browser, site: Server) -> None:
     expect(console.get_by_text("Open a copy")).to_be_visible()
     save_screenshot(console, "wall")
     console.get_by_role("button", name="End the class").click()
+    console.get_by_role("button", name="End it").click()
     expect(console.get_by_text("Begin a live class")).to_be_visible()
     console.close()
 

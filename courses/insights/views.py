@@ -2,6 +2,7 @@
 
 from math import ceil
 
+from django.conf import settings
 from django.contrib import messages
 from django.db import transaction
 from django.db.models import QuerySet
@@ -52,6 +53,8 @@ def overview(request: HttpRequest, classroom: Classroom) -> HttpResponse:
         "repeats": repeats,
         "behind": learners[:ROWS_SHOWN],
         "behind_count": len(learners),
+        "absent_count": sum(not member.last_visited_at for member in scores.memberships),
+        "is_here_only": not settings.CLASSROOM_HOSTS,
         "prepared": _list_prepared(week),
     }
     return render(request, "courses/insights/overview.html", context)

@@ -80,6 +80,7 @@ def test_class_follows_the_main_button_and_then_works_alone(site, new_page):
     expect(page.locator(".tile")).to_contain_text("Amara")
 
     classroom.press("End the class")
+    classroom.press("End it")
     page.locator(".console-start li a").click()
     expect(page.get_by_text("1 followed")).to_be_visible()
     assert axe_violations(page) == []

@@ -152,8 +152,8 @@ def join(request: HttpRequest) -> HttpResponse:
             code = personal_codes.personal_code(owner)
             if code:
                 code_message = _(
-                    "Your personal code is %(code)s. Write it down. With it you can continue on another day "
-                    "or device."
+                    "Your personal code is %(code)s. With it you can continue on another device. You find it "
+                    "again under “What is stored about you”."
                 )
                 messages.info(request, code_message % {"code": code})
             return redirect(find_live_url(membership) or "courses:lessons")

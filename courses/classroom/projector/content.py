@@ -85,7 +85,7 @@ def _describe_answered(classroom: Classroom, count: int) -> str:
 def _describe_room(classroom: Classroom) -> dict[str, Any]:
     """Figures about the learners and their clusters."""
     wall = wall_of(classroom)
-    figures = [(str(len(presence.present_learners(classroom))), _("are here"))]
+    figures = [(str(len(presence.present_learners(classroom))), _("present"))]
     if wall.answered is not None:
         figures.append((f"{wall.answered} %", _("requests answered, median of the clusters")))
     lesson = wall.numbers.lesson or catalogue.current().numbered(classroom.lesson)

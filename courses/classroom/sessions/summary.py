@@ -31,10 +31,10 @@ def count_work(session: ClassSession) -> list[tuple[int, str]]:
     """(figure, description) pairs: what the members did while the session ran."""
     of_class = {"learner__memberships__classroom": session.classroom_id}
     counted = (
-        (session.classroom.attendees, "joined_at", _("joined the class")),
-        (Prediction.objects.filter(**of_class), "created_at", _("predictions")),
-        (TaskPass.objects.filter(**of_class), "passed_at", _("experiments done")),
-        (LessonProgress.objects.filter(**of_class), "finished_at", _("lessons finished")),
+        (session.classroom.attendees, "joined_at", _("New members")),
+        (Prediction.objects.filter(**of_class), "created_at", _("Predictions")),
+        (TaskPass.objects.filter(**of_class), "passed_at", _("Experiments done")),
+        (LessonProgress.objects.filter(**of_class), "finished_at", _("Lessons finished")),
     )
     return [(_within(rows, session, field).count(), description) for rows, field, description in counted]
 
@@ -76,9 +76,9 @@ def _hands(session: ClassSession) -> Iterator[Event]:
 
 def _offers(session: ClassSession) -> Iterator[Event]:
     labels: dict[str, str] = {
-        OfferKind.MESSAGE: _("A message"),
-        OfferKind.QUESTION: _("A question"),
-        OfferKind.FORK: _("A fork"),
+        OfferKind.MESSAGE: _("Your message"),
+        OfferKind.QUESTION: _("Your question"),
+        OfferKind.FORK: _("Your fork"),
     }
     offers = session.classroom.offers.select_related("membership")
     for offer in _within(offers, session, "created_at")[:SESSION_EVENTS_MAX]:

@@ -11,14 +11,14 @@ import { inMinutes } from '../sandbox/stage/tag.js';
 // In milliseconds.
 const RETRY_DELAY = 2000;
 const DEMO_FIRST_PRESS = 9000; // the simulated learners predict meanwhile
-const DEMO_PERIOD = 2500;
+const DEMO_PERIOD = 4000;
 const OUTPUT_MAX = 4000; // characters; SLIDE_OUTPUT_MAX in courses/limits.py
 /** Sentences that only a console has. */
 const MESSAGES = [
   '.is-current :is([data-message], .tour-ask .choice:has(:checked), [data-job]:first-child > p)',
   '[data-step-status]:not([hidden]) > p',
 ].join();
-const OUTPUTS = '[data-step-terminal]:not([hidden]) .transcript:not([hidden]), .is-current .tour-terminal';
+const OUTPUTS = '[data-step-terminal] :is(.transcript, .due), .is-current .tour-terminal';
 
 const consoleId = (sessionStorage['k8sarch-console'] ??= Math.random().toString(36).slice(2, 12));
 const mainButton = requireElement('[data-main-button]');
@@ -55,7 +55,7 @@ for (const name of ['click', 'keydown']) document.addEventListener(name, takeThe
 function takeTheLead(event) {
   const isArrow = event instanceof KeyboardEvent && /Left|Right/.test(event.key);
   if (!isArrow && !closestToTarget(event, '[data-main-button], [data-back], #lesson-text, #stage')) return;
-  if (event.isTrusted) clearTimeout(demoTimer);
+  if (event.isTrusted) endDemo();
   if (!isLeading) postedView = '';
   isLeading = true;
   pendingId = '';
@@ -77,14 +77,15 @@ function describeProgress() {
 function describeView() {
   const { id, element } = lesson.steps.current;
   const text = requireElement('#lesson-text');
-  const output = text.querySelector(OUTPUTS);
+  const outputs = /** @type {HTMLElement[]} */ ([...text.querySelectorAll(OUTPUTS)]);
+  const output = outputs.flatMap((part) => (part.checkVisibility() ? part.innerText : [])).join('\n');
   return new URLSearchParams({
     step: id,
     slide: element.id,
     scene: stage?.scene.name ?? '',
     focus: stage?.scene.focus ?? '',
     message: text.querySelector(MESSAGES)?.textContent.replace(/\s+/g, ' ').slice(0, 500) ?? '',
-    output: output instanceof HTMLElement ? output.innerText.slice(-OUTPUT_MAX) : '',
+    output: output.slice(-OUTPUT_MAX),
     console: consoleId,
   });
 }
@@ -111,12 +112,18 @@ async function postView() {
 
 /** Press the main button until the cluster has reached its first turning point, or the instructor takes over. */
 function pressForDemo() {
-  if (lesson.steps.current.point) return;
+  if (lesson.steps.current.point) return endDemo();
   mainButton.click();
   demoTimer = setTimeout(pressForDemo, DEMO_PERIOD);
 }
 
+function endDemo() {
+  clearTimeout(demoTimer);
+  requireElement('#demo-note').hidden = true;
+}
+
 if (new URLSearchParams(location.search).has('demo')) {
   history.replaceState(null, '', location.pathname + location.hash);
+  requireElement('#demo-note').hidden = false;
   demoTimer = setTimeout(pressForDemo, DEMO_FIRST_PRESS);
 }

@@ -71,6 +71,8 @@ const expandButton = document.getElementById('class-bar-opener');
 const isPhone = matchMedia('(max-width: 719px)');
 // What the line has no room for, even of a part that it shows
 const FOLDED_CONTENT = '.answer-bars';
+const ROUTINE_PARTS =
+  '#class-bar-lesson:not(:has([data-held-before], a)), :has(main.following) #class-bar-lesson';
 const UNSHORTENED_PARTS = '.asks, .class-bar-refusal, #class-bar-message, .notice'; // parts that are never shortened
 
 function collapseToFit() {
@@ -113,7 +115,7 @@ function rankPart(part) {
   ];
   const rank = selectorsByRank.findIndex((selector) => part.matches(selector));
   // Where the class is matters less than the news, unless it is the reason why nothing can be done.
-  const isRoutine = part.matches('#class-bar-lesson:not(:has([data-held-before], a)), #class-bar-hand');
+  const isRoutine = part.matches(ROUTINE_PARTS);
   return rank >= 0 ? rank : selectorsByRank.length + Number(isRoutine);
 }
 

@@ -2,6 +2,7 @@
  * Keeps every menu inside the window, and closes it on Escape and on a click elsewhere. A menu is a <details>
  * whose content floats above the page, so a new one needs only its style.
  */
+import './double_click.js';
 
 const MARGIN = 8; // px between a menu and the edge
 

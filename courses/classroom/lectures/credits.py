@@ -4,6 +4,8 @@ A lecture only marks its attendances as due, so that no slide waits for hundreds
 loses nothing.
 """
 
+import time
+
 from django.db import transaction
 
 from courses import catalogue
@@ -17,11 +19,13 @@ def give_due() -> None:
     """Give all credits that are due, each in its own transaction. The server calls this regularly."""
     due = Attendance.objects.filter(is_credit_due=True)
     for attendance_id in list(due.values_list("pk", flat=True)):
+        started = time.thread_time()
         with transaction.atomic():
             if due.filter(pk=attendance_id).update(is_credit_due=False):  # else another process was faster
                 attendance = Attendance.objects.select_related("lecture", "membership").get(pk=attendance_id)
                 if lesson := catalogue.current().numbered(attendance.lecture.lesson):
                     _give(attendance.membership.learner_id, attendance.lecture, lesson)
+        time.sleep(time.thread_time() - started)  # without a pause, no other writer might get its turn
 
 
 def _give(owner: str, lecture: Lecture, lesson: Lesson) -> None:

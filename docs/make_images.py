@@ -132,8 +132,6 @@ def make_class_screenshots(browser: Browser, site: Server) -> None:
     console = open_demo_class(browser, site, 1366, 720)
     console.get_by_role("button", name="Try it with simulated learners").click()
     expect(console.get_by_text("Needs you")).to_be_visible()
-    console.get_by_role("button", name="Let time pass").click()
-    expect(console.locator("[data-main-button]")).to_have_text("Let time pass")
     save_screenshot(console, "console")
 
     while not console.url.endswith("#result"):

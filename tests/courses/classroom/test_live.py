@@ -133,10 +133,10 @@ def test_summary_counts_the_work_and_lists_the_events(room, busy_learner, signed
     page = read_page(signed_in, room, f"sessions/{session.pk}/")
 
     assert f"/sessions/{session.pk}/" in read_page(signed_in, room)
-    assert "<b>1</b> predictions · <b>0</b> experiments done" in page
+    assert "Predictions: <b>1</b> · Experiments done: <b>0</b>" in page
     assert [event.message for event in summary.list_events(session)] == [
         "The class goes to 0.1 One choice.",
-        "A question: Who leads?",
+        "Your question: Who leads?",
         "A raised hand: Why?",
     ]
 

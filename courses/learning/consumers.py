@@ -205,11 +205,17 @@ class LessonConsumer(SandboxConsumer):
                 await super().handle(request)
                 self.record_request(request)
 
+    async def check_hold(self) -> None:
+        """Raise RequestError while the learner's class waits before the experiment."""
+        with suppress(DatabaseError):  # saving the command then fails, and says that nothing was changed
+            if await sync_to_async(progress.is_held_before_acting)(self.owner, self.lesson):
+                raise RequestError(_("Your instructor asks the class to wait. For now, you can only look."))
+
     async def execute(self, command: Command, request_id: str = "", approach: int | None = None) -> None:
         line = command.line()
         is_first_change = not self.has_acted and not sandboxes.is_read_only(line)
-        if is_first_change and await sync_to_async(progress.is_held_before_acting)(self.owner, self.lesson):
-            raise RequestError(_("Your instructor asks the class to wait. Until then, you can only look."))
+        if is_first_change:
+            await self.check_hold()
         await super().execute(command, request_id, approach)
         if typed := extract_typed_text(line):
             self.queue_action("kubectl", typed)

@@ -241,7 +241,8 @@ class Term:
             own.versions.create(number=1, text=f"{EXERCISE}wrong: [kubectl create namespace other]")
             pool = [own.slug]
         window = {"starts_at": typed(Clock.shown), "due_at": typed(Clock.shown + 3 * HOUR), "minutes": 90}
-        self.post("exam_new", title="Final", pool=pool, tasks=1, attempts=1, points=100, **window)
+        contents = {"pool": pool, "tasks": 1, "questions": 0, "task_weight": 5}
+        self.post("exam_new", title="Final", attempts=1, points=100, **contents, **window)
         self.exam = ClassExam.objects.select_related("assignment").get()
         self.link(self.exam.assignment)
 

@@ -15,7 +15,7 @@ from courses.classroom.controls import clean, control
 from courses.classroom.lectures import answers, lectures
 from courses.classroom.lectures.forms import ViewForm
 from courses.errors import Refused
-from courses.models import Attendance, Classroom, Lecture, Membership
+from courses.models import Classroom, Lecture, Membership
 from k8sarch.sandbox.web.identity import known_owner
 
 
@@ -45,11 +45,9 @@ def show(request: HttpRequest, classroom: Classroom, lecture_id: int) -> None:
 @require_safe
 def follow(request: HttpRequest, lecture_id: int) -> HttpResponse:
     """After the end of the lecture, this leads to its lesson."""
-    members = Membership.objects.filter(learner=known_owner(request.session) or "-").select_related(
-        "classroom"
-    )
-    membership = get_object_or_404(members, classroom__lectures=lecture_id)
     lecture = get_object_or_404(Lecture, pk=lecture_id)
+    members = Membership.objects.filter(classroom=lecture.classroom_id).select_related("classroom")
+    membership = get_object_or_404(members, learner=known_owner(request.session) or "-")
     lesson = _lesson_or_404(lecture)
     if lecture.ended_at is not None or not membership.classroom.is_live_for(membership):
         return redirect(lesson.url)
@@ -63,8 +61,7 @@ def follow(request: HttpRequest, lecture_id: int) -> HttpResponse:
 def answer(request: HttpRequest, lecture_id: int) -> HttpResponse:
     """A follower's own answers, after saving the one that is posted."""
     owner = known_owner(request.session) or "-"
-    attendances = Attendance.objects.filter(membership__learner=owner).select_related("lecture")
-    lecture = get_object_or_404(attendances, lecture=lecture_id).lecture
+    lecture = get_object_or_404(Lecture, pk=lecture_id, attendances__membership__learner=owner)
     lesson, refusal = _lesson_or_404(lecture), ""
     if request.method == "POST":
         try:

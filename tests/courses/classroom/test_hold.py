@@ -12,7 +12,7 @@ from tests.courses.sockets import open_lesson, receive_kind
 
 pytestmark = pytest.mark.django_db
 
-WAIT = "Your instructor asks the class to wait. Until then, you can only look."
+WAIT = "Your instructor asks the class to wait. For now, you can only look."
 CUT = {"do": "inject", "fault": "power_off", "machine": "worker-1"}
 
 

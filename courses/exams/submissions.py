@@ -104,7 +104,8 @@ def _store_share(sitting: Sitting) -> None:
 
 def failed_attempts(exam: ClassExam) -> QuerySet[ExerciseAttempt]:
     """The tasks that could not be judged."""
-    return ExerciseAttempt.objects.filter(exam__class_exam=exam, result__has_key="failure")
+    results = ExerciseAttempt.objects.filter(exam__class_exam=exam).values_list("pk", "result")
+    return ExerciseAttempt.objects.filter(pk__in=[pk for pk, result in results if "failure" in result])
 
 
 @transaction.atomic

@@ -79,9 +79,12 @@ async def measure_course(folder: Path, class_id: int, report: Callable[[object],
 
 
 async def wait_for_summaries(folder: Path) -> None:
+    without_summary = (
+        "courses_membership where learner_id not in (select learner_id from courses_worksummary)"
+    )
     async with asyncio.timeout(TIMEOUT):
         with closing(sqlite3.connect(folder / "k8sarch.sqlite3")) as database:
-            while database.execute("select count(*) from courses_workchange").fetchone()[0]:
+            while database.execute(f"select count(*) from {without_summary}").fetchone()[0]:
                 await asyncio.sleep(2)
 
 

@@ -7,7 +7,7 @@ import { closestToTarget, requireElement } from '../sandbox/dom.js';
 import { stage } from '../sandbox/main.js';
 import { prefersReducedMotion } from '../sandbox/stage/motion.js';
 
-const VERDICT_SPREAD = 4000; // milliseconds over which the pages of a class ask for their verdicts
+const VERDICT_INTERVAL = 25; // milliseconds for each follower; requests all at once would delay the next slide
 
 const player = stage ? null : new Player(requireElement('#stage'));
 const readSlide = () => requireElement('#slide').dataset;
@@ -19,14 +19,15 @@ let shownStep = '';
 let verdictTimer = 0;
 
 function showSlide() {
-  const { step = '', question, revealed } = readSlide();
+  const { step = '', question, revealed, followers } = readSlide();
   for (const answer of document.querySelectorAll('.own-answer'))
     answer.toggleAttribute('hidden', answer.getAttribute('data-answers') !== question);
   for (const scale of document.querySelectorAll('[data-scale] input'))
     paintScale(/** @type {HTMLInputElement} */ (scale));
   const answers = document.getElementById('own-answers')?.dataset;
+  const delay = Math.random() * Number(followers) * VERDICT_INTERVAL;
   if (answers && Number(answers.revealed) < Number(revealed))
-    verdictTimer ||= setTimeout(loadVerdicts, Math.random() * VERDICT_SPREAD, answers.address);
+    verdictTimer ||= setTimeout(loadVerdicts, delay, answers.address);
   stage?.redraw();
   if (step === shownStep) return;
   shownStep = step;

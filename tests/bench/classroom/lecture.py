@@ -21,7 +21,7 @@ from tests.bench.classroom.steps import Step
 JOINING = 45.0  # in which everybody opens the join page
 PREDICTING = 8.0  # in which everybody sends a prediction
 TALKING = 3.0  # of the instructor in each step
-VERDICT_SPREAD = 4.0
+VERDICT_INTERVAL = 0.025  # for each follower
 SHOW = re.compile(r'data-show="([^"]+)"')
 SOCKET = re.compile(r'data-socket="([^"]+)"')
 RIGHT = re.compile(r"Right: <b>\d+ of (\d+)</b>")
@@ -152,7 +152,7 @@ async def measure_lesson(console: Console, followers: list[Follower]) -> list[Ro
                 counted = int(RIGHT.findall(followers[0].slide_html)[0])
                 rows.append(Row("  answers that are lost", len(followers) - counted, ""))
                 for follower in followers:
-                    tasks.create_task(load_verdict(follower))
+                    tasks.create_task(load_verdict(follower, len(followers) * VERDICT_INTERVAL))
     return [
         *rows,
         Row(f"  text and picture of a step arrive after, p50 of {len(delays)}", percentile(delays, 0.5), "s"),
@@ -172,9 +172,9 @@ async def wait_for_all(console: Console, followers: list[Follower]) -> None:
         await asyncio.sleep(0.1)
 
 
-async def load_verdict(follower: Follower) -> None:
+async def load_verdict(follower: Follower, spread: float) -> None:
     """Raises BenchError unless the learner is told whether they were right. See follower.js."""
-    await asyncio.sleep(follower.rng.uniform(0, VERDICT_SPREAD))
+    await asyncio.sleep(follower.rng.uniform(0, spread))
     page = await follower.browser.get(f"{follower.class_url}answers/", htmx=True)
     if not re.search(r'class="(holds|misread)"', page.text):
         raise BenchError(f"{follower.nickname} has no verdict.")

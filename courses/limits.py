@@ -76,13 +76,6 @@ keeps others from flooding a mailbox."""
 PASSWORD_MAIL_WINDOW_SECONDS = 3600
 """How long a password link counts towards that limit."""
 
-PASSWORD_CHECKS_AT_ONCE = 2
-"""Passwords that are checked at the same time. Each check takes about 0.3 s of a core, so more would stall
-the sandboxes on a small machine."""
-
-PASSWORD_WAIT_SECONDS = 3
-"""How long a sign-in waits for a free check before the user is asked to try again."""
-
 SIGN_IN_SECONDS = 600
 """The time to finish a sign-in at an identity provider, and to connect one after signing in."""
 

@@ -8,7 +8,6 @@ from urllib.parse import urlsplit
 
 import django
 from django.conf import settings
-from django.urls import URLPattern
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "k8sarch.settings")
 django.setup(set_prefix=False)
@@ -20,6 +19,7 @@ from channels.security.websocket import AllowedHostsOriginValidator, WebsocketDe
 
 import courses.routing  # noqa: E402
 import k8sarch.sandbox.routing  # noqa: E402
+from courses.identity.priorities import load_client  # noqa: E402
 from k8sarch.gateway.kubernetes_api import too_large_status  # noqa: E402
 from k8sarch.gateway.sandbox_clients import serve_client  # noqa: E402
 from k8sarch.sandbox.limits import CLIENT_BODY_BYTES_MAX  # noqa: E402
@@ -27,9 +27,8 @@ from k8sarch.sandbox.web.heartbeat import with_early_heartbeat, with_heartbeat  
 from k8sarch.sandbox.web.open_sockets import track_sockets  # noqa: E402
 from k8sarch.sharding.process import process  # noqa: E402
 from k8sarch.site.asgi_types import Application, Receive, Scope, Send  # noqa: E402
-from k8sarch.site.fair_queue import limit_connecting_sockets  # noqa: E402
+from k8sarch.site.entrance import Entrance, limit_held_bodies, limit_sockets  # noqa: E402
 from k8sarch.site.handlers import Pages, StaticFiles  # noqa: E402
-from k8sarch.site.held_bodies import limit_held_bodies  # noqa: E402
 from k8sarch.site.limits import WEB_BODY_BYTES_MAX  # noqa: E402
 from k8sarch.site.monitoring import with_monitoring  # noqa: E402
 from k8sarch.site.socket_language import with_language  # noqa: E402
@@ -77,15 +76,21 @@ def _only_from_this_site(application: Application) -> Application:
     return guarded
 
 
-def _only_known_paths(routes: list[URLPattern], application: Application) -> Application:
-    """Use `application` only for the paths of `routes`. Other sockets are not authenticated: that needs
-    several changes of thread, so a flood of such sockets delayed every page."""
+def _is_known_socket(scope: Scope) -> bool:
+    return any(route.pattern.match(scope["path"].removeprefix("/")) for route in websocket_routes)
+
+
+def _only_known_paths(application: Application) -> Application:
+    """Use `application` only for known paths, so that other sockets cost no query."""
 
     async def routed(scope: Scope, receive: Receive, send: Send) -> None:
-        is_known = any(route.pattern.match(scope["path"].removeprefix("/")) for route in routes)
-        await (application if is_known else _close_unknown_socket)(scope, receive, send)
+        await (application if _is_known_socket(scope) else _close_unknown_socket)(scope, receive, send)
 
     return routed
+
+
+def _needs_session(scope: Scope) -> bool:
+    return _is_known_socket(scope) if scope["type"] == "websocket" else not static_files.has(scope["path"])
 
 
 websocket_routes = [
@@ -93,10 +98,7 @@ websocket_routes = [
     *courses.routing.websocket_urlpatterns,
 ]
 websocket_application = AllowedHostsOriginValidator(
-    _only_known_paths(
-        websocket_routes,
-        limit_connecting_sockets(AuthMiddlewareStack(track_sockets(URLRouter(websocket_routes)))),
-    )
+    _only_known_paths(limit_sockets(AuthMiddlewareStack(track_sockets(URLRouter(websocket_routes)))))
 )
 
 site = ProtocolTypeRouter(
@@ -118,6 +120,7 @@ if settings.IS_SHARDED and settings.PROCESS_ADDRESS:
     from k8sarch.sharding.router import Router  # its HTTP client is slow to import
 
     router = Router(_serve_locally, static_files.has)
-application = with_monitoring(
-    limit_held_bodies(with_early_heartbeat(router or _serve_locally)), is_ready=lambda: not process.is_leaving
+monitored = with_monitoring(
+    limit_held_bodies(router or _serve_locally), is_ready=lambda: not process.is_leaving
 )
+application = with_early_heartbeat(Entrance(monitored, load_client, _needs_session))

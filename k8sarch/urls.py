@@ -13,7 +13,6 @@ from django.views.i18n import JavaScriptCatalog
 
 from courses import preview
 from courses.accounts.oidc import views as oidc
-from courses.accounts.views.passwords import limit_password_checks
 
 HOST_SHOWN = 80  # characters of an unknown host name
 
@@ -28,7 +27,6 @@ def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:
 
 
 handler400 = bad_request
-admin.site.login = limit_password_checks(admin.site.login)  # type: ignore[method-assign, assignment]
 
 urlpatterns = [
     path("catalogue/", JavaScriptCatalog.as_view(), name="javascript-catalog"),

@@ -17,6 +17,7 @@ from k8sarch.sandbox.engine.jobs.pool import jobs
 from k8sarch.sandbox.limits import GC_THRESHOLDS
 from k8sarch.sandbox.storage.cache import cache
 from k8sarch.sandbox.storage.folders import Folder
+from k8sarch.site.admission import exam_writers
 from tests.support import sampling
 from tests.support.lms import Lms
 from tests.support.servers import Server
@@ -152,6 +153,7 @@ def new_host():
     for sandbox in host.worker.sandboxes.values():
         for cluster in sandbox.timeline.clusters():
             cluster.dispose()
+    exam_writers.clear()
     fresh = Host()
     fresh.worker.templates, fresh.collector = host.worker.templates, host.collector
     host._wrapped = fresh

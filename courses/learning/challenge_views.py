@@ -19,7 +19,7 @@ from courses.learning.views import strip_response
 from courses.models import LessonProgress
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.protocol.requests import RequestError
-from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
+from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.site.htmx import HtmxRequest
 
 
@@ -31,7 +31,7 @@ async def design_test(request: HtmxRequest, module: str, slug: str) -> HttpRespo
     owner, errors = await sync_to_async(owner_of)(request.session), {}
     if request.method == "POST":
         try:
-            await challenges.start_test(owner, await network_of_visitor(request), lesson, challenge)
+            await challenges.start_test(owner, lesson, challenge)
         except (sandboxes.ServerBusy, RequestError) as error:
             errors = {"refusal": str(error)} if request.htmx else {}
     elif (job := sandboxes.find_job(state.get("play"))) and not job.is_done:
@@ -91,8 +91,8 @@ def _load_challenge(request: HtmxRequest, module: str, slug: str) -> tuple[Lesso
 async def _replay(
     request: HtmxRequest, lesson: Lesson, challenge: Challenge, test: dict[str, Any]
 ) -> HttpResponse:
-    owner, network = await sync_to_async(owner_of)(request.session), await network_of_visitor(request)
+    owner = await sync_to_async(owner_of)(request.session)
     try:
-        return frames_response(request, await challenges.poll_replay(owner, network, lesson, challenge, test))
+        return frames_response(request, await challenges.poll_replay(owner, lesson, challenge, test))
     except RequestError as error:
         return HttpResponse(str(error), status=410, content_type="text/plain; charset=utf-8")

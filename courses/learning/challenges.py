@@ -46,7 +46,7 @@ def challenge_of(lesson: Lesson) -> Challenge | None:
     return next((block for block in lesson.blocks if isinstance(block, Challenge)), None)
 
 
-async def start_test(owner: str, network: str, lesson: Lesson, challenge: Challenge) -> None:
+async def start_test(owner: str, lesson: Lesson, challenge: Challenge) -> None:
     """Start to test the instant that the learner's cluster shows. Raises ServerBusy and RequestError."""
     sandbox_ids = await sync_to_async(sandboxes.list_lesson_sandboxes)([owner], lesson.number)
     position = await sync_to_async(sandboxes.load_position)(sandbox_ids[0]) if sandbox_ids else None
@@ -59,7 +59,6 @@ async def start_test(owner: str, network: str, lesson: Lesson, challenge: Challe
         position=position,
         tape=tape,
         owner=owner,
-        network=network,
         rules=challenge.variant.criteria,
         plan=challenge.plan_run(challenge.experiment, lesson.scene, lesson.focus),
         reference=challenge.reference,
@@ -118,14 +117,14 @@ def find_shared_progress(token: str) -> LessonProgress | None:
 
 
 async def poll_replay(
-    owner: str, network: str, lesson: Lesson, challenge: Challenge, test: dict[str, Any]
+    owner: str, lesson: Lesson, challenge: Challenge, test: dict[str, Any]
 ) -> sandboxes.ExperimentState:
     """Return the run of a stored test, which is played again unless it is cached. Raises RequestError."""
     position = sandboxes.Position(**test["position"])
     tape = await sync_to_async(sandboxes.load_tape)(UUID(test["sandbox"]), position)
     tape = replace(tape, lines=tape.lines[: test.get("commands")])  # more can follow at the same instant
     plan = challenge.plan_run(challenge.experiment, lesson.scene, lesson.focus)
-    state = await sandboxes.poll_experiment(tape, position.at, plan, owner, network)
+    state = await sandboxes.poll_experiment(tape, position.at, plan, owner)
     if state.run and state.run.recording != Recording.from_plain(test["recording"]):
         raise RequestError(_("The cluster of this test has changed, so the test cannot be played again."))
     return state

@@ -112,7 +112,7 @@ def earned_marks(owner: str) -> dict[str, frozenset[str]]:
     return earned
 
 
-async def judge(row: Solved, lesson: Lesson, network: str) -> Job[None]:
+async def judge(row: Solved, lesson: Lesson) -> Job[None]:
     """Start to judge an incident, or return the job that does so. Raises ServerBusy and RequestError."""
     lesson = with_variant(lesson, row.seed) if isinstance(row, Mastery) else lesson
     assert lesson.task is not None and lesson.task.incident is not None and row.at is not None, "it is solved"
@@ -120,7 +120,6 @@ async def judge(row: Solved, lesson: Lesson, network: str) -> Job[None]:
         sandbox=UUID(str(row.sandbox)),
         position=Position(row.attempt or 1, row.branch, row.at),
         owner=row.learner_id,
-        network=network,
         incident=lesson.task.incident,
         answer=lesson.task.answer,
         files=lesson.files,

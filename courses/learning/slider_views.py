@@ -14,7 +14,7 @@ from courses.catalogue.sliders import Slider
 from courses.learning.run_charts import frames_response, report_of
 from k8sarch.cluster import Tape
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
+from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.site.htmx import HtmxRequest
 
 
@@ -53,10 +53,10 @@ def _find_slider(request: HtmxRequest, name: str) -> tuple[Lesson, Slider]:
 
 
 async def _poll_run(request: HtmxRequest, lesson: Lesson, slider: Slider) -> sandboxes.ExperimentState:
-    owner, network = await sync_to_async(owner_of)(request.session), await network_of_visitor(request)
+    owner = await sync_to_async(owner_of)(request.session)
     spec, experiment = slider.build_run(slider.start, lesson.files)
     plan = slider.plan_run(experiment, lesson.scene, lesson.focus)
-    return await sandboxes.poll_experiment(Tape(spec), 0, plan, owner, network)
+    return await sandboxes.poll_experiment(Tape(spec), 0, plan, owner)
 
 
 def _parse_position(slider: Slider, indexes: Sequence[str]) -> tuple[str, ...]:

@@ -13,7 +13,7 @@ from courses.catalogue.lesson import Lesson
 from courses.catalogue.tour import Tour, tour_of
 from courses.learning import progress
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
+from k8sarch.sandbox.web.identity import owner_of
 
 
 def _tour_or_404(module: str, slug: str) -> tuple[Lesson, Tour]:
@@ -58,7 +58,6 @@ async def explore(request: HttpRequest, module: str, slug: str) -> HttpResponse:
     try:
         sandbox_id = await sandboxes.open_tour_cluster(
             owner=await sync_to_async(owner_of)(request.session),
-            network=await network_of_visitor(request),
             lesson=lesson.number,
             name=lesson.title,
             spec=catalogue.current().clusters[lesson.cluster],

@@ -27,7 +27,7 @@ from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import ServerBusy
 from k8sarch.sandbox.protocol.requests import RequestError
-from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
+from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.site.htmx import HtmxRequest
 
 GRADED_ASSIGNMENTS = Prepared(
@@ -274,8 +274,7 @@ async def check(request: HtmxRequest, module: str, slug: str, *, is_again: bool 
     answer: dict[str, object] = {"refusal": _("Your cluster is not ready yet. Try again in a moment.")}
     if sandbox is not None and variant is not None:
         try:
-            network = await network_of_visitor(request)
-            result = await sandboxes.assess(sandbox, variant.criteria, owner, network)
+            result = await sandboxes.assess(sandbox, variant.criteria, owner)
             answer = {"result": result}
             if not is_again and not result.is_passed:
                 await sync_to_async(tries.add_check)(owner, lesson.number, result)
@@ -300,7 +299,7 @@ async def incident(request: HtmxRequest, module: str, slug: str, *, is_again: bo
     context: dict[str, object] = {"lesson": lesson, "is_again": is_again}
     if not solved.judged:
         try:
-            job = await incidents.judge(solved, lesson, await network_of_visitor(request))
+            job = await incidents.judge(solved, lesson)
             context["refusal"] = job.error
             if job.is_done:
                 await solved.arefresh_from_db()

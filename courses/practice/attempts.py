@@ -179,7 +179,7 @@ def load_attempt(record: SandboxRecord) -> ExerciseAttempt | None:
     return ExerciseAttempt.objects.filter(pk=int(record.lesson.partition("/")[0])).first()
 
 
-async def assess(attempt: ExerciseAttempt, network: str) -> None:
+async def assess(attempt: ExerciseAttempt) -> None:
     """Judge the cluster of a practice task, and save the result. Raises RequestError."""
     requested_at = timezone.now()  # a busy server must not make the work late
     sandbox = await sync_to_async(find_sandbox)(attempt)
@@ -187,7 +187,7 @@ async def assess(attempt: ExerciseAttempt, network: str) -> None:
         assessment = Assessment(False, _("You have not worked on this task."), ())
     else:
         variant = await sync_to_async(variant_of)(attempt)
-        assessment = await sandboxes.assess(sandbox, variant.criteria, attempt.learner_id, network)
+        assessment = await sandboxes.assess(sandbox, variant.criteria, attempt.learner_id)
     await sync_to_async(tries.add_check)(
         attempt.learner_id, attempt.exercise, assessment, since=attempt.started_at
     )

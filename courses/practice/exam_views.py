@@ -10,7 +10,7 @@ from django_htmx.http import HttpResponseClientRefresh
 from courses.models import ExerciseAttempt, Sitting
 from courses.practice import answers, attempts, domains, exams, verdicts
 from k8sarch.sandbox.api import JobError
-from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
+from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.site.htmx import HtmxRequest
 
 
@@ -87,7 +87,7 @@ async def grade(request: HtmxRequest, exam_id: int) -> HttpResponse:
     else:
         try:
             work = await attempts.collect_final_work(attempt)
-            await verdicts.judge(attempt, work, attempt.learner_id, await network_of_visitor(request))
+            await verdicts.judge(attempt, work, attempt.learner_id)
         except JobError as error:
             refusal = str(error)
     template = "courses/practice/_grading.html" if request.htmx else "courses/practice/exam.html"

@@ -11,7 +11,7 @@ from courses import catalogue
 from courses.models import ExerciseAttempt
 from courses.practice import attempts, authored, secrecy
 from k8sarch.sandbox.protocol.requests import RequestError
-from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
+from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.site.htmx import HtmxRequest
 
 
@@ -34,7 +34,7 @@ async def check(request: HtmxRequest, exercise: str) -> HttpResponse:
     attempt, refusal = await sync_to_async(_attempt_or_404)(request, exercise), ""
     try:
         if not attempt.is_passed:
-            await attempts.assess(attempt, await network_of_visitor(request))
+            await attempts.assess(attempt)
     except RequestError as error:
         refusal = str(error)
     return await sync_to_async(_render_strip)(request, attempt, refusal)

@@ -21,9 +21,7 @@ from k8sarch.sandbox.checks.exercises import Assessment
 SETTLE_TIME = minutes(5)
 
 
-async def judge(
-    attempt: ExerciseAttempt, work: tuple[UUID, Tape] | None, owner: str, network: str = ""
-) -> None:
+async def judge(attempt: ExerciseAttempt, work: tuple[UUID, Tape] | None, owner: str) -> None:
     """`work`: the sandbox and its tape, if the learner opened the task. Raises like `assess_tape`."""
     if work is None or not work[1].lines:
         await sync_to_async(_store)(attempt, Assessment(False, _("Nothing was done in this task."), ()))
@@ -31,7 +29,7 @@ async def judge(
     if await sync_to_async(attempts.find_exercise)(attempt.exercise, attempt.version) is None:
         raise sandboxes.JobFailed(_("The exercise no longer exists."))
     (source, tape), criteria = work, (await sync_to_async(attempts.variant_of)(attempt)).criteria
-    assess = partial(sandboxes.assess_tape, criteria=criteria, source=source, owner=owner, network=network)
+    assess = partial(sandboxes.assess_tape, criteria=criteria, source=source, owner=owner)
     idle_outcomes = await sync_to_async(_load_idle_outcomes)(attempt)
     mark = partial(mark_task, criteria.requirements, idle_outcomes=idle_outcomes)
     assessment = await assess(tape)

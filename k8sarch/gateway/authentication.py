@@ -20,9 +20,11 @@ from k8sarch.gateway.kubernetes_api import bearer_token
 from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.limits import CLIENT_KEY_HOURS, CLIENT_KEYS_MAX
+from k8sarch.site.admission import FairQueue
 from k8sarch.site.asgi_types import Scope
 
 URL = re.compile(r"/clusters/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?:/key/([\w-]{1,100}))?(/.*)?")
+key_checks = FairQueue(2, is_public=True)  # they use the database thread of all sockets
 
 
 @transaction.atomic
@@ -61,8 +63,9 @@ async def authenticate(scope: Scope) -> tuple[UUID, Scope]:
     if match is None:
         raise NoSuchPath
     sandbox_id, key = UUID(match[1]), match[2] or bearer_token(scope["headers"])
-    if not key or not await sync_to_async(_is_valid)(sandbox_id, key):
-        raise Unauthorized
+    async with key_checks.acquire():
+        if not key or not await sync_to_async(_is_valid)(sandbox_id, key):
+            raise Unauthorized
     prefix_length = len(scope["path"]) - len(match[3] or "")  # ASCII, so the raw path has as many bytes
     headers = [(name, value) for name, value in scope["headers"] if name not in (b"authorization", b"cookie")]
     inner = {**scope, "path": match[3] or "/", "headers": headers}

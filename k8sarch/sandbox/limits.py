@@ -31,7 +31,8 @@ PAUSE_AFTER_LONG_SLICE = 0.02
 CPU_SHARE = 0.25
 VISITORS_CPU_SHARE = 0.5
 CPU_BURST = 0.5
-VISITORS_TICK_SHARE = 0.25  # the part of TICK_BUDGET that visitors get if members need all of it
+REQUEST_COST = 0.002  # seconds that each request of a page is charged for its queries and its reply
+TICK_WEIGHT = 3  # a priority gets this many times as much of TICK_BUDGET as the next, so that no clock stops
 # CPU seconds of one step, without snapshots and garbage collections. Usual steps take 5 ms, and the cost
 # meter ends an event after about 0.1 s. So this limit only catches work that the meter has missed.
 STEP_SECONDS_MAX = 1.0
@@ -82,9 +83,6 @@ ACCEPT_WAIT_MAX = 30.0  # real seconds in which a socket gets heartbeats while i
 EARLY_BYTES_MAX = 4_096  # a waiting socket may send this much; a page only says hello
 SOCKETS_PER_SANDBOX = 40  # its owner and a team of instructors; a lecture has a limit of its own
 SOCKETS_PER_PERSON = 5
-# For visitors without an account who are in no class. The system allows this process OPEN_FILES connections.
-VISITORS_SOCKETS_MAX = 2_000
-SOCKETS_PER_NETWORK = 1_000
 
 # Requests of a page
 
@@ -198,18 +196,14 @@ COLLECTIONS_MAX = 30_000  # the limit while a sandbox is watched: an hour of a c
 # Sandboxes in memory
 
 SANDBOXES_ALIVE_MAX = CLUSTERS_MAX
-# Visitors without an account who are in no class use at most half of the places, and one network at most a
-# quarter. So a visitor who opens page after page cannot lock out a class or other visitors.
-VISITORS_ALIVE_MAX = max(1, SANDBOXES_ALIVE_MAX // 2)
-NETWORK_ALIVE_MAX = max(1, SANDBOXES_ALIVE_MAX // 4)
 # Bytes as engine/host/memory.py estimates them. A new cluster has 3 MiB, and one with 880 pods 50 MiB.
 CLUSTER_MEMORY_MAX = 128 * 1024 * 1024
 SANDBOX_MEMORY_KEPT = 100 * 1024 * 1024  # with more, the ends of other branches are replayed when needed
-NETWORK_MEMORY_MAX = max(200, 8 * NETWORK_ALIVE_MAX) * 1024 * 1024  # all sandboxes of its visitors
+NETWORK_MEMORY_MAX = max(200, 2 * CLUSTERS_MAX) * 1024 * 1024  # all sandboxes of its visitors
 VISITORS_MEMORY_MAX = 2 * NETWORK_MEMORY_MAX
 # real seconds that a full server keeps the place of a page that left, because it may be reloading
 PLACE_KEPT = 5.0
-QUEUE_MAX = 2_000  # visitors' sandboxes that wait for a place, and as many others; 500 bytes each
+QUEUE_MAX = 2_000  # sandboxes of one priority that wait for a place; 500 bytes each
 QUEUE_JOIN_TIMEOUT = 10.0  # real seconds that a called page has to join
 IDLE_MAX = 1_800  # real seconds without a viewer until a sandbox is unloaded (its tape stays)
 UNUSED_MAX = 40  # sandboxes without a viewer that stay in memory; a busy one takes about 25 MiB
@@ -271,7 +265,7 @@ MOMENT_BYTES_MAX = 512 * 1024  # the content of one moment, compressed; and its 
 MOMENT_JSON_BYTES_MAX = 8 * 1024 * 1024  # the same content as JSON, which each visit of its link parses
 MOMENT_ANSWERS_MAX = 1_500  # questions whose answers are saved with a moment
 MOMENT_ANSWERS_SECONDS = 3.0  # CPU seconds for these answers; an ordinary cluster takes less than one
-MOMENT_QUEUE_TIMEOUT = 20.0  # real seconds that a moment waits for others, which are saved one by one
+MOMENT_QUEUE_TIMEOUT = 20.0  # real seconds that a visitor's moment waits for others
 RECORDED_POINTS = 16  # turning points before a moment that its embed plays; twice as many in all
 MOMENT_COMMANDS_MAX = 20  # commands whose consequences are saved with a moment, the latest ones
 
@@ -288,12 +282,12 @@ JOB_CPU_SECONDS_MAX = 60.0  # an hour of a cluster with 3+4 machines takes three
 JOB_TIMEOUT = 600.0
 JOB_MEMORY_MAX = 768 * 1024 * 1024  # bytes of a worker process, on Linux; a new one takes a tenth
 JOB_NICENESS = 5  # of a worker process, so that live clusters go first
+# The rule of admission (site/admission.py) divides the following totals.
 JOB_SLOTS = 2  # checks that compute at the same time, and as many other jobs; each needs a worker process
-VISITORS_JOB_SLOTS = 1  # those of them that visitors can use, so that a class never waits for visitors
-JOBS_WAITING_MAX = 20  # of visitors, and as many of all others, not counting checks
-JOBS_PER_NETWORK = 5  # of visitors
-CHECKS_WAITING_MAX = 200  # of visitors, and as many of all others
-CHECKS_PER_NETWORK = 40  # of visitors; a room of them may share one address
+JOBS_WAITING_MAX = 40  # not counting checks
+JOBS_PER_CLIENT = 5
+CHECKS_WAITING_MAX = 400
+CHECKS_PER_CLIENT = 40  # a room of visitors may share one address
 FINISHED_JOB_TTL = 600.0  # real seconds in which a page may ask for the result of a job
 FINISHED_JOBS_MAX = 1000
 RUN_FRAMES_MAX = 30  # of the experiment of a slider or a design test

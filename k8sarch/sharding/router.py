@@ -20,10 +20,9 @@ from k8sarch.sharding.models import Process
 from k8sarch.sharding.process import SocketCounts, ownership_polled, process
 from k8sarch.sharding.proxy import Proxy
 from k8sarch.sharding.resolver import Route, resolve
+from k8sarch.site.admission import FairQueue
 from k8sarch.site.asgi_types import Application, Message, Receive, Scope, Send
-from k8sarch.site.fair_queue import FairQueue
 from k8sarch.site.limits import MOVED
-from k8sarch.site.proxies import network_in
 
 ROUTED = Counter(
     "k8sarch_router_requests", "Requests and sockets, by what the router did with them", ["result"]
@@ -45,7 +44,7 @@ class Router:
     def __init__(self, application: Application, is_static: Callable[[str], bool]) -> None:
         self.application, self._is_static = application, is_static
         self.local_shards = LocalShards()
-        self._lookups = FairQueue(LOOKUPS_AT_ONCE)
+        self._lookups = FairQueue(LOOKUPS_AT_ONCE, is_public=True)
         self.proxies: dict[asyncio.Timeout, tuple[Process, float, str]] = {}  # → owner, since, type of scope
         ownership_polled.connect(self._abort_dead_proxies)
         PROXIED.set_function(lambda: len(self.proxies))
@@ -69,7 +68,7 @@ class Router:
         known = None
         while hops < HOPS_MAX and time.monotonic() < deadline:
             try:
-                async with self._lookups.acquire(network_in(scope)):
+                async with self._lookups.acquire():
                     route, owner = await process.run_query(self._find_owner, scope, known)
             except DataError:
                 await _send_error(scope, send, 400, NOT_READABLE)

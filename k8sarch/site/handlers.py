@@ -3,14 +3,14 @@
 Django's own ASGI handler creates a thread and a database connection for each request, another thread to end
 it, and switches threads for every middleware. While a class logged in, that was half of all computing
 (measured). Here the middleware and the view of a page run in one thread of a small pool, whose connection
-stays open. If all threads are busy, the networks of the clients take turns. WhiteNoise serves static files
-without Django.
+stays open. If all threads are busy, requests wait by the rule of `admission.py`. WhiteNoise serves static
+files without Django.
 """
 
 import re
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
 from typing import IO, Any
 
@@ -18,31 +18,32 @@ from asgiref.sync import ThreadSensitiveContext, iscoroutinefunction, sync_to_as
 from django.conf import settings
 from django.core.handlers.asgi import ASGIHandler
 from django.core.handlers.base import BaseHandler
+from django.db import connection, connections
 from django.http import HttpRequest, HttpResponseBadRequest
 from django.http.response import HttpResponseBase
 from django.urls import Resolver404, resolve
 from whitenoise.middleware import WhiteNoiseMiddleware
 
+from k8sarch.site.admission import FairQueue, slot_releaser
 from k8sarch.site.asgi_types import Message, Receive, Scope, Send
-from k8sarch.site.fair_queue import FairQueue
-from k8sarch.site.limits import FORM_PARTS_MAX
-from k8sarch.site.proxies import network_in
+from k8sarch.site.limits import FORM_PARTS_MAX, SIGN_IN_TIMEOUT, VISITOR_TIMEOUT
 
 PAGES_AT_ONCE = 4  # threads; more would only wait for Python's interpreter lock and for each other's writes
-# Forms that check a password or send a mail have their own threads, so that many of them do not delay other
-# pages.
-SLOW_FORMS = ("/sign-in/", "/password/", "/admin/login/", "/invitations/")
-SLOW_FORMS_AT_ONCE = 4
+# A learner on a new device is a visitor until these pages know them. So they have their own threads.
+SIGN_IN_PAGES = ("/join/", "/sign-in/", "/invitations/", "/lti/")
+MAIL_FORM = "/password/forgotten/"  # it waits for the mail server
+PASSWORD_FORMS = ("/sign-in/", "/password/", "/admin/login/", "/invitations/")
+PASSWORDS_AT_ONCE = 2  # each takes about 0.3 s of a core
 # These pages send requests to an LMS. If that is slow, only they wait.
 WAITS_FOR_LMS = re.compile(r"/lti/(launch/|register/.*)|/teach/classes/[0-9]+/lms/refresh/")
 LMS_PAGES_AT_ONCE = 4
 EXPORT = "/me/export/"  # exports can be tens of megabytes, so they are built one at a time
 SIGN_INS_AT_ONCE = 4  # for each identity provider, so that a slow one delays only its own sign-ins
 GRADES_EXPORT = re.compile(r"/teach/classes/[0-9]+/gradebook[a-z-]*\.(csv|xlsx)")
-TAPE = re.compile(r"/sandboxes/[^/]+/tape/")
-TAPES_AT_ONCE = 4  # a tape can be 12 MB long
-# Async views wait for a cluster, some for 20 s. The middleware keeps a thread until they have ended.
-ASYNC_VIEWS_AT_ONCE = 32
+# An async view gives up its slot before it waits for a cluster or a job, but the middleware keeps its thread.
+ASYNC_VIEWS_MAX = 512
+ASYNC_VIEWS_PER_CLIENT = 16
+CONNECTED_THREADS_MAX = 16  # of a pool; further ones disconnect from the database while they wait
 
 BOUNDARY = re.compile(rb'; *boundary="?([\w\'()+,./:=?-]{1,70})', re.IGNORECASE)  # RFC 2046
 CONDITIONAL_HEADERS = (b"if-none-match", b"if-modified-since")
@@ -55,22 +56,52 @@ SECURITY_HEADERS = (
 
 
 class Threads:
-    """Threads that never end. Each handles one request at a time."""
+    """A pool of threads, each of which handles one request at a time. See `FairQueue` for `is_public`."""
 
-    def __init__(self, name: str, count: int) -> None:
-        self.free = [ThreadPoolExecutor(1, f"{name}-{number}") for number in reversed(range(count))]
-        self.queue = FairQueue(count)
+    def __init__(self, name: str, slots: int, *, is_public: bool = False) -> None:
+        self.name = name
+        timeout = SIGN_IN_TIMEOUT if is_public else VISITOR_TIMEOUT
+        self.queue = FairQueue(slots, timeout=timeout, is_public=is_public)
+        self.idle: list[ThreadPoolExecutor] = []
+        self._busy_count = 0
 
     @asynccontextmanager
-    async def use(self, scope: Scope) -> AsyncIterator[None]:
-        """Run the synchronous code of the block in a free thread."""
-        async with self.queue.acquire(network_in(scope)):
-            thread = self.free.pop()
+    async def use(self) -> AsyncIterator[Callable[[], Awaitable[None]]]:
+        """Wait for a slot, and run the synchronous code of the block in one thread. Yields a function that
+        gives up the slot, and keeps the thread. Raises Overloaded."""
+        is_released = False
+
+        async def release() -> None:
+            nonlocal is_released
+            if not is_released:
+                is_released = True
+                await slot.aclose()
+                if self._busy_count > CONNECTED_THREADS_MAX:
+                    await sync_to_async(_disconnect_unless_in_transaction)()
+
+        async with AsyncExitStack() as slot:
+            await slot.enter_async_context(self.queue.acquire())
+            thread = self.idle.pop() if self.idle else ThreadPoolExecutor(1, self.name)
+            self._busy_count += 1
             try:
                 async with ThreadSensitiveContext(executor=thread):
-                    yield
+                    yield release
             finally:
-                self.free.append(thread)
+                is_released = True
+                self._busy_count -= 1
+                self._keep_or_end(thread)
+
+    def _keep_or_end(self, thread: ThreadPoolExecutor) -> None:
+        if len(self.idle) < 2 * self.queue.quota.total:
+            self.idle.append(thread)
+        else:
+            thread.submit(connections.close_all)
+            thread.shutdown(wait=False)
+
+
+def _disconnect_unless_in_transaction() -> None:
+    if not connection.in_atomic_block:
+        connection.close()
 
 
 def _is_async(path: str) -> bool:
@@ -88,23 +119,32 @@ class Pages(ASGIHandler):
         BaseHandler.__init__(self)
         self.load_middleware(is_async=False)
         self.pages = Threads("pages", PAGES_AT_ONCE)
-        self.slow_forms = Threads("slow-forms", SLOW_FORMS_AT_ONCE)
-        self.lms = Threads("lms", LMS_PAGES_AT_ONCE)
+        self.sign_ins = Threads("sign-ins", PAGES_AT_ONCE, is_public=True)
+        self.passwords = Threads("passwords", PASSWORDS_AT_ONCE, is_public=True)
+        self.mails = Threads("mails", PAGES_AT_ONCE)
+        self.lms = Threads("lms", LMS_PAGES_AT_ONCE, is_public=True)
         self.exports = Threads("exports", 1)
         self.providers = {
-            f"/accounts/oidc/{app['provider_id']}/": Threads("oidc", SIGN_INS_AT_ONCE)
+            f"/accounts/oidc/{app['provider_id']}/": Threads("oidc", SIGN_INS_AT_ONCE, is_public=True)
             for app in settings.SOCIALACCOUNT_PROVIDERS["openid_connect"]["APPS"]
         }
-        self.tapes = Threads("tapes", TAPES_AT_ONCE)
-        self.async_views = Threads("async-views", ASYNC_VIEWS_AT_ONCE)
+        self.async_views = FairQueue(
+            ASYNC_VIEWS_MAX, per_client=ASYNC_VIEWS_PER_CLIENT, timeout=VISITOR_TIMEOUT
+        )
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
-        async with self.threads_for(scope).use(scope):
-            await self.handle(scope, receive, send)
+        threads = self.threads_for(scope)
+        if _is_async(scope["path"]):
+            async with self.async_views.acquire(), threads.use() as release:
+                slot_releaser.set(release)
+                await self.handle(scope, receive, send)
+        else:
+            async with threads.use():
+                await self.handle(scope, receive, send)
 
     def threads_for(self, scope: Scope) -> Threads:
-        if scope["method"] == "POST" and scope["path"].startswith(SLOW_FORMS):
-            return self.slow_forms
+        if scope["method"] == "POST" and scope["path"].startswith(PASSWORD_FORMS):
+            return self.mails if scope["path"] == MAIL_FORM else self.passwords
         if WAITS_FOR_LMS.fullmatch(scope["path"]):
             return self.lms
         if scope["path"] == EXPORT or GRADES_EXPORT.fullmatch(scope["path"]):
@@ -112,9 +152,7 @@ class Pages(ASGIHandler):
         for prefix, threads in self.providers.items():
             if scope["path"].startswith(prefix):
                 return threads
-        if TAPE.fullmatch(scope["path"]):
-            return self.tapes
-        return self.async_views if _is_async(scope["path"]) else self.pages
+        return self.sign_ins if scope["path"].startswith(SIGN_IN_PAGES) else self.pages
 
     def create_request(self, scope: Any, body_file: IO[bytes]) -> Any:
         """Return (request, None), or (None, response) for a form with too many parts.

@@ -38,20 +38,37 @@ REFUSED_SECONDS_MAX = 10
 # Clusters in one process. Each takes a megabyte or more, and a slice of one core. `manage.py bench class`
 # measures it.
 CLUSTERS_MAX = env.number("K8SARCH_CLUSTERS", 300)
-# How many sockets can connect at once. They share one database thread with open sockets, so a higher limit
-# delays those. A lower limit leaves the thread idle while the event loop is busy.
-SOCKETS_CONNECTING = 16
 IDLE_CONNECTIONS_MAX = 2_000  # without a complete request; a class of 120 has about 700 open
 BODIES_AT_ONCE_MAX = 100  # request bodies that are still arriving: about 100 MiB at most
-# Memory for the bodies of pending requests: in total, and per network
-HELD_BYTES_MAX = 96 * 1024 * 1024
-HELD_BYTES_A_NETWORK = 24 * 1024 * 1024
-SMALL_BODY_BYTES = 8 * 1024  # bodies up to this size, such as most forms, are exempt from both limits
 # Answers that clients have not read yet, all together. One answer of runcluster can have 130 MB.
 UNSENT_BYTES_MAX = 256 * 1024 * 1024
 # kept by the system until the server accepts them, because a class connects at once
 CONNECTIONS_QUEUED_MAX = 1_024
-OPEN_FILES = 8_192  # connections and files; many systems allow 1,024 unless a process asks for more
+OPEN_FILES = 16_384  # connections and files; many systems allow 1,024 unless a process asks for more
+
+# Admission. `admission.py` says how each total is divided among clients.
+
+VISITOR_TIMEOUT = 15.0  # seconds in a queue, after which a visitor is refused
+SIGN_IN_TIMEOUT = 60.0  # the same while signing in; the passwords of 120 learners take 40 s of a core
+WAITING_MAX = 500  # requests of one priority in one queue; each keeps a connection open
+WAITING_PER_MEMBER = 12  # requests of one person that may wait even beyond that
+ARRIVALS_PER_ITERATION = 4  # requests that begin in one iteration of the event loop
+SESSION_LOOKUPS_AT_ONCE = 4
+KNOWN_CLIENTS_MAX = 20_000  # sessions whose priority is remembered
+KNOWN_CLIENT_TTL = 30.0  # seconds until it is looked up again
+EXAM_WRITER_TTL = 90.0  # seconds after their last request; the page of an exam sends two a minute
+WRITERS_PER_SLOWDOWN = 6  # with twice as many learners in exams, visitors are served at half speed
+VISITOR_SLOWDOWN_MAX = 20.0
+VISITOR_REST_MAX = 2.0  # seconds that a queue pauses for this between two visitors
+SOCKETS_MAX = 4_000
+SOCKETS_PER_CLIENT = 1_000
+# How many sockets can connect at once. They share one database thread with open sockets, so a higher limit
+# delays those. A lower limit leaves the thread idle while the event loop is busy.
+SOCKETS_CONNECTING = 16
+HELD_BYTES_MAX = 96 * 1024 * 1024  # the bodies of pending requests
+SMALL_BODY_BYTES = 8 * 1024  # bodies up to this size, such as most forms, do not count
+
+# Logging
 
 LOG_LINES_BURST = 20  # lines from one logging call, each up to some kilobytes with a traceback
 LOG_LINES_A_SECOND = 0.1  # and after these

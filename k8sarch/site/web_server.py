@@ -44,6 +44,7 @@ from k8sarch.site.limits import (
     REFUSED_BYTES_MAX,
     REFUSED_SECONDS_MAX,
     SHORT_PAUSE,
+    SMALL_BODY_BYTES,
     UNSENT_BYTES_MAX,
     WAITING_BYTES_MAX,
     Bucket,
@@ -169,7 +170,7 @@ class Connection(HTTPChannel):
             self.refuse_body()
             return
         super().allHeadersReceived()
-        if self.length != 0:  # None: a chunked body
+        if self.length is None or self.length > SMALL_BODY_BYTES:  # None: a chunked body
             self.factory.idle.discard(self)
             self.factory.sending.add(self)
 

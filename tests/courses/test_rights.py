@@ -4,7 +4,6 @@ import pytest
 from django.test import Client
 
 from courses import rights
-from courses.accounts.views.sign_in import password_slots
 from courses.classroom import classes, live
 from courses.identity.codes import ALPHABET
 from courses.models import Classroom, Learner
@@ -113,19 +112,6 @@ def test_wrong_passwords_are_reported_and_lock_out(instructor, settings):
     assert "The user name or the password is wrong" in answers[0].content.decode()
     assert answers[-1].status_code == 429
     assert Client().post("/sign-in/", {"username": "ines", "password": PASSWORD}).status_code == 429
-
-
-def test_when_all_password_slots_are_taken_the_next_is_asked_to_wait(instructor, monkeypatch):
-    monkeypatch.setattr("courses.accounts.views.sign_in.PASSWORD_WAIT_SECONDS", 0)
-    while password_slots.acquire(blocking=False):
-        pass
-    try:
-        response = Client().post("/sign-in/", {"username": "ines", "password": PASSWORD})
-    finally:
-        for _slot in range(2):
-            password_slots.release()
-
-    assert response.status_code == 429
 
 
 def test_signing_out_forgets_the_browser(signed_in):

@@ -2,7 +2,6 @@
 
 import asyncio
 import threading
-from uuid import uuid4
 
 import pytest
 from asgiref.testing import ApplicationCommunicator
@@ -12,11 +11,10 @@ from django.http import HttpResponse
 from django.test import override_settings
 from django.urls import path, reverse
 
-from courses.accounts.views import sign_in
-from courses.limits import PASSWORD_CHECKS_AT_ONCE
 from k8sarch.asgi import application
 from k8sarch.database import transactions
-from k8sarch.site.handlers import PAGES_AT_ONCE, TAPES_AT_ONCE, Pages, StaticFiles
+from k8sarch.site.admission import release_slot
+from k8sarch.site.handlers import PAGES_AT_ONCE, Pages, StaticFiles
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.timeouts import TIMEOUT
 
@@ -30,6 +28,7 @@ async def which_thread_later(request):
 
 
 async def wait_for_cluster(request):
+    await release_slot()
     await arrived.wait()
     return HttpResponse()
 
@@ -67,15 +66,9 @@ async def test_sync_views_reuse_a_thread_and_async_views_run_on_the_loop():
     second = await answer_of(pages, "/thread/")
     later = await answer_of(pages, "/later/")
 
-    assert first == second == (200, "pages-0_0")
+    assert first == second == (200, "pages_0")
     assert later == (200, threading.current_thread().name)
-    assert len(pages.pages.free) == PAGES_AT_ONCE
-
-
-def test_few_tapes_are_downloaded_at_a_time():
-    threads = Pages().threads_for({"method": "GET", "path": reverse("sandbox:tape", args=[uuid4()])})
-
-    assert len(threads.free) == TAPES_AT_ONCE
+    assert len(pages.pages.idle) == 1
 
 
 def test_exports_are_made_one_at_a_time_and_apart_from_pages():
@@ -83,7 +76,7 @@ def test_exports_are_made_one_at_a_time_and_apart_from_pages():
 
     threads = pages.threads_for({"method": "GET", "path": reverse("courses:export")})
 
-    assert threads is not pages.pages and len(threads.free) == 1
+    assert threads is not pages.pages and threads.queue.quota.total == 1
 
 
 @override_settings(ROOT_URLCONF="tests.site.test_handlers")
@@ -94,7 +87,7 @@ async def test_requests_waiting_for_a_cluster_do_not_block_other_pages():
     waiting = [asyncio.create_task(answer_of(pages, "/cluster/")) for _ in range(2 * PAGES_AT_ONCE)]
     await asyncio.sleep(0)
 
-    assert await answer_of(pages, "/thread/") == (200, "pages-0_0")
+    assert await answer_of(pages, "/thread/") == (200, "pages_0")
 
     arrived.set()
     await asyncio.gather(*waiting)
@@ -157,36 +150,12 @@ def test_range_requests_get_the_whole_file(part, method, sent, static_files):
     assert (head["status"], body["body"]) == (200, sent)
 
 
-SECRET = "a" * 32
+@pytest.mark.parametrize("method", ["GET", "POST"])
+@pytest.mark.parametrize("name", ["sign_in", "join", "restore_place", "lti_enter"])
+def test_signing_in_does_not_share_the_threads_of_pages(name, method):
+    pages = Pages()
 
-
-async def status_of(method: str, path: str) -> int:
-    headers = [
-        (b"host", b"127.0.0.1"),
-        (b"cookie", f"{site.CSRF_COOKIE_NAME}={SECRET}".encode()),
-        (b"x-csrftoken", SECRET.encode()),
-    ]
-    scope = {"type": "http", "method": method, "path": path, "query_string": b"", "headers": headers}
-    asked = ApplicationCommunicator(application, scope)
-    await asked.send_input({"type": "http.request", "body": b""})
-    answer = await asked.receive_output(timeout=TIMEOUT)
-    return answer["status"]
-
-
-@pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("path", ["/sign-in/", "/admin/login/", "/invitations/a/"])
-async def test_waiting_sign_ins_do_not_block_other_pages(path, monkeypatch):
-    monkeypatch.setattr(sign_in, "PASSWORD_WAIT_SECONDS", 60)
-    monkeypatch.setattr("courses.accounts.views.passwords.PASSWORD_WAIT_SECONDS", 60)
-    for _ in range(PASSWORD_CHECKS_AT_ONCE):  # as if passwords were being checked
-        sign_in.password_slots.acquire()
-    waiting = [asyncio.create_task(status_of("POST", path)) for _ in range(2 * PAGES_AT_ONCE)]
-    try:
-        pages = [await status_of("GET", page) for page in ("/lessons/", "/join/")]
-        assert pages == [200, 200] and not any(each.done() for each in waiting)
-    finally:
-        sign_in.password_slots.release(PASSWORD_CHECKS_AT_ONCE)
-        await asyncio.gather(*waiting)
+    assert pages.threads_for({"method": method, "path": reverse(f"courses:{name}")}) is not pages.pages
 
 
 @pytest.mark.asyncio

@@ -513,7 +513,7 @@ def test_body_in_tiny_chunks_is_refused_early(server):
     "most, sent",
     [
         (IDLE_CONNECTIONS_MAX, ""),
-        (BODIES_AT_ONCE_MAX, "POST /join/ HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 10\r\n\r\nx"),
+        (BODIES_AT_ONCE_MAX, "POST /join/ HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 9000\r\n\r\nx"),
     ],
     ids=["silent", "half a body"],
 )

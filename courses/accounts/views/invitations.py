@@ -7,13 +7,15 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.debug import sensitive_post_parameters
+from django.views.decorators.http import require_http_methods
 
 from courses import rights
 from courses.accounts import claims, merging, sessions
 from courses.accounts.oidc.protocol import providers
 from courses.accounts.roster_forms import NewAccountForm
 from courses.accounts.views.join import continue_as, has_worked
-from courses.accounts.views.passwords import limit_password_checks
 from courses.classroom import team
 from courses.classroom.public_urls import reachable_url
 from courses.errors import Refused
@@ -26,7 +28,9 @@ def url_of(request: HttpRequest, link: OneTimeLink) -> str:
     return reachable_url(request, reverse("courses:invitation", args=[links.token_of(link)]))
 
 
-@limit_password_checks
+@sensitive_post_parameters()
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
 def invitation(request: HttpRequest, link_token: str) -> HttpResponse:
     link = claims.find_link(link_token)
     if link is None or link.classroom is None:

@@ -2,28 +2,22 @@
 limits.
 """
 
-from collections.abc import Callable
-
 from django.contrib import messages
 from django.contrib.auth import views as auth
 from django.contrib.auth.decorators import login_required
 from django.contrib.auth.forms import PasswordChangeForm, SetPasswordForm
 from django.contrib.auth.models import User
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
 from django.urls import reverse_lazy
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
-from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
 from courses.accounts.forms import ChangePasswordForm, ForgotPasswordForm, NewPasswordForm
-from courses.accounts.views.sign_in import password_slots
 from courses.identity import rate_limits
-from courses.limits import PASSWORD_MAIL_WINDOW_SECONDS, PASSWORD_MAILS_MAX, PASSWORD_WAIT_SECONDS
+from courses.limits import PASSWORD_MAIL_WINDOW_SECONDS, PASSWORD_MAILS_MAX
 from k8sarch.sandbox.web import open_sockets
-
-View = Callable[..., HttpResponseBase]
 
 
 @never_cache
@@ -64,29 +58,6 @@ class NewPasswordView(auth.PasswordResetConfirmView):
         return response
 
 
-def limit_password_checks(view: View) -> View:
-    """Limit how many requests hash a password at the same time, because that takes much of a core."""
-
-    @sensitive_post_parameters()
-    @never_cache
-    @require_http_methods(["GET", "HEAD", "POST"])
-    def wrapper(request: HttpRequest, *args: object, **kwargs: object) -> HttpResponseBase:
-        if request.method != "POST":
-            return view(request, *args, **kwargs)
-        if not password_slots.acquire(timeout=PASSWORD_WAIT_SECONDS):
-            messages.error(
-                request,
-                _("Many people are signing in right now. Nothing was changed. Try again in a few seconds."),
-            )
-            return redirect(request.path)
-        try:
-            return view(request, *args, **kwargs)
-        finally:
-            password_slots.release()
-
-    return wrapper
-
-
 class ChangePasswordView(auth.PasswordChangeView):
     """Change the password. All other browsers are signed out."""
 
@@ -101,5 +72,6 @@ class ChangePasswordView(auth.PasswordChangeView):
         return response
 
 
-new = limit_password_checks(NewPasswordView.as_view())
-change = login_required(limit_password_checks(ChangePasswordView.as_view()))
+form_methods_only = require_http_methods(["GET", "HEAD", "POST"])
+new = form_methods_only(NewPasswordView.as_view())
+change = login_required(never_cache(form_methods_only(ChangePasswordView.as_view())))

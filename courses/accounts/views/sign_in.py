@@ -1,6 +1,4 @@
-"""Sign in and out. Only a few passwords are checked at the same time, because each takes much of a core."""
-
-from threading import BoundedSemaphore
+"""Sign in and out."""
 
 from django.conf import settings
 from django.contrib.auth import logout
@@ -16,11 +14,8 @@ from courses.accounts import merging, own_data, sessions
 from courses.accounts.forms import SignInForm
 from courses.accounts.oidc.protocol import providers
 from courses.learning import reports
-from courses.limits import PASSWORD_CHECKS_AT_ONCE, PASSWORD_WAIT_SECONDS
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.identity import known_owner, owner_of
-
-password_slots = BoundedSemaphore(PASSWORD_CHECKS_AT_ONCE)
 
 
 def sign_in_page(request: HttpRequest, context: dict[str, object], status: int = 200) -> HttpResponse:
@@ -35,17 +30,8 @@ def sign_in(request: HttpRequest) -> HttpResponse:
     target = sessions.next_url(request)
     if request.method != "POST":
         return sign_in_page(request, {"form": SignInForm(request), "next": target})
-    if not password_slots.acquire(timeout=PASSWORD_WAIT_SECONDS):
-        context = {"form": SignInForm(request), "next": target, "is_busy": True}
-        response = sign_in_page(request, context, status=429)
-        response.headers["Retry-After"] = str(PASSWORD_WAIT_SECONDS)
-        return response
-    try:
-        form = SignInForm(request, data=request.POST)
-        is_valid = form.is_valid()
-    finally:
-        password_slots.release()
-    if not is_valid:
+    form = SignInForm(request, data=request.POST)
+    if not form.is_valid():
         return sign_in_page(request, {"form": form, "next": target}, status=400)
     if any(each.is_on_roster for each in reports.memberships_of(known_owner(request.session) or "")):
         # On a shared computer, the account would silently take the place of the previous learner.

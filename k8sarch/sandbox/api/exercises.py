@@ -57,16 +57,14 @@ async def collect_tape(sandbox_id: UUID) -> Tape | None:
         return await sync_to_async(store.load_shown_tape)(sandbox_id)
 
 
-async def assess(sandbox_id: UUID, criteria: Criteria, owner: str, network: str) -> Assessment:
+async def assess(sandbox_id: UUID, criteria: Criteria, owner: str) -> Assessment:
     """Judge an exercise in a copy of the sandbox. If it passes, the open task of a lesson is done, and
     nothing is hidden any more. Raises RequestError."""
-    sandbox = await host.open(sandbox_id, network=network)
+    sandbox = await host.open(sandbox_id)
     await sandbox.wait_for_arrival()
     branch = sandbox.branch
     try:
-        job = jobs.start(
-            partial(_assess_shown_instant, sandbox, criteria), owner=owner, network=network, is_check=True
-        )
+        job = jobs.start(partial(_assess_shown_instant, sandbox, criteria), owner=owner, is_check=True)
         assessment = await jobs.take_result(job)
     except JobError as error:
         raise RequestError(str(error)) from error
@@ -77,14 +75,12 @@ async def assess(sandbox_id: UUID, criteria: Criteria, owner: str, network: str)
     return assessment
 
 
-async def assess_tape(
-    tape: Tape, criteria: Criteria, *, source: UUID, owner: str, network: str = ""
-) -> Assessment:
+async def assess_tape(tape: Tape, criteria: Criteria, *, source: UUID, owner: str) -> Assessment:
     """Judge the end of a tape. A checkpoint of the sandbox `source` saves time. Raises JobError."""
     if _is_before_task(tape):
         return Assessment(is_passed=False, message=_("You went back to before the task began."), results=())
     checkpoint = await sync_to_async(checkpoints.read)(source)
-    return await jobs.run(replays.assess_tape, tape, checkpoint, criteria, owner=owner, network=network)
+    return await jobs.run(replays.assess_tape, tape, checkpoint, criteria, owner=owner)
 
 
 async def _assess_shown_instant(sandbox: Sandbox, criteria: Criteria, job: Job[Assessment]) -> Assessment:

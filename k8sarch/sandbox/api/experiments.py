@@ -20,7 +20,7 @@ from k8sarch.sandbox.engine.jobs.pool import (
     ServerBusy,
     Sharing,
     find_result,
-    identify_call,
+    identify_job,
     jobs,
     keep_result,
 )
@@ -36,7 +36,7 @@ class ExperimentState:
     error: str = ""
 
 
-async def poll_experiment(tape: Tape, until: int, plan: RunPlan, owner: str, network: str) -> ExperimentState:
+async def poll_experiment(tape: Tape, until: int, plan: RunPlan, owner: str) -> ExperimentState:
     """Start an experiment at an instant of a tape unless somebody has, and wait a moment for its end. While
     this person has another replay, or the server is busy, nothing starts: ask again."""
     if run := find_result(runs.record_run, tape, until, plan):
@@ -46,8 +46,7 @@ async def poll_experiment(tape: Tape, until: int, plan: RunPlan, owner: str, net
         job: Job[Run] = jobs.start(
             lambda job: job.compute(runs.record_run, tape, until, plan, cached=sharing),
             owner=owner,
-            network=network,
-            job_id=identify_call(runs.record_run, tape, until, plan),
+            job_id=identify_job(runs.record_run, tape, until, plan),
         )
     except ServerBusy:
         return ExperimentState()
@@ -62,7 +61,6 @@ async def start_design_test(
     position: Position,
     tape: Tape,
     owner: str,
-    network: str,
     rules: Criteria,
     plan: RunPlan,
     reference: Experiment,
@@ -87,7 +85,7 @@ async def start_design_test(
             recordings = run.recording, other.recording
         await sync_to_async(save)(assessment, *recordings)
 
-    return jobs.start(test_design, owner=owner, network=network)
+    return jobs.start(test_design, owner=owner)
 
 
 def find_job(job_id: str | None) -> Job[Any] | None:

@@ -19,7 +19,7 @@ from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs import incidents, tours
 from k8sarch.sandbox.engine.jobs.incidents import IncidentReport
-from k8sarch.sandbox.engine.jobs.pool import Job, identify_call, jobs
+from k8sarch.sandbox.engine.jobs.pool import Job, identify_job, jobs
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.protocol.messages import Verdict
@@ -142,7 +142,6 @@ async def judge_incident(
     sandbox: UUID,
     position: Position,
     owner: str,
-    network: str,
     incident: Incident,
     answer: Sequence[str],
     files: Mapping[str, str],
@@ -171,22 +170,22 @@ async def judge_incident(
         report = await job.compute(incidents.report_incident, incident, tape, position.at, baseline, timeline)
         await sync_to_async(save)(report)
 
-    return jobs.start(judge, owner=owner, network=network, job_id=job_id)
+    return jobs.start(judge, owner=owner, job_id=job_id)
 
 
 async def record_tour(spec: Mapping[str, Any], setup: Sequence[str], shots: Sequence[tours.Shot]) -> bytes:
     """Return the recording of a tour as JSON. It is made once, for all learners. Raises JobError."""
     shots = [(lines, scene, focus) for lines, scene, focus in shots]  # so that the worker imports no lessons
-    owner = identify_call(tours.record_tour, spec, setup, shots).hex
+    owner = identify_job(tours.record_tour, spec, setup, shots).hex
     return await jobs.run(tours.record_tour, spec, setup, shots, owner=owner, cached="public")
 
 
 async def open_tour_cluster(
-    *, owner: str, network: str, lesson: str, name: str, spec: Mapping[str, Any], lines: Sequence[str]
+    *, owner: str, lesson: str, name: str, spec: Mapping[str, Any], lines: Sequence[str]
 ) -> UUID:
     """Replace this person's sandbox for a lesson by one that stands at the end of a tour's script. Raises
     JobError."""
-    tape = await jobs.run(tours.build_tape, spec, lines, owner=owner, network=network, cached="public")
+    tape = await jobs.run(tours.build_tape, spec, lines, owner=owner, cached="public")
 
     @transaction.atomic
     def replace_sandbox() -> tuple[list[UUID], UUID]:

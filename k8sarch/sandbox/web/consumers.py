@@ -21,13 +21,14 @@ from k8sarch.explain.manifest_fields import suggest_fields
 from k8sarch.explain.manifest_problems import find_problems
 from k8sarch.sandbox.engine.actions import moments as engine_moments
 from k8sarch.sandbox.engine.actions import questions, reads, undo
-from k8sarch.sandbox.engine.core.cpu_shares import Account
+from k8sarch.sandbox.engine.core.cpu_shares import Account, choose_account
 from k8sarch.sandbox.engine.core.frames import describe_branches, describe_comparison
 from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.host.lifecycle import ServerFull
+from k8sarch.sandbox.engine.jobs.pool import ServerBusy
 from k8sarch.sandbox.limits import (
     ACKS_BURST,
     ACKS_PER_SECOND,
@@ -35,10 +36,9 @@ from k8sarch.sandbox.limits import (
     COMMANDS_PER_SECOND,
     READS_BURST,
     READS_PER_SECOND,
-    SOCKETS_PER_NETWORK,
+    REQUEST_COST,
     SOCKETS_PER_PERSON,
     SOCKETS_PER_SANDBOX,
-    VISITORS_SOCKETS_MAX,
 )
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.reading import answer_read
@@ -59,11 +59,11 @@ from k8sarch.sandbox.watchdog import Place, StepFailed
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.forms import DEFAULT_NAME, DEFAULT_SPEC
-from k8sarch.sandbox.web.identity import known_owner, owner_of, visitor_network
+from k8sarch.sandbox.web.identity import known_owner, owner_of
 from k8sarch.sandbox.web.preview_picture import is_preview
 from k8sarch.sandbox.web.rights import DRIVE, TRAVEL, WATCH, right_to
+from k8sarch.site.admission import Overloaded
 from k8sarch.site.limits import FULL, TRY_AGAIN, Bucket
-from k8sarch.site.proxies import network_in
 
 log = logging.getLogger(__name__)
 Result = TypeVar("Result")
@@ -120,16 +120,14 @@ class SandboxConsumer(PromptConsumer):
         self.read_bucket = Bucket(READS_PER_SECOND, READS_BURST)
         self.acknowledgement_bucket = Bucket(ACKS_PER_SECOND, ACKS_BURST)
         try:
-            self.connection.network = await sync_to_async(visitor_network)(
-                self.scope["user"], self.scope["session"], network_in(self.scope)
-            )
-            self._count_visitor_socket()
             self.sandbox_id, self.right = await self.resolve_sandbox()
             self._count_personal_socket()
             self.has_sandbox = True
             self._check_viewer_count()
         except LimitReached as error:
             await self.refuse(str(error), FULL)
+        except ServerBusy as error:
+            await self.refuse(str(error), TRY_AGAIN)
         except RequestError as error:
             await self.refuse(str(error), GONE)
         except DatabaseError:  # the disk may be full: the page shows the reason and tries again
@@ -151,20 +149,6 @@ class SandboxConsumer(PromptConsumer):
         self.is_copy = kind == SandboxRecord.HELP
         self.is_exercise = kind == SandboxRecord.EXERCISE
         return sandbox_id, right
-
-    def _count_visitor_socket(self) -> None:
-        """Count the socket if it belongs to a visitor who is in no class. Raises LimitReached."""
-        network = self.connection.network
-        if not network:
-            return
-        all_visitors, same_network = open_sockets.visitors_name(), open_sockets.visitors_name(network)
-        if (
-            open_sockets.count(all_visitors) >= VISITORS_SOCKETS_MAX
-            or open_sockets.count(same_network) >= SOCKETS_PER_NETWORK
-        ):
-            raise LimitReached(_("Too many visitors have a cluster open. Try again later, or join a class."))
-        open_sockets.register(self.scope, all_visitors)
-        open_sockets.register(self.scope, same_network)
 
     def _count_personal_socket(self) -> None:
         """Count the socket among those of its browser session. Raises LimitReached."""
@@ -220,6 +204,7 @@ class SandboxConsumer(PromptConsumer):
             if isinstance(request, requests.Seen):  # a repeated key `do` can make it anything else
                 return request
         await host.worker.cpu.turn(self._account)
+        host.worker.cpu.charge(self._account, REQUEST_COST)
         return self._run_step(parse_request, text)
 
     def _run_step(self, function: Callable[..., Result], *arguments: Any) -> Result:
@@ -230,7 +215,7 @@ class SandboxConsumer(PromptConsumer):
     @property
     def _account(self) -> Account:
         """Who pays for the computing time of this page."""
-        return self.connection.network or self.sandbox_id
+        return choose_account(self.connection.client, self.sandbox_id)
 
     async def carry_out(self, request: Request) -> None:
         """Handle a request if the viewer may send it now. Raises RequestError."""
@@ -333,16 +318,12 @@ class SandboxConsumer(PromptConsumer):
         picture = request.picture if request.picture and is_preview(request.picture) else ""
         try:
             moment = await engine_moments.save_moment(
-                host,
-                self.sandbox_id,
-                owner,
-                request.of,
-                self.connection.network,
-                scene=scene,
-                picture=picture,
+                host, self.sandbox_id, owner, request.of, scene=scene, picture=picture
             )
         except moments.MomentRefused as error:
             raise RequestError(str(error)) from error
+        except Overloaded as error:
+            raise RequestError(_("This server is saving other moments. Try again in a minute.")) from error
         url = f"/moments/{moments.token_of(moment)}/"
         await self.send_message(
             {"kind": "moment", "url": url, "embed": f"{url}embed/", "tape": f"{url}tape/", "at": moment.at}

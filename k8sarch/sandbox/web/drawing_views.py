@@ -16,14 +16,13 @@ from django.views.decorators.http import require_GET
 
 from k8sarch.diagrams import Drawing, as_file, drawing_svg
 from k8sarch.explain import ClusterView
-from k8sarch.sandbox.engine.core.cpu_shares import Account
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import REFERENCE_LENGTH_MAX
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.ownership import draw_ownership
 from k8sarch.sandbox.protocol.requests import RequestError
-from k8sarch.sandbox.web.identity import known_owner, network_of_visitor
+from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sandbox.web.rights import right_to
 
 SVG = "image/svg+xml; charset=utf-8"
@@ -40,21 +39,21 @@ async def open_or_404(request: HttpRequest, sandbox_id: UUID) -> tuple[SandboxRe
     """Return the record and its running cluster."""
     record = await sync_to_async(_record_or_404)(request, sandbox_id)
     try:
-        return record, await host.open(sandbox_id, network=await network_of_visitor(request))
+        return record, await host.open(sandbox_id)
     except RequestError as error:
         raise Http404(str(error)) from error
 
 
-async def _render_svg(account: Account, drawing: Drawing, name: str, links: Mapping[str, str]) -> str:
-    """Return a drawing as SVG. Graphviz holds the interpreter's lock, so its time is charged to `account`."""
+async def _render_svg(sandbox: Sandbox, drawing: Drawing, name: str, links: Mapping[str, str]) -> str:
+    """Return a drawing as SVG. Graphviz holds the interpreter's lock, so the sandbox pays for its time."""
 
     def timed() -> tuple[str, float]:
         begun = time.thread_time()
         return drawing_svg(drawing, name, links), time.thread_time() - begun
 
-    async with host.worker.cpu.slot(host.drawing_queue, account if isinstance(account, str) else ""):
+    async with host.worker.cpu.slot(host.drawing_queue, sandbox.client):
         svg, cpu_seconds = await asyncio.to_thread(timed)
-        host.worker.cpu.charge(account, cpu_seconds)
+        host.worker.cpu.charge(sandbox.account, cpu_seconds)
     return svg
 
 
@@ -77,5 +76,5 @@ async def graph(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
         return HttpResponse(str(error), status=404, content_type="text/plain; charset=utf-8")
     page = reverse("sandbox:show", args=[sandbox_id])
     links = {box.lesson: f"{page}#see={box.lesson}" for box in drawing.boxes if box.lesson}
-    svg = await _render_svg(sandbox.account, drawing, "owners", links)
+    svg = await _render_svg(sandbox, drawing, "owners", links)
     return HttpResponse(as_file(svg) if request.GET.get("file") == "svg" else svg, content_type=SVG)

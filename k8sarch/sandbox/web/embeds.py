@@ -30,7 +30,8 @@ from k8sarch.sandbox.web.identity import OWNER
 from k8sarch.sandbox.web.moment_views import MISSING, build_moment_context, moment_or_404
 from k8sarch.sandbox.web.replays import start_import, start_recording
 from k8sarch.sandbox.web.rights import DRIVE
-from k8sarch.site.proxies import network_of
+from k8sarch.site.admission import current_client
+from k8sarch.site.entrance import identify_visitor
 
 
 def owner_of_visit(visit: UUID | str) -> str:
@@ -62,10 +63,11 @@ async def recording(request: HttpRequest, token: str) -> HttpResponse:
     """Return the frames around the moment. The first request records them; status 202 means "ask again"."""
     moment = await sync_to_async(moment_or_404)(token)
     if not moment.recording:
-        network = network_of(request.META.get("REMOTE_ADDR", "")) or "unknown"
         try:
-            job = start_recording(moment, network)
-        except (ServerBusy, SpecError) as error:
+            job = start_recording(moment)
+        except ServerBusy as error:
+            return JsonResponse({"message": str(error)}, status=429)
+        except SpecError as error:
             return JsonResponse({"message": str(error)}, status=409)
         await jobs.wait(job)
         if not job.is_done:
@@ -89,6 +91,7 @@ class EmbedConsumer(SandboxConsumer):
         session = import_module(settings.SESSION_ENGINE).SessionStore()  # it is never saved
         session[OWNER] = self.owner
         self.scope = {**self.scope, "session": session, "user": AnonymousUser()}
+        current_client.set(identify_visitor(self.scope))
         await super().connect()
 
     async def resolve_sandbox(self) -> tuple[UUID, Right]:
@@ -97,16 +100,14 @@ class EmbedConsumer(SandboxConsumer):
         return (await sync_to_async(store.list_own_sandboxes)(self.owner))[0].id, DRIVE
 
     async def _create_sandbox(self) -> None:
-        """Raises RequestError."""
+        """Raises RequestError and ServerBusy."""
         moment = await sync_to_async(moments.find_by_token)(self.scope["url_route"]["kwargs"]["token"])
         if moment is None:
             raise RequestError(_(MISSING))
         try:
             tape = moments.tape_of(moment)
-            job = start_import(
-                tape, moment.at, name=moment.name, owner=self.owner, network=self.connection.network
-            )
-        except (ServerBusy, SpecError) as error:
+            job = start_import(tape, moment.at, name=moment.name, owner=self.owner)
+        except SpecError as error:
             raise RequestError(str(error)) from error
         await jobs.wait(job, timeout=None)
         if job.error:

@@ -27,7 +27,7 @@ from k8sarch.sandbox.projection.summary import summary_of
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.forms import TapeFileForm
-from k8sarch.sandbox.web.identity import known_owner, network_of_visitor, owner_of
+from k8sarch.sandbox.web.identity import known_owner, owner_of
 from k8sarch.sandbox.web.replays import describe_outcome, start_comparison, start_import
 from k8sarch.sandbox.web.rights import right_to
 from k8sarch.sandbox.web.views import render_my_sandboxes
@@ -98,9 +98,8 @@ async def continue_from(request: HtmxRequest, token: str) -> HttpResponse:
     if not await sync_to_async(store.has_room)(owner):
         return await sync_to_async(render_refusal)(request, moment, token, store.describe_sandbox_limit())
     try:
-        network = await network_of_visitor(request)
         name = f"{moment.name[:60]} ({moment.at / 1_000_000:.0f} s)"
-        job = start_import(moments.tape_of(moment), moment.at, name=name, owner=owner, network=network)
+        job = start_import(moments.tape_of(moment), moment.at, name=name, owner=owner)
     except (ServerBusy, SpecError) as error:
         return await sync_to_async(render_refusal)(request, moment, token, str(error))
     return await _redirect_to_job(request, job)
@@ -115,7 +114,7 @@ async def play(request: HtmxRequest, token: str) -> HttpResponse:
         return redirect("sandbox:moment", token)
     owner = await sync_to_async(owner_of)(request.session)
     try:
-        job = start_comparison(moment, token, owner=owner, network=await network_of_visitor(request))
+        job = start_comparison(moment, token, owner=owner)
     except (ServerBusy, SpecError) as error:
         return await sync_to_async(render_refusal)(request, moment, token, str(error))
     return await _redirect_to_job(request, job)
@@ -174,7 +173,7 @@ async def sandbox_tape(request: HtmxRequest, sandbox_id: UUID) -> HttpResponse:
     if right is None:
         raise Http404(_("This sandbox does not exist, or you do not have access to it."))
     try:
-        sandbox = await host.open(sandbox_id, network=await network_of_visitor(request))
+        sandbox = await host.open(sandbox_id)
         tape = await engine_moments.export_tape(host, sandbox_id)
     except RequestError as error:  # or the server is full, or the cluster is moving to another instant
         status = 403 if isinstance(error, Hidden) else 503
@@ -195,10 +194,9 @@ async def upload_tape(request: HtmxRequest) -> HttpResponse:
     if not await sync_to_async(form.is_valid)():  # reads the whole file
         return await sync_to_async(render_my_sandboxes)(request, brought=form)
     tape = form.cleaned_data["file"]
-    network = await network_of_visitor(request)
     try:
         until = max(tape.end, *(at for at, _line in tape.lines), 0)
-        job = start_import(tape, until, name=form.cleaned_data["title"], owner=owner, network=network)
+        job = start_import(tape, until, name=form.cleaned_data["title"], owner=owner)
     except ServerBusy as error:
         return await sync_to_async(render_my_sandboxes)(request, brought=form, refusal=str(error))
     return await _redirect_to_job(request, job)

@@ -78,12 +78,6 @@ def owner_clusters_name(owner: str | None) -> str:
     return f"clusters/{owner}"
 
 
-def visitors_name(network: str = "") -> str:
-    """Return the name for the sockets of visitors who are in no class: all of them, or those of one
-    network."""
-    return f"visitors/{network}"
-
-
 def give_own_name(session: SessionBase) -> None:
     """Give the session of a signed-in user a name of its own."""
     session[SESSION] = uuid4().hex

@@ -14,7 +14,7 @@ from k8sarch.sandbox.models import Moment
 from k8sarch.sandbox.storage import checkpoints, moments, store
 
 
-def start_import(tape: Tape, until: int, *, name: str, owner: str, network: str) -> Job[Destination]:
+def start_import(tape: Tape, until: int, *, name: str, owner: str) -> Job[Destination]:
     """Replay a tape up to the instant `until`, and create a sandbox of `owner` there."""
 
     def save(replay: Replay) -> Destination:
@@ -32,10 +32,10 @@ def start_import(tape: Tape, until: int, *, name: str, owner: str, network: str)
         replay = await job.compute(replay_to_checkpoint, tape, until, b"", cached="personal")
         return await sync_to_async(save)(replay)
 
-    return jobs.start(create_sandbox, owner=owner, network=network)
+    return jobs.start(create_sandbox, owner=owner)
 
 
-def start_comparison(moment: Moment, token: str, *, owner: str, network: str) -> Job[Destination]:
+def start_comparison(moment: Moment, token: str, *, owner: str) -> Job[Destination]:
     """Replay the tape of a moment, and save whether this release gives the same history. Raises SpecError."""
     tape = moments.tape_of(moment)
 
@@ -48,10 +48,10 @@ def start_comparison(moment: Moment, token: str, *, owner: str, network: str) ->
         await sync_to_async(moments.remember_outcome)(moment, outcome)
         return Destination(reverse("sandbox:moment", args=[token]))
 
-    return jobs.start(compare, owner=owner, network=network)
+    return jobs.start(compare, owner=owner)
 
 
-def start_recording(moment: Moment, network: str) -> Job[None]:
+def start_recording(moment: Moment) -> Job[None]:
     """Record and save the frames that an embed of the moment plays. Raises SpecError."""
     tape = moments.tape_of(moment)
 
@@ -64,7 +64,7 @@ def start_recording(moment: Moment, network: str) -> Job[None]:
         content = await job.compute(record_moment, tape, min(instants, default=moment.at), focuses)
         await sync_to_async(moments.save_recording)(moment, content)
 
-    return jobs.start(record, owner=moment.id.hex, network=network, job_id=moment.id)
+    return jobs.start(record, owner=moment.id.hex, job_id=moment.id)
 
 
 def describe_outcome(moment: Moment) -> str:

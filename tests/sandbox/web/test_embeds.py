@@ -1,5 +1,6 @@
 """Embeds: the recording around a moment, and a live cluster without cookies."""
 
+from contextlib import AsyncExitStack
 from uuid import uuid4
 
 import pytest
@@ -7,9 +8,13 @@ from asgiref.sync import sync_to_async
 from django.test import AsyncClient
 
 from courses.shards import resolve_shard, shard_of_sandbox
+from k8sarch.sandbox.engine.host.host import host
+from k8sarch.sandbox.engine.jobs.pool import jobs
+from k8sarch.sandbox.limits import JOBS_PER_CLIENT
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import moments
-from k8sarch.sandbox.web import open_sockets
+from k8sarch.sandbox.storage.cache import cache
+from tests.support.clients import OTHER_VISITOR
 from tests.support.sandboxes import NOTICED, Viewer, cookie_of, create_moment
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
@@ -45,12 +50,23 @@ async def test_live_cluster_belongs_to_the_visit_and_not_to_the_session():
             await viewer.send({"do": "hello"})
             projection = await viewer.receive("projection")
             assert (projection["at"], projection["rights"]) == (moment.at, "drive")
-            assert open_sockets.count(open_sockets.visitors_name()) >= 1
+            assert host.admission.capacity().visitors.used
             await viewer.send({"do": "moment", "of": None})
             assert "open this cluster in k8sarch" in (await viewer.receive("error"))["message"]
 
     record = await SandboxRecord.objects.exclude(owner__in=["a", "b"]).aget()
     assert resolve_shard({"path": socket}).shard == await sync_to_async(shard_of_sandbox)(record.id)
+
+
+async def test_embeds_that_wait_for_their_replay_do_not_keep_other_sockets_out():
+    token = moments.token_of(await create_moment())
+    cache.memory.clear()
+    async with AsyncExitStack() as sockets, jobs.other_slots.acquire(OTHER_VISITOR):
+        for _ in range(JOBS_PER_CLIENT):  # more than one network may have connecting
+            await sockets.enter_async_context(Viewer(f"/ws/embeds/{uuid4()}/{token}/"))
+        async with Viewer("/ws/home/", await cookie_of("b")) as viewer:
+            await viewer.send({"do": "hello"})
+            await viewer.receive("projection")
 
 
 async def test_forged_token_gets_an_explanation_in_the_frame():

@@ -2,15 +2,13 @@
 
 import asyncio
 import time
-from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager, suppress
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 from uuid import UUID
 
 import orjson
 from asgiref.sync import sync_to_async
-from django.utils.translation import gettext as _
 
 from k8sarch.cluster import Tape, release
 from k8sarch.explain.scenes import SCENES, Tables
@@ -22,7 +20,6 @@ from k8sarch.sandbox.limits import (
     LONG_SLICE,
     MOMENT_ANSWERS_SECONDS,
     MOMENT_COMMANDS_MAX,
-    MOMENT_QUEUE_TIMEOUT,
     SLICE,
 )
 from k8sarch.sandbox.models import Moment
@@ -54,20 +51,19 @@ async def save_moment(
     sandbox_id: UUID,
     owner: str,
     of: str | None,
-    network: str = "",
     *,
     scene: ShowScene = DEFAULT_SCENE,
     picture: str = "",
 ) -> Moment:
-    """Save the sandbox as a moment, as it is shown now with `of` selected. `network`: only of a visitor who
-    is in no class. `picture`: the preview of the link, in Base64.
+    """Save the sandbox as a moment, as it is shown now with `of` selected. `picture`: the preview of the
+    link, in Base64.
 
-    Raises NoMoment if a limit is reached, Hidden, and RequestError if the sandbox does not exist any more.
+    Raises MomentRefused if a limit is reached, Overloaded, Hidden, and RequestError if the sandbox is gone.
     """
     await _check_export(sandbox_id)
     await sync_to_async(moments.check_room)(owner)
     await (await host.open(sandbox_id)).wait_for_arrival()
-    async with _saving_slot(host, network), host.lifecycle.locked(sandbox_id) as sandbox:
+    async with host.lifecycle.locked(sandbox_id) as sandbox, host.moment_queue.acquire():
         if sandbox.stopped:
             raise moments.MomentRefused(sandbox.stopped)
         sandbox.disclosure.check_history()
@@ -87,19 +83,6 @@ async def save_moment(
 async def _check_export(sandbox_id: UUID) -> None:
     if refusal := await sync_to_async(store.find_export_refusal)(sandbox_id):
         raise Hidden(refusal)
-
-
-@asynccontextmanager
-async def _saving_slot(host: Host, network: str) -> AsyncIterator[None]:
-    """Wait until no other moment is being saved. Raises NoMoment if that takes too long."""
-    async with AsyncExitStack() as slot:
-        try:
-            async with asyncio.timeout(MOMENT_QUEUE_TIMEOUT):
-                await slot.enter_async_context(host.moment_queue.acquire(network))
-        except TimeoutError:
-            message = _("This server is saving other moments. Try again in a minute.")
-            raise moments.MomentRefused(message) from None
-        yield
 
 
 async def export_tape(host: Host, sandbox_id: UUID) -> Tape:

@@ -91,7 +91,7 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> BecauseMessage:
             older.extend(changes)
             yield
 
-    await host.slicer.run(replay(), sandbox.network)
+    await host.slicer.run(replay(), sandbox.client)
     await host.wait_for_turn(sandbox)
     # During the replay, the sandbox may have been closed, or moved to another instant or branch.
     is_shown = sandbox.cluster is cluster and host.worker.is_open(sandbox)

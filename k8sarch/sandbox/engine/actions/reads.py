@@ -36,7 +36,7 @@ async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> F
     if sandbox.stopped:
         raise RequestError(_(sandbox.stopped))
     steps = _read_in_steps(host, sandbox, call, CLIENT_READ_TIMEOUT, budget)
-    answer = await host.slicer.run(steps, sandbox.network)
+    answer = await host.slicer.run(steps, sandbox.client)
     return None if answer is None else answer.fact
 
 
@@ -52,7 +52,7 @@ async def read_in_lesson(host: Host, sandbox_id: UUID, command: Command, request
     key = make_key(identify_history(sandbox.cluster), command.line())
     if (output := cache.get(key)) is None:
         steps = _read_in_steps(host, sandbox, command, PAUSED_READ_TIMEOUT, sandbox.reasons)
-        answer = await host.slicer.run(steps, sandbox.network)
+        answer = await host.slicer.run(steps, sandbox.client)
         if answer is None or not isinstance(output := answer.fact, TerminalPrinted):
             return False
         cache.put(key, output, answer.size, is_personal=True)

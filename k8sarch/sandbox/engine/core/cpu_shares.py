@@ -22,9 +22,14 @@ from k8sarch.sandbox.limits import (
     VISITORS_CPU_SHARE,
     Budget,
 )
-from k8sarch.site.fair_queue import FairQueue
+from k8sarch.site.admission import Client, FairQueue, get_visitor_slowdown
 
 Account = str | UUID  # a network of visitors, or a sandbox of somebody else
+
+
+def choose_account(client: Client, sandbox_id: UUID) -> Account:
+    """Return who pays for what this client computes in the sandbox."""
+    return client.name if client.is_visitor else sandbox_id
 
 
 class CpuShares:
@@ -42,9 +47,11 @@ class CpuShares:
         """Take CPU time from the budget of an account."""
         now = time.perf_counter()
         own = self._budgets.setdefault(account, Budget(CPU_SHARE, CPU_BURST))
-        for budget in (own, self._visitors) if isinstance(account, str) else (own,):
-            budget.delay(now)  # refills it first
-            budget.spend(seconds)
+        own.delay(now)  # refills it first
+        own.spend(seconds)
+        if isinstance(account, str):
+            self._visitors.delay(now)
+            self._visitors.spend(seconds * get_visitor_slowdown())
 
     def note_step(self, seconds: float) -> None:
         """Count the real time of a step. After a long one, or many in a row, all computing pauses."""
@@ -110,12 +117,12 @@ class CpuShares:
             yield
 
     @asynccontextmanager
-    async def slot(self, queue: FairQueue, network: str) -> AsyncIterator[None]:
-        """Hold a slot of `queue` for a visitor whose network may compute. With the network "", do nothing."""
-        while network:
-            await self.turn(network)
-            async with queue.acquire(network):
-                if not self._delays(network)[0]:  # otherwise other networks would wait with it
+    async def slot(self, queue: FairQueue, client: Client) -> AsyncIterator[None]:
+        """Hold a slot of `queue`. A visitor first waits, without the slot, until its network may compute."""
+        while True:
+            if client.is_visitor:
+                await self.turn(client.name)
+            async with queue.acquire(client):
+                if not client.is_visitor or not self._delays(client.name)[0]:
                     yield
                     return
-        yield

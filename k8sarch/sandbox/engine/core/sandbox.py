@@ -19,7 +19,7 @@ from k8sarch.cluster import (
     abbreviate_line,
 )
 from k8sarch.explain import is_known
-from k8sarch.sandbox.engine.core.cpu_shares import Account
+from k8sarch.sandbox.engine.core.cpu_shares import Account, choose_account
 from k8sarch.sandbox.engine.core.playback import Playback
 from k8sarch.sandbox.engine.core.tasks import OpenTask
 from k8sarch.sandbox.limits import (
@@ -44,6 +44,7 @@ from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.timeline.messages import Ring
 from k8sarch.sandbox.timeline.timeline import Timeline
 from k8sarch.sandbox.watchdog import Place
+from k8sarch.site.admission import Client, current_client
 from k8sarch.site.asgi_types import Receive, Scope, Send
 
 FAILURES_SHOWN = 4  # failed requests of one frame
@@ -96,7 +97,7 @@ class Sandbox:
     # Only in a lesson and on the home page: the commands that it offers. See `is_shared`.
     offered: tuple[str, ...] | None = None
     viewers: int = 0
-    network: str = ""  # only of a visitor who is in no class
+    client: Client = field(default_factory=current_client.get)  # who opened it, or its foremost viewer
     attempt: int = 1  # counts the restarts; results of an earlier attempt are dropped
     task: OpenTask | None = None
     is_saving: bool = False  # a command is being saved: the clock does not run
@@ -121,7 +122,7 @@ class Sandbox:
     @property
     def account(self) -> Account:
         """Who pays for its computing time."""
-        return self.network or self.id
+        return choose_account(self.client, self.id)
 
     @property
     def now(self) -> int:

@@ -6,7 +6,7 @@ import time
 from collections import deque
 from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import suppress
-from itertools import chain, takewhile
+from itertools import groupby, takewhile
 from math import ceil
 from typing import Any, TypeVar
 from uuid import UUID
@@ -28,7 +28,7 @@ from k8sarch.cluster import (
 )
 from k8sarch.sandbox.checks import Evidence
 from k8sarch.sandbox.engine.core import approaches, collector, dormancy, frames
-from k8sarch.sandbox.engine.core.cpu_shares import Account, CpuShares
+from k8sarch.sandbox.engine.core.cpu_shares import Account, CpuShares, choose_account
 from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED, UNDOING, call_guarded, stop_reason_for
 from k8sarch.sandbox.engine.core.playback import Playback
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
@@ -55,7 +55,7 @@ from k8sarch.sandbox.limits import (
     TEMPLATES_CHANGES,
     TEMPLATES_KEPT,
     TICK_BUDGET,
-    VISITORS_TICK_SHARE,
+    TICK_WEIGHT,
 )
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.commands import is_read_only
@@ -69,6 +69,7 @@ from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play, play_in_ste
 from k8sarch.sandbox.timeline.snapshots import World, restore, self_disposing
 from k8sarch.sandbox.timeline.timeline import Timeline
 from k8sarch.sandbox.watchdog import Place, StepFailed, watchdog
+from k8sarch.site.admission import Priority, current_client, get_visitor_slowdown
 
 log = logging.getLogger(__name__)
 Result = TypeVar("Result")
@@ -118,20 +119,19 @@ class Worker:
         is_paused: bool = False,
         branches: dict[str, Branch] | None = None,
         letter: str = FIRST,
-        network: str = "",
     ) -> Generator[None, None, Sandbox]:
         """Replay a sandbox in steps of some milliseconds, and return it. It starts from the checkpoint, or
         from the beginning of its tape, and is played up to `position`. `branches` are all its branches, and
         `letter` the one that is shown; without them `tape` is the only one. Raises StepFailed."""
         branches = branches or {FIRST: Branch(FIRST, tape)}
         branch = branches[letter]
-        spec, account = branch.tape.spec, network or sandbox_id
+        spec, account = branch.tape.spec, choose_account(current_client.get(), sandbox_id)
         last_command_at = branch.tape.lines[-1][0] if branch.tape.lines else 0
         branch.end = max(branch.end, position, last_command_at)
         is_past = position < branch.end
         if not is_past:
             branch.end = position = max(position, spec.arrival)
-        template = yield from self.warm_up_in_steps(sandbox_id, spec, network)
+        template = yield from self.warm_up_in_steps(sandbox_id, spec)
         for any_branch in branches.values():
             any_branch.snapshots = template.snapshots_for(any_branch)
         if checkpoint is None:
@@ -146,7 +146,7 @@ class Worker:
         has_just_arrived = not is_past and position == spec.arrival
         is_paused = is_paused or (spec.waits_for_learner and has_just_arrived)
         playback = Playback(position, speed, is_paused)
-        sandbox = Sandbox(sandbox_id, timeline, playback, network=network)
+        sandbox = Sandbox(sandbox_id, timeline, playback)
         steps = play_in_steps(cluster, projection, branch, position)
         has_arrived: bool | None = False
         while not has_arrived:
@@ -186,14 +186,12 @@ class Worker:
             changes -= len(self.templates.pop(oldest).changes)
         return template
 
-    def warm_up_in_steps(
-        self, sandbox_id: UUID, spec: ClusterSpec, network: str
-    ) -> Generator[None, None, Template]:
+    def warm_up_in_steps(self, sandbox_id: UUID, spec: ClusterSpec) -> Generator[None, None, Template]:
         """Prepare the template of that spec for a sandbox, in steps of some milliseconds, and return it."""
         template = self.get_template(spec)
         while not template.is_ready:
             start = Place(sandbox_id, FIRST, commands=0, at=0)
-            self.run_step(network or sandbox_id, start, template.warm_up)
+            self.run_step(choose_account(current_client.get(), sandbox_id), start, template.warm_up)
             yield
         return template
 
@@ -385,7 +383,7 @@ class Worker:
         awake = [sandbox for sandbox in turns if not sandbox.is_dormant]
         # Decided now, or a neighbour in the network could use up the budget before each frame.
         ready = [sandbox for sandbox in awake if sandbox.stopped or not self.is_resting(sandbox)]
-        ready.sort(key=lambda sandbox: bool(sandbox.network))
+        ready.sort(key=lambda sandbox: sandbox.client.priority)
         yield from self.run_in_slices(ready, budget)
         yield from self._take_updates(ready, now)
 
@@ -468,27 +466,29 @@ class Worker:
 
     def run_in_slices(self, sandboxes: Iterable[Sandbox], budget: float) -> Iterator[None]:
         """Run sandboxes in turn, slice by slice, until all are done or `budget` real seconds are used up,
-        with pauses in between. Visitors get VISITORS_TICK_SHARE of the time while members need the rest."""
+        with pauses in between. Each priority gets TICK_WEIGHT times as much as the next if all need more."""
         waiting = [sandbox for sandbox in sandboxes if self.has_work(sandbox)]
-        members = self._take_turns(sandbox for sandbox in waiting if not sandbox.network)
-        visitors = self._take_turns(sandbox for sandbox in waiting if sandbox.network)
-        since_pause = spent = spent_on_visitors = 0.0
-        while True:
-            are_visitors_due = spent_on_visitors < VISITORS_TICK_SHARE * spent
-            queues = (visitors, members) if are_visitors_due else (members, visitors)
-            sandbox = next(chain(*queues), None)
-            if sandbox is None:
-                return
+        waiting.sort(key=lambda sandbox: sandbox.client.priority)
+        groups = groupby(waiting, key=lambda sandbox: sandbox.client.priority)
+        turns = {priority: self._take_turns(list(group)) for priority, group in groups}
+        spent_on = dict.fromkeys(Priority, 0.0)
+        since_pause = spent = 0.0
+        while turns:
+            priority = min(turns, key=lambda priority: spent_on[priority] * TICK_WEIGHT**priority)
+            sandbox = next(turns[priority], None)
+            share = budget / get_visitor_slowdown() if priority is Priority.VISITOR else budget
+            if sandbox is None or spent_on[priority] > share:
+                del turns[priority]
+                continue
             self.slice_count += 1
             sandbox.last_turn = self.slice_count
             with collector.disabled():  # the collector runs between two slices
                 begun = time.perf_counter()
-                self.run_slice(sandbox, begun + min(budget - spent, SLICE))
+                self.run_slice(sandbox, begun + min(budget - spent, share, SLICE))
                 duration = time.perf_counter() - begun
             spent += duration
             since_pause += duration
-            if sandbox.network:
-                spent_on_visitors += duration
+            spent_on[priority] += duration
             if since_pause >= SLICE:
                 yield
                 since_pause = 0.0
@@ -566,7 +566,7 @@ class Worker:
                 self.cpu.charge(account, cpu_seconds)
                 if sandbox is not None and cpu_seconds > LONG_SLICE:
                     sandbox.rests_until = now + REST_FACTOR * cpu_seconds
-                    if not sandbox.network:
+                    if not sandbox.client.is_visitor:
                         self._busy_rest_until = now + BUSY_REST_FACTOR * cpu_seconds
 
     def run_sandbox_step(

@@ -14,6 +14,7 @@ from dataclasses import dataclass, field
 
 from k8sarch.sandbox.limits import ACK_TIMEOUT, SLOW_ANSWER, UNACKED_BYTES_MAX, UNACKED_MESSAGES_MAX
 from k8sarch.sandbox.protocol.requests import DetailLevel
+from k8sarch.site.admission import Client, current_client
 
 Send = Callable[[str], Awaitable[None]]
 Close = Callable[[int], Awaitable[None]]
@@ -31,7 +32,7 @@ class Connection:
 
     send: Send
     close: Close
-    network: str = ""  # only of a visitor who is in no class
+    client: Client = field(default_factory=current_client.get)
     level: DetailLevel = MAP
     shown: int | None = None  # number of the last projection or frame that was sent
     sent: int = 0  # count of messages on this socket

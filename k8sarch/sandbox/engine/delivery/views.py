@@ -110,7 +110,7 @@ class Views:
             for sandbox in sandboxes
             if sandbox.output.messages is not None and not self._worker.is_resting(sandbox)
         ]
-        for each in sorted(recording, key=lambda each: bool(each.network)):
+        for each in sorted(recording, key=lambda sandbox: sandbox.client.priority):
             self._fill(each, began + VIEWS_BUDGET / 2)
         waiting = [
             (sandbox, view)

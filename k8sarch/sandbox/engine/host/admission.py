@@ -5,13 +5,11 @@ less than PLACE_KEPT seconds, keeps its place. When a cluster may start, the fir
 page is called; its page says hello again and may join. A page that does not answer the call in time loses its
 place.
 
-Learners of a class and people with an account come first. Other visitors may use only a part of the places,
-and those of one network only a part of that. A visitor is identified by the network; it is "" for everybody
-else.
+Places are divided by the rule of `k8sarch/site/admission.py`. Their number is fixed, so a member may have to
+wait for a visitor to leave. An exam takes the place of somebody else instead (`Lifecycle.find_victim`).
 """
 
 import time
-from collections import Counter
 from collections.abc import Awaitable, Callable, Container, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
@@ -20,43 +18,36 @@ from uuid import UUID
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.lifecycle import Lifecycle
-from k8sarch.sandbox.limits import (
-    NETWORK_ALIVE_MAX,
-    PLACE_KEPT,
-    QUEUE_JOIN_TIMEOUT,
-    QUEUE_MAX,
-    VISITORS_ALIVE_MAX,
-)
+from k8sarch.sandbox.limits import PLACE_KEPT, QUEUE_JOIN_TIMEOUT, QUEUE_MAX, SANDBOXES_ALIVE_MAX
+from k8sarch.site.admission import SERVER, Client, Quota
 
 Notify = Callable[[int], Awaitable[None]]  # called with the place in the queue; 0: the page may join
 
 
 @dataclass(slots=True)
 class Capacity:
-    """The number of clusters that may still start, and the number of running ones for each network of
-    visitors. Both already count the sandboxes that are `opening`."""
+    """The number of clusters that may still start, and the places that visitors have. Both already count the
+    sandboxes that are `opening`."""
 
     free: int
-    visitors: Counter[str] = field(default_factory=Counter)
+    visitors: Quota = field(default_factory=lambda: Quota(SANDBOXES_ALIVE_MAX))
     opening: Container[UUID] = ()
 
-    def admits(self, network: str) -> bool:
-        """Whether one more cluster may start for a visitor of that network ("": not a visitor)."""
-        if self.free <= 0 or not network:
-            return self.free > 0
-        return self.visitors[network] < NETWORK_ALIVE_MAX and self.visitors.total() < VISITORS_ALIVE_MAX
+    def admits(self, client: Client) -> bool:
+        """Whether one more cluster may start for this client."""
+        return self.free > 0 and self.visitors.has_room(client)
 
-    def take(self, network: str) -> None:
+    def take(self, client: Client) -> None:
         self.free -= 1
-        if network:
-            self.visitors[network] += 1
+        if client.is_visitor:
+            self.visitors.take(client)
 
 
 @dataclass(slots=True)
 class Ticket:
     """A sandbox in the queue. `left_at` and `called_at` are real times."""
 
-    network: str
+    client: Client
     pages: dict[object, Notify] = field(default_factory=dict)
     left_at: float | None = None  # since when none of its pages is connected
     called_at: float | None = None
@@ -76,15 +67,15 @@ class Queue:
         ticket = self.tickets.get(sandbox_id)
         return ticket is not None and ticket.called_at is not None
 
-    def enter(self, sandbox_id: UUID, page: object, notify: Notify, network: str = "") -> bool:
+    def enter(self, sandbox_id: UUID, page: object, notify: Notify, client: Client = SERVER) -> bool:
         """Let `page` wait for a place for its sandbox; False if the queue is full."""
         if sandbox_id not in self.tickets:
-            waiting = sum(bool(ticket.network) == bool(network) for ticket in self.tickets.values())
+            waiting = sum(ticket.client.priority is client.priority for ticket in self.tickets.values())
             if waiting >= QUEUE_MAX:
                 return False
-            self.tickets[sandbox_id] = Ticket(network)
+            self.tickets[sandbox_id] = Ticket(client)
         ticket = self.tickets[sandbox_id]
-        ticket.network = network
+        ticket.client = client
         ticket.pages[page] = notify
         ticket.left_at = ticket.called_at = ticket.position = None
         return True
@@ -102,7 +93,7 @@ class Queue:
         """Return what is left of `capacity` once all called sandboxes have joined."""
         for sandbox_id, ticket in self.tickets.items():
             if ticket.called_at is not None and sandbox_id not in capacity.opening:
-                capacity.take(ticket.network)
+                capacity.take(ticket.client)
         return capacity
 
     def due(self, capacity: Capacity, now: float) -> list[tuple[Notify, int]]:
@@ -114,12 +105,12 @@ class Queue:
                 del self.tickets[sandbox_id]
         capacity = self.without_called(capacity)
         place, notices = 0, []
-        for ticket in sorted(self.tickets.values(), key=lambda ticket: bool(ticket.network)):
+        for ticket in sorted(self.tickets.values(), key=lambda ticket: ticket.client.priority):
             if ticket.called_at is not None:
                 continue
-            if ticket.pages and capacity.admits(ticket.network):
+            if ticket.pages and capacity.admits(ticket.client):
                 ticket.called_at, position = now, 0
-                capacity.take(ticket.network)
+                capacity.take(ticket.client)
             else:
                 place += 1
                 position = place
@@ -135,7 +126,7 @@ class Admission:
     def __init__(self, worker: Worker, lifecycle: Lifecycle) -> None:
         self._worker, self._lifecycle = worker, lifecycle
         self._queue = Queue()
-        self._visitors: dict[Connection, tuple[UUID, str]] = {}  # those in no class -> sandbox, network
+        self._visitors: dict[Connection, tuple[UUID, Client]] = {}
 
     @property
     def has_waiting(self) -> bool:
@@ -143,24 +134,26 @@ class Admission:
 
     def capacity(self) -> Capacity:
         """Return the free places, and how many clusters the visitors of each network watch."""
-        visitors = Counter(network for _, network in set(self._visitors.values()))
-        return Capacity(self._lifecycle.free_places(), visitors, self._lifecycle.opening)
+        capacity = Capacity(self._lifecycle.free_places(), opening=self._lifecycle.opening)
+        for _sandbox_id, client in set(self._visitors.values()):
+            capacity.visitors.take(client)
+        return capacity
 
-    def has_place_for(self, sandbox_id: UUID, network: str) -> bool:
-        """Whether somebody of that network may open the sandbox now."""
+    def has_place_for(self, sandbox_id: UUID, client: Client) -> bool:
+        """Whether the client may open the sandbox now."""
         if self._queue.is_called(sandbox_id):
             return True
         capacity = self._queue.without_called(self.capacity())
         if sandbox_id in self._worker.sandboxes or sandbox_id in self._lifecycle.opening:  # it has its place
             capacity.free = max(capacity.free, 1)
-        return capacity.admits(network)
+        return capacity.admits(client) or self._lifecycle.find_victim(client) is not None
 
     @contextmanager
     def admit(self, sandbox_id: UUID, connection: Connection) -> Iterator[None]:
         """Count the connection from now on. The block opens its sandbox; a failure undoes the count."""
         with ExitStack() as undo:
-            if connection.network:
-                self._visitors[connection] = sandbox_id, connection.network
+            if connection.client.is_visitor:
+                self._visitors[connection] = sandbox_id, connection.client
                 undo.callback(self._visitors.pop, connection, None)
             yield
             undo.pop_all()
@@ -168,7 +161,7 @@ class Admission:
 
     def enqueue(self, sandbox_id: UUID, connection: Connection, notify: Notify) -> bool:
         """Let the connection wait for a place. Returns False if the queue is full."""
-        return self._queue.enter(sandbox_id, connection, notify, connection.network)
+        return self._queue.enter(sandbox_id, connection, notify, connection.client)
 
     def leave(self, sandbox_id: UUID, connection: Connection) -> None:
         self._queue.leave(sandbox_id, connection, time.monotonic())

@@ -39,6 +39,7 @@ from k8sarch.sandbox.limits import (
     CLOCK_PERIOD,
     FRAME_PERIOD,
     IDLE_TICK_PERIOD,
+    MOMENT_QUEUE_TIMEOUT,
     QUIET_AFTER,
     RESTART_DELAY,
     SLICE,
@@ -69,8 +70,8 @@ from k8sarch.sandbox.storage.cache import cache
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN, WriterFailed, writing
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import StepFailed
+from k8sarch.site.admission import FairQueue, current_client
 from k8sarch.site.background import spawn
-from k8sarch.site.fair_queue import FairQueue
 
 log = logging.getLogger(__name__)
 
@@ -90,8 +91,8 @@ class Host:
         self.admission = Admission(self.worker, self.lifecycle)
         self.failover = Failover(self.worker, self.lifecycle, self.spawn_with_clocks)
         self.collector = Collector()
-        self.moment_queue = FairQueue(1)  # moments are computed one at a time
-        self.drawing_queue = FairQueue(1)  # so are the drawings of visitors
+        self.moment_queue = FairQueue(1, timeout=MOMENT_QUEUE_TIMEOUT)
+        self.drawing_queue = FairQueue(1)
         self.background_tasks: set[asyncio.Task[None]] = set()
         self._unloading: asyncio.Task[None] | None = None
         self._memory_checked_at = 0.0  # real clock
@@ -100,13 +101,14 @@ class Host:
         self._undoing: dict[UUID, asyncio.Task[None]] = {}
         self.task: asyncio.Task[None] | None = None  # runs the clocks
 
-    async def open(self, sandbox_id: UUID, since: int | None = None, network: str = "") -> Sandbox:
+    async def open(self, sandbox_id: UUID, since: int | None = None) -> Sandbox:
         """Return the sandbox, opened if necessary and run up to the change `since` that a page has shown.
-        `network`: only of a visitor who is in no class. Raises RequestError."""
+        Raises RequestError."""
         self.wake()
-        if network and sandbox_id not in self.worker.sandboxes and not self._is_running:
+        is_new = sandbox_id not in self.worker.sandboxes
+        if is_new and current_client.get().is_visitor and not self._is_running:
             await self.lifecycle.unload_surplus()  # nothing else checks the memory while the clocks stand
-        async with self.lifecycle.locked(sandbox_id, since, network) as sandbox:
+        async with self.lifecycle.locked(sandbox_id, since) as sandbox:
             await self._catch_up(sandbox)
             return sandbox
 
@@ -133,11 +135,11 @@ class Host:
         exist any more, and ServerFull if it has to wait for a place."""
         if not self.connections.get_viewers(sandbox_id):
             await self.admission.call_waiting()  # the queue comes first
-            if not self.admission.has_place_for(sandbox_id, connection.network):
+            if not self.admission.has_place_for(sandbox_id, connection.client):
                 raise ServerFull
         with self.admission.admit(sandbox_id, connection):
-            sandbox = await self.open(sandbox_id, since, connection.network)
-        sandbox.network = connection.network
+            sandbox = await self.open(sandbox_id, since)
+        sandbox.client = min(sandbox.client, connection.client) if sandbox.viewers else connection.client
         self.connections.add(sandbox_id, connection)
         sandbox.viewers = len(self.connections.get_viewers(sandbox_id))
         self.lifecycle.unwatched_since.pop(sandbox_id, None)
@@ -292,6 +294,7 @@ class Host:
     def _transfer_viewers(self, old: Sandbox, new: Sandbox) -> None:
         """Give a sandbox the viewers of the one that it replaces, with their turning points and task."""
         new.viewers = len(self.connections.get_viewers(new.id))
+        new.client = old.client
         new.turning_points, new.offered = old.turning_points, old.offered
         if old.task is not None:
             self.worker.watch_task(new, old.task.asked)
@@ -378,16 +381,16 @@ class Host:
             await self.wait_for_turn(sandbox)
             await asyncio.sleep(max(0.0, sandbox.opened_at + START_OVER_PERIOD - time.monotonic()))
             attempt = await sync_to_async(store.start_over)(sandbox_id)
-            spec, network = sandbox.tape.spec, sandbox.network
+            spec = sandbox.tape.spec
             try:
-                await self.slicer.run(self.worker.warm_up_in_steps(sandbox_id, spec, network), network)
+                await self.slicer.run(self.worker.warm_up_in_steps(sandbox_id, spec), sandbox.client)
             except StepFailed as error:
                 self.lifecycle.discard(sandbox_id)
                 await self.connections.close_all(sandbox_id)
                 raise RequestError(_(stop_reason_for(error))) from error
             self.lifecycle.discard(sandbox_id)
             empty_tape = Tape(spec, lines=(), release=release())
-            restarted = self.worker.open(sandbox_id, empty_tape, position=0, network=network)
+            restarted = self.worker.open(sandbox_id, empty_tape, position=0)
             restarted.attempt = attempt
             self._transfer_viewers(sandbox, restarted)
             self.saver.opened(restarted)

@@ -21,6 +21,7 @@ from django.utils.translation import gettext_noop
 from k8sarch.cluster import release
 from k8sarch.database.transactions import CommitInDoubt
 from k8sarch.sandbox.engine.core import collector
+from k8sarch.sandbox.engine.core.cpu_shares import choose_account
 from k8sarch.sandbox.engine.core.guard import stop_reason_for
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
@@ -42,7 +43,7 @@ from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
 from k8sarch.sharding.process import process
-from k8sarch.site.fair_queue import FairQueue
+from k8sarch.site.admission import Client, FairQueue, Priority, acting_as, current_client, release_slot
 from k8sarch.site.limits import FULL
 
 log = logging.getLogger(__name__)
@@ -76,7 +77,7 @@ class Lifecycle:
         self._unloading: set[UUID] = set()  # sandboxes that are closed, but not saved yet
         self._locks: WeakValueDictionary[UUID, asyncio.Lock] = WeakValueDictionary()  # those in use
         self._watchdog_lock = asyncio.Lock()
-        self._loading = FairQueue(1)  # visitors; the commands of everybody wait for the same thread
+        self._loading = FairQueue(2)  # the commands of everybody wait for the same thread
 
     # Locks
 
@@ -84,6 +85,7 @@ class Lifecycle:
     async def lock(self, sandbox_id: UUID) -> AsyncIterator[None]:
         """Hold this while a sandbox is opened or changed. If it is not certain that a change was saved, the
         sandbox is closed, and its pages open it again from the tape."""
+        await release_slot()
         async with self._locks.setdefault(sandbox_id, asyncio.Lock()):
             try:
                 yield
@@ -94,25 +96,24 @@ class Lifecycle:
                 raise
 
     @asynccontextmanager
-    async def locked(
-        self, sandbox_id: UUID, since: int | None = None, network: str = ""
-    ) -> AsyncIterator[Sandbox]:
+    async def locked(self, sandbox_id: UUID, since: int | None = None) -> AsyncIterator[Sandbox]:
         """Take the lock and yield the sandbox. It is a new object if it started over while the caller waited.
 
         If it has to be opened, it runs up to the change `since` that a page has shown, at the expense of
-        the `network` of a visitor. Raises RequestError.
+        the current client. Raises RequestError.
         """
         async with self.lock(sandbox_id):
-            yield self._worker.sandboxes.get(sandbox_id) or await self._open(sandbox_id, since, network)
+            yield self._worker.sandboxes.get(sandbox_id) or await self._open(sandbox_id, since)
 
     # Opening
 
     async def reopen(self, sandbox: Sandbox) -> Sandbox:
         """Discard the sandbox and load it again. The caller must hold its lock. Raises RequestError."""
         self.discard(sandbox.id)
-        return await self._open(sandbox.id, None, sandbox.network)
+        with acting_as(sandbox.client):
+            return await self._open(sandbox.id, None)
 
-    async def _open(self, sandbox_id: UUID, since: int | None, network: str) -> Sandbox:
+    async def _open(self, sandbox_id: UUID, since: int | None) -> Sandbox:
         """Open a sandbox that is not in memory. The caller must hold its lock."""
         await self.start_watchdog()
         await self._make_room()
@@ -122,7 +123,7 @@ class Lifecycle:
                 raise RequestError(_("Another server still has this cluster open. Try again in a moment."))
             sandbox = None
             while sandbox is None:
-                sandbox = await self._load(sandbox_id, since, network)
+                sandbox = await self._load(sandbox_id, since)
         finally:
             self.opening.discard(sandbox_id)
         self._saver.opened(sandbox)
@@ -131,18 +132,19 @@ class Lifecycle:
         self.unwatched_since[sandbox_id] = time.monotonic() - PLACE_KEPT
         return sandbox
 
-    async def _load(self, sandbox_id: UUID, since: int | None, network: str) -> Sandbox | None:
+    async def _load(self, sandbox_id: UUID, since: int | None) -> Sandbox | None:
         """Load a sandbox from the database. Returns None if one of its commands failed; that command
         is now undone. Raises RequestError."""
         if settings.IS_SHARDED and await sync_to_async(store.undo_stuck_command)(sandbox_id):
             log.error("a process hung in a command of sandbox %s; it is undone", sandbox_id)
-        async with self._worker.cpu.slot(self._loading, network):
+        client = current_client.get()
+        async with self._worker.cpu.slot(self._loading, client):
             saved, cpu_seconds = await sync_to_async(_load_and_freeze)(sandbox_id)
-            self._worker.cpu.charge(network or sandbox_id, cpu_seconds)
+            self._worker.cpu.charge(choose_account(client, sandbox_id), cpu_seconds)
         if saved is None:
             raise RequestError(_(GONE_MESSAGE))
         try:
-            sandbox = await self._replay(sandbox_id, saved, network)
+            sandbox = await self._replay(sandbox_id, saved)
             await self._worker.cpu.turn(sandbox.account)
             return self._worker.add(sandbox, since)
         except StepFailed as error:
@@ -150,7 +152,7 @@ class Lifecycle:
                 raise RequestError(_(stop_reason_for(error))) from error
             return None
 
-    async def _replay(self, sandbox_id: UUID, saved: store.SavedSandbox, network: str) -> Sandbox:
+    async def _replay(self, sandbox_id: UUID, saved: store.SavedSandbox) -> Sandbox:
         """Play a saved sandbox up to its position. Raises StepFailed."""
         steps = self._worker.open_in_steps(
             sandbox_id,
@@ -161,13 +163,14 @@ class Lifecycle:
             is_paused=saved.paused,
             branches=saved.branches,
             letter=saved.letter,
-            network=network,
         )
-        sandbox = await self._slicer.run(steps, network)
+        sandbox = await self._slicer.run(steps, current_client.get())
         sandbox.attempt, sandbox.undone = saved.attempt, saved.undone
         sandbox.is_revealed, sandbox.differs = saved.is_revealed, saved.differs
         if saved.tape.release != release():
-            sandbox.differs = await self._slicer.run(upgrades.compare(sandbox), network) or saved.differs
+            sandbox.differs = (
+                await self._slicer.run(upgrades.compare(sandbox), sandbox.client) or saved.differs
+            )
             with suppress(DatabaseError):  # on a full disk it is compared again the next time
                 branches = list(sandbox.timeline.branches.values())
                 await sync_to_async(store.adopt_release)(sandbox_id, branches, sandbox.differs)
@@ -200,14 +203,29 @@ class Lifecycle:
         return SANDBOXES_ALIVE_MAX - self._places_taken() + reclaimable
 
     async def _make_room(self) -> None:
-        """Unload the sandbox that has been unwatched longest if there are too many. Raises ServerFull if all
-        are in use."""
+        """Unload the sandbox that has been unwatched longest if there are too many. If all are in use, only
+        an exam gets a place. Raises ServerFull."""
         await self.unload_idle()
         while self._places_taken() >= SANDBOXES_ALIVE_MAX:
-            unused = self._unused()
-            if not unused:
+            if unused := self._unused():
+                await self.unload(min(unused, key=self.unwatched_since.__getitem__))
+            elif victim := self.find_victim(current_client.get()):
+                async with self.lock(victim.id):
+                    await self._connections.close_all(victim.id)  # its pages reconnect, and join the queue
+                    await self.unload(victim.id)
+            else:
                 raise ServerFull
-            await self.unload(min(unused, key=self.unwatched_since.__getitem__))
+
+    def find_victim(self, client: Client) -> Sandbox | None:
+        """Return the sandbox that has to give its place to this client on a full server, or None."""
+        if client.priority is not Priority.EXAM:
+            return None
+        sandboxes = self._worker.sandboxes.values()
+        return max(
+            (sandbox for sandbox in sandboxes if sandbox.client.priority is not Priority.EXAM),
+            key=lambda sandbox: (sandbox.id not in self._locks, sandbox.client.priority, sandbox.opened_at),
+            default=None,
+        )
 
     def _unused(self) -> list[UUID]:
         """Return the sandboxes that nobody watches and whose clock does not run."""

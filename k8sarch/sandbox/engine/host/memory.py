@@ -68,13 +68,13 @@ def check(sandbox: Sandbox) -> None:
 def find_surplus(sandboxes: Iterable[Sandbox]) -> list[Sandbox]:
     """Return the sandboxes of visitors that have to be closed, so that each network and all of them together
     are within their limits: first those that nobody watches, then the largest."""
-    sizes = {sandbox: estimate_sandbox_bytes(sandbox) for sandbox in sandboxes if sandbox.network}
+    sizes = {sandbox: estimate_sandbox_bytes(sandbox) for sandbox in sandboxes if sandbox.client.is_visitor}
     used: Counter[str] = Counter()
     to_close = []
     for sandbox in sorted(sizes, key=lambda sandbox: (not sandbox.viewers, sizes[sandbox])):
         size = sizes[sandbox]
-        if used[sandbox.network] + size > NETWORK_MEMORY_MAX or used.total() + size > VISITORS_MEMORY_MAX:
+        if used[sandbox.client.name] + size > NETWORK_MEMORY_MAX or used.total() + size > VISITORS_MEMORY_MAX:
             to_close.append(sandbox)
         else:
-            used[sandbox.network] += size
+            used[sandbox.client.name] += size
     return to_close

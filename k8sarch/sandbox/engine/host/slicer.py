@@ -7,25 +7,22 @@ from typing import TypeVar
 
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import SLICE
-from k8sarch.site.fair_queue import FairQueue
+from k8sarch.site.admission import Client, FairQueue
 
 Result = TypeVar("Result")
 
 
 class Slicer:
-    """Runs one time slice at a time, so that other work waits for one slice at most. Only one visitor at a
-    time competes with the members of classes."""
+    """Runs one time slice at a time, so that other work waits for one slice at most."""
 
     def __init__(self, worker: Worker) -> None:
         self._worker = worker
-        self._lock = asyncio.Lock()
-        self._visitors = FairQueue(1)
+        self._queue = FairQueue(1)
 
-    async def run(self, steps: Generator[None, None, Result], network: str = "") -> Result:
-        """Exhaust `steps` in slices of SLICE seconds, and return its result. `network`: only of a visitor
-        who is in no class."""
+    async def run(self, steps: Generator[None, None, Result], client: Client) -> Result:
+        """Exhaust `steps` in slices of SLICE seconds, and return its result."""
         while True:
-            async with self._worker.cpu.slot(self._visitors, network), self._lock:
+            async with self._worker.cpu.slot(self._queue, client):
                 await self._worker.cpu.pause()
                 deadline = time.perf_counter() + SLICE
                 try:

@@ -1,7 +1,7 @@
 """Runs jobs in worker processes, and owns their order and their progress.
 
-Checks and all other jobs have separate slots, so a learner's check never waits for a replay. Visitors who are
-in no class can use only some slots of each kind, and their networks take turns.
+Checks and all other jobs have separate slots, so a learner's check never waits for a replay. A job waits as
+the client that started it, by the rule of `k8sarch/site/admission.py`.
 """
 
 import asyncio
@@ -9,9 +9,8 @@ import logging
 import multiprocessing
 import pickle
 import signal
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import Awaitable, Callable
 from concurrent.futures.process import BrokenProcessPool
-from contextlib import AsyncExitStack, asynccontextmanager
 from ctypes import c_double
 from threading import Thread
 from typing import Any, Generic, Literal, NamedTuple, TypeVar, TypeVarTuple, cast
@@ -29,8 +28,8 @@ from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.jobs import worker_process
 from k8sarch.sandbox.storage.cache import cache, make_key
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN
+from k8sarch.site.admission import FairQueue, Quota, current_client, release_slot
 from k8sarch.site.background import spawn
-from k8sarch.site.fair_queue import FairQueue
 
 log = logging.getLogger(__name__)
 Arguments = TypeVarTuple("Arguments")
@@ -111,30 +110,13 @@ class WorkerProcess:
         Thread(target=self._pool.join).start()
 
 
-class Slots:
-    """Limits how many jobs of one kind compute at the same time."""
-
-    def __init__(self) -> None:
-        self._all = FairQueue(limits.JOB_SLOTS)
-        self._visitors = FairQueue(limits.VISITORS_JOB_SLOTS)
-
-    @asynccontextmanager
-    async def acquire(self, network: str) -> AsyncIterator[None]:
-        """Wait for a slot, and hold it during the block. `network` is "" for the members of classes."""
-        async with AsyncExitStack() as stack:
-            if network:
-                await stack.enter_async_context(self._visitors.acquire(network))
-            await stack.enter_async_context(self._all.acquire(network))
-            yield
-
-
 class Job(Generic[Result]):
     """Work that outlives the request that began it. Once it `is_done`, it has a `result` or an `error`."""
 
-    def __init__(self, pool: "JobPool", job_id: UUID, owner: str, network: str, *, is_check: bool) -> None:
+    def __init__(self, pool: "JobPool", job_id: UUID, owner: str, *, is_check: bool) -> None:
         self.id = job_id
         self.owner = owner
-        self.network = network  # only of a visitor who is in no class
+        self.client = current_client.get()
         self.is_check = is_check
         self.result: Result | None = None
         self.exception: JobError | None = None
@@ -167,7 +149,7 @@ class Job(Generic[Result]):
         if cached and (value := find_result(function, *arguments)) is not None:
             return value
         slots = self._pool.check_slots if self.is_check else self._pool.other_slots
-        async with slots.acquire(self.network):
+        async with slots.acquire(self.client):
             if cached and (value := find_result(function, *arguments)) is not None:  # of another job
                 return value
             value = await self._call_or_explain(function, arguments)
@@ -213,7 +195,7 @@ class Job(Generic[Result]):
             raise
         finally:
             self._worker = None
-            if is_reusable:
+            if is_reusable and len(self._pool.idle_workers) < 2 * limits.JOB_SLOTS:
                 self._pool.idle_workers.append(worker)
             else:
                 worker.stop()
@@ -225,8 +207,10 @@ class JobPool:
     def __init__(self) -> None:
         self.running: dict[UUID, Job[Any]] = {}
         self.finished: TTLCache[UUID, Job[Any]] = TTLCache(limits.FINISHED_JOBS_MAX, limits.FINISHED_JOB_TTL)
-        self.check_slots = Slots()
-        self.other_slots = Slots()
+        self.check_slots = FairQueue(limits.JOB_SLOTS)
+        self.other_slots = FairQueue(limits.JOB_SLOTS)
+        self._checks = Quota(limits.CHECKS_WAITING_MAX, per_client=limits.CHECKS_PER_CLIENT)
+        self._others = Quota(limits.JOBS_WAITING_MAX, per_client=limits.JOBS_PER_CLIENT)
         self.idle_workers: list[WorkerProcess] = []
 
     async def run(
@@ -234,7 +218,6 @@ class JobPool:
         function: Callable[[*Arguments], Result],
         *arguments: *Arguments,
         owner: str,
-        network: str = "",
         cached: Sharing | None = None,
     ) -> Result:
         """Start a job that computes `function(*arguments)`, and return its result. Raises JobError."""
@@ -243,8 +226,7 @@ class JobPool:
         job: Job[Any] = self.start(
             lambda job: job.compute(function, *arguments, cached=cached),
             owner=owner,
-            network=network,
-            job_id=identify_call(function, *arguments) if cached else None,
+            job_id=identify_job(function, *arguments) if cached else None,
         )
         return await self.take_result(job)
 
@@ -261,7 +243,6 @@ class JobPool:
         work: Callable[[Job[Result]], Awaitable[Result]],
         *,
         owner: str,
-        network: str = "",
         is_check: bool = False,
         job_id: UUID | None = None,
     ) -> Job[Result]:
@@ -272,7 +253,7 @@ class JobPool:
         """
         if known_job := self.find(job_id):
             return known_job
-        job: Job[Result] = Job(self, job_id or uuid4(), owner, network, is_check=is_check)
+        job: Job[Result] = Job(self, job_id or uuid4(), owner, is_check=is_check)
         self._admit(job)
         self.running[job.id] = job
         job.task = spawn(self._run(job, work, translation.get_language()))
@@ -289,11 +270,12 @@ class JobPool:
 
     async def wait(self, job: Job[Any], timeout: float | None = limits.JOB_REQUEST_TIMEOUT) -> None:
         """Return when the job has finished, or after `timeout` seconds."""
+        await release_slot()
         if job.task is not None:
             await asyncio.wait([job.task], timeout=timeout)
 
     def _admit(self, job: Job[Any]) -> None:
-        """Raise ServerBusy if the job may not wait now."""
+        """Count the job among those that wait. Raises ServerBusy."""
         others = [other for other in self.running.values() if other.is_check == job.is_check]
         if any(other.owner == job.owner for other in others):
             if job.is_check:
@@ -301,16 +283,17 @@ class JobPool:
             raise ServerBusy(
                 _("One of your tapes is already being replayed. Wait until it has ended, then try again.")
             )
-        network_max = limits.CHECKS_PER_NETWORK if job.is_check else limits.JOBS_PER_NETWORK
-        total_max = limits.CHECKS_WAITING_MAX if job.is_check else limits.JOBS_WAITING_MAX
-        networks = [other.network for other in others if bool(other.network) == bool(job.network)]
-        is_network_full = job.network and networks.count(job.network) >= network_max
-        if is_network_full or len(networks) >= total_max:
+        if not self._get_quota(job).has_room(job.client):
             raise ServerBusy(_("Too many people are waiting for the server. Try again in a minute."))
+        self._get_quota(job).take(job.client)
+
+    def _get_quota(self, job: Job[Any]) -> Quota:
+        return self._checks if job.is_check else self._others
 
     @staticmethod
     async def _run(job: Job[Result], work: Callable[[Job[Result]], Awaitable[Result]], language: str) -> None:
         translation.activate(language)
+        current_client.set(job.client)
         exception: JobError | None = ServerBusy(_(NOT_WRITTEN))  # after an error that `spawn` logs
         try:
             async with ThreadSensitiveContext():  # its own thread: others wait in theirs for this job
@@ -323,6 +306,7 @@ class JobPool:
 
     def _finish(self, job: Job[Any]) -> None:
         job.task = None
+        self._get_quota(job).give_back(job.client)
         del self.running[job.id]
         self.finished[job.id] = job
 
@@ -330,6 +314,11 @@ class JobPool:
 def identify_call(function: Callable[..., object], *arguments: object) -> UUID:
     """Return the key under which the result of this call is cached."""
     return make_key(function.__module__, function.__qualname__, arguments)
+
+
+def identify_job(function: Callable[..., object], *arguments: object) -> UUID:
+    """Return the ID of the job that makes this call for all clients of the current priority."""
+    return identify_call(function, current_client.get().priority, *arguments)
 
 
 def find_result(function: Callable[[*Arguments], Value], *arguments: *Arguments) -> Value | None:

@@ -44,7 +44,8 @@ export class Recording {
     let response;
     do response = await fetch(this.url, { credentials: 'omit' });
     while (response.status === 202); // the server has waited for some seconds
-    if (!response.ok) throw new Error(response.status === 409 ? (await response.json()).message : '');
+    const isJson = response.headers.get('Content-Type') === 'application/json';
+    if (!response.ok) throw new Error(isJson ? (await response.json()).message : '');
     /** @type {Frame[]} */
     const frames = await response.json();
     const { at, number } = this.frame.projection;

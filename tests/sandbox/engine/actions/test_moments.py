@@ -22,6 +22,8 @@ from k8sarch.sandbox.projection.disclosure import Hidden
 from k8sarch.sandbox.protocol.requests import Go, ShowScene
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.preview_picture import is_preview
+from k8sarch.site.admission import FairQueue, Overloaded, acting_as
+from tests.support.clients import VISITOR
 from tests.support.sandboxes import (
     CUT,
     NOTICED,
@@ -259,10 +261,10 @@ async def test_moment_without_a_selection_replays_no_history(all_answers):
 
 async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
     moment = await create_moment()
-    monkeypatch.setattr(engine_moments, "MOMENT_QUEUE_TIMEOUT", 0.0)
+    monkeypatch.setattr(host, "moment_queue", FairQueue(1, timeout=0))
 
-    async with host.moment_queue.acquire("another network"):
-        with pytest.raises(moments.MomentRefused, match="other moments"):
+    async with host.moment_queue.acquire():
+        with acting_as(VISITOR), pytest.raises(Overloaded):
             await engine_moments.save_moment(host, moment.sandbox, "a", None)
 
 

@@ -11,6 +11,8 @@ from k8sarch.sandbox.engine.core.cpu_shares import CpuShares
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import CPU_BURST, LONG_SLICE
+from k8sarch.site.admission import Client
+from tests.support.clients import MEMBER, OTHER_VISITOR, VISITOR
 from tests.support.faults import compute_for
 from tests.support.sandboxes import sandbox_of
 
@@ -18,18 +20,19 @@ SPEC = ClusterSpec(workers=2, zones=1)
 AN_HOUR = 3600.0
 
 
-def running(*networks: str) -> list[Sandbox]:
-    """Open a sandbox for each network, with more to do than a tick allows."""
+def running(*clients: Client) -> list[Sandbox]:
+    """Open a sandbox for each client, with more to do than a tick allows."""
     worker = host.worker
-    for network in networks:
-        sandbox = worker.open(UUID(int=len(worker.sandboxes)), Tape(SPEC), 0, network=network)
+    for client in clients:
+        sandbox = worker.open(UUID(int=len(worker.sandboxes)), Tape(SPEC), 0)
+        sandbox.client = client
         sandbox.viewers = 1
         sandbox.playback.run_until(seconds(100_000))
     return list(worker.sandboxes.values())
 
 
 def test_long_step_is_charged_to_the_network_so_that_a_new_sandbox_waits():
-    first, second, elsewhere, member = running("10.0.0.0", "10.0.0.0", "10.0.1.0", "")
+    first, second, elsewhere, member = running(VISITOR, VISITOR, OTHER_VISITOR, MEMBER)
 
     host.worker.run_sandbox_step(first, compute_for, CPU_BURST + 4 * LONG_SLICE)
 
@@ -38,8 +41,8 @@ def test_long_step_is_charged_to_the_network_so_that_a_new_sandbox_waits():
 
 
 def test_class_runs_while_all_visitors_wait():
-    sandboxes = running("10.0.0.0", "10.0.1.0", "")
-    host.worker.cpu.charge("10.0.0.0", AN_HOUR)
+    sandboxes = running(VISITOR, OTHER_VISITOR, MEMBER)
+    host.worker.cpu.charge(VISITOR.name, AN_HOUR)
     before = [each.cluster.now for each in sandboxes]
 
     host.worker.tick(0.05)
@@ -48,14 +51,14 @@ def test_class_runs_while_all_visitors_wait():
 
 
 def test_member_does_not_pay_for_the_class():
-    greedy, neighbour = running("", "")
+    greedy, neighbour = running(MEMBER, MEMBER)
     host.worker.cpu.charge(greedy.account, AN_HOUR)
 
     assert host.worker.is_resting(greedy) and not host.worker.is_resting(neighbour)
 
 
 def test_members_get_the_first_slice_and_networks_take_turns():
-    *crowd, alone, member = running(*["10.0.0.0"] * 6, "10.0.1.0", "")
+    *crowd, alone, member = running(*[VISITOR] * 6, OTHER_VISITOR, MEMBER)
     for sandbox in (*crowd, alone, member):
         sandbox.playback.target = seconds(100_000)
 
@@ -83,8 +86,8 @@ async def test_sockets_are_read_between_two_long_steps():
 
 async def test_member_is_served_while_requests_of_a_network_wait():
     shares = CpuShares()
-    shares.charge("10.0.0.0", AN_HOUR)
-    waiting = [asyncio.create_task(shares.turn("10.0.0.0")) for _ in range(3)]
+    shares.charge(VISITOR.name, AN_HOUR)
+    waiting = [asyncio.create_task(shares.turn(VISITOR.name)) for _ in range(3)]
     await asyncio.sleep(0)
 
     await shares.turn(UUID(int=1))
@@ -96,13 +99,14 @@ async def test_member_is_served_while_requests_of_a_network_wait():
 
 @pytest.mark.django_db(transaction=True)
 async def test_saved_command_waits_if_its_network_has_used_its_time_meanwhile():
-    sandbox = await host.open((await sandbox_of("a")).id, network="10.0.0.0")
+    sandbox = await host.open((await sandbox_of("a")).id)
+    sandbox.client = VISITOR
     await host.wait_for_turn(sandbox)
     command = asyncio.create_task(host.execute(sandbox.id, Say("hello")))
     while not sandbox.is_saving:
         await asyncio.sleep(0)
 
-    host.worker.cpu.charge("10.0.0.0", CPU_BURST + 0.1)
+    host.worker.cpu.charge(VISITOR.name, CPU_BURST + 0.1)
     await command
 
-    assert sandbox.tape.lines and host.worker.cpu._budgets["10.0.0.0"].spent < CPU_BURST + 0.05
+    assert sandbox.tape.lines and host.worker.cpu._budgets[VISITOR.name].spent < CPU_BURST + 0.05

@@ -19,6 +19,7 @@ from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.protocol.requests import Go, RequestError
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.web.consumers import GONE
+from tests.support.clients import MEMBER
 from tests.support.refusals import allow_rows, refuse_rows
 from tests.support.sandboxes import Viewer, cookie_of, everybody, sandbox_of
 from tests.support.timeouts import TIMEOUT
@@ -241,7 +242,7 @@ async def test_sandbox_without_viewers_makes_room_for_others(monkeypatch):
     first, second = await sandbox_of("a"), await sandbox_of("b")
     await host.open(first.id)  # as a page that prints it does: nobody joins, and nobody leaves
 
-    assert host.admission.has_place_for(second.id, network="")
+    assert host.admission.has_place_for(second.id, MEMBER)
     await host.open(second.id)
 
     assert second.id in host.worker.sandboxes

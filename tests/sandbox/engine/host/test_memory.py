@@ -12,7 +12,9 @@ from k8sarch.sandbox.engine.host.host import Host, host
 from k8sarch.sandbox.limits import UNUSED_GRACE_PERIOD
 from k8sarch.sandbox.storage.checkpoints import FILES
 from k8sarch.sandbox.timeline.look_ahead import LookAhead, Recorder
+from k8sarch.site.admission import acting_as
 from k8sarch.site.limits import FULL
+from tests.support.clients import MEMBER, OTHER_VISITOR, VISITOR
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 from tests.support.timeouts import TIMEOUT
 
@@ -64,10 +66,10 @@ async def test_command_that_makes_a_cluster_too_large_is_undone(monkeypatch):
 
 @pytest.mark.django_db(transaction=True)
 async def test_sandboxes_beyond_the_memory_of_their_network_are_closed(monkeypatch):
-    member, elsewhere, unwatched, small, large = [
-        await host.open((await sandbox_of(owner)).id, network=network)
-        for owner, network in zip("abcde", ("", "10.0.1.0", "10.0.0.0", "10.0.0.0", "10.0.0.0"), strict=True)
-    ]
+    for owner, client in zip("abcde", (MEMBER, OTHER_VISITOR, VISITOR, VISITOR, VISITOR), strict=True):
+        with acting_as(client):
+            await host.open((await sandbox_of(owner)).id)
+    member, elsewhere, unwatched, small, large = host.worker.sandboxes.values()
     host.worker.run_until(large, seconds(60))
     small.viewers = large.viewers = 1
     sandboxes = host.worker.sandboxes.values()

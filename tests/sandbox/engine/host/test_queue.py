@@ -1,20 +1,21 @@
 """The admission queue of a full server: order, reserved places and limits for visitors."""
 
 import asyncio
-from collections import Counter
+from datetime import timedelta
 
 import pytest
 from asgiref.sync import sync_to_async
+from django.utils import timezone
 
-from courses.models import Classroom, Learner, Membership
+from courses.models import Assignment, ClassExam, Classroom, Learner, Membership, Sitting
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.host import admission, lifecycle
 from k8sarch.sandbox.engine.host.admission import Capacity, Queue
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.web import consumers
+from k8sarch.site.admission import Client, Quota
+from tests.support.clients import MEMBER, OTHER_VISITOR, THIRD_VISITOR, VISITOR
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 
-HOSTILE, OTHER = "192.0.2.0/24", "198.51.100.0/24"  # networks of visitors
 socket_test = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 
 
@@ -74,12 +75,12 @@ class TestFullServer:
         while not opening.done():
             await asyncio.sleep(0)
             if host.lifecycle.opening:
-                seen.add((host.lifecycle.free_places(), host.admission.has_place_for(record.id, network="")))
+                seen.add((host.lifecycle.free_places(), host.admission.has_place_for(record.id, MEMBER)))
 
         assert seen == {(0, True)}
 
     async def test_network_limit_does_not_apply_to_class_members(self, monkeypatch):
-        monkeypatch.setattr(admission, "NETWORK_ALIVE_MAX", 1)
+        monkeypatch.setattr(admission, "SANDBOXES_ALIVE_MAX", 4)
         first, second, learner = [await page_of(owner) for owner in "abc"]
         await join_class("c")
 
@@ -100,26 +101,29 @@ class TestFullServer:
         async with page:
             await page.send({"do": "hello"})
             await page.receive("projection")
-            assert host.admission.capacity().visitors.total() == 1
+            assert host.admission.capacity().visitors.used.total() == 1
             page.socket.future.cancel()
             await asyncio.wait([page.socket.future])
 
-            assert host.admission.capacity().visitors.total() == 0
+            assert host.admission.capacity().visitors.used.total() == 0
 
-    async def test_visitor_connections_are_limited_per_network(self, monkeypatch):
-        monkeypatch.setattr(consumers, "SOCKETS_PER_NETWORK", 2)
-        first, second, third, learner = [await page_of(owner) for owner in "abcd"]
-        await join_class("d")
+    async def test_exam_takes_the_place_of_somebody_else(self, one_place):
+        member, writer = [await page_of(owner) for owner in "ab"]
+        await join_class("a")
+        assignment = await Assignment.objects.acreate(classroom=await Classroom.objects.aget())
+        await Sitting.objects.acreate(
+            learner=await Learner.objects.acreate(id="b"),
+            class_exam=await ClassExam.objects.acreate(assignment=assignment),
+            ends_at=timezone.now() + timedelta(hours=1),
+        )
 
-        async with first, second, third, learner:
-            refused = await third.receive("error")
-            await learner.send({"do": "hello"})
-            await learner.receive("projection")
-        async with await page_of("e") as later:
-            await later.send({"do": "hello"})
-            await later.receive("projection")
+        async with member, writer:
+            await member.send({"do": "hello"})
+            await member.receive("projection")
+            await writer.send({"do": "hello"})
 
-        assert "Too many visitors" in refused["message"]
+            assert (await writer.receive("queue", "projection"))["kind"] == "projection"
+            assert [sandbox.client.name for sandbox in host.worker.sandboxes.values()] == ["b"]
 
     @pytest.mark.parametrize(
         "request_",
@@ -155,11 +159,11 @@ async def no_op(place: int) -> None:
     """Stand in for the callback that sends a page its position."""
 
 
-def waiting(*sandboxes: str, network: str = "") -> Queue:
+def waiting(*sandboxes: str, client: Client = MEMBER) -> Queue:
     """A queue with these sandboxes, each with one page of the same name."""
     queue = Queue()
     for name in sandboxes:
-        assert queue.enter(name, name, no_op, network)
+        assert queue.enter(name, name, no_op, client)
     return queue
 
 
@@ -211,14 +215,14 @@ def test_queue_length_is_limited(monkeypatch):
 
 def test_class_members_can_enter_a_queue_full_of_visitors(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.host.admission.QUEUE_MAX", 2)
-    queue = waiting("a", "b", network=HOSTILE)
+    queue = waiting("a", "b", client=VISITOR)
 
-    assert not queue.enter("c", "c", no_op, OTHER)
+    assert not queue.enter("c", "c", no_op, OTHER_VISITOR)
     assert queue.enter("learner", "learner", no_op)
 
 
 def test_class_members_are_called_before_visitors():
-    queue = waiting("visitor", network=HOSTILE)
+    queue = waiting("visitor", client=VISITOR)
     queue.enter("learner", "learner", no_op)
 
     queue.due(Capacity(1), 100.0)
@@ -229,20 +233,20 @@ def test_class_members_are_called_before_visitors():
 def test_visitors_get_half_of_the_places_and_a_quarter_per_network():
     room = Capacity(limits.SANDBOXES_ALIVE_MAX)
 
-    started = dict.fromkeys((HOSTILE, OTHER, "203.0.113.0/24", ""), 0)
-    for network in started:
-        while room.admits(network):
-            room.take(network)
-            started[network] += 1
+    started = dict.fromkeys((VISITOR, OTHER_VISITOR, THIRD_VISITOR, MEMBER), 0)
+    for client in started:
+        while room.admits(client):
+            room.take(client)
+            started[client] += 1
 
     assert list(started.values()) == [75, 75, 0, 150]
 
 
 def test_network_at_its_limit_does_not_block_other_networks():
-    queue = waiting("a", "b", network=HOSTILE)
-    queue.enter("other", "other", no_op, OTHER)
+    queue = waiting("a", "b", client=VISITOR)
+    queue.enter("other", "other", no_op, OTHER_VISITOR)
 
-    queue.due(Capacity(10, Counter({HOSTILE: limits.NETWORK_ALIVE_MAX - 1})), 100.0)
+    queue.due(Capacity(10, Quota(4)), 100.0)
 
     assert called(queue) == ["a", "other"]
 

@@ -15,6 +15,8 @@ from django.utils.translation import get_language, override
 from k8sarch.cluster import parse_command
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.jobs.pool import JobFailed, JobPool, ServerBusy, jobs
+from k8sarch.site.admission import acting_as
+from tests.support.clients import MEMBER, OTHER_VISITOR, THIRD_VISITOR, VISITOR
 from tests.support.timeouts import TIMEOUT
 
 SERVER = """
@@ -102,10 +104,11 @@ def test_busy_worker_ends_when_the_server_is_killed():
 
 
 async def test_checks_and_members_do_not_wait_for_the_replays_of_visitors():
-    async with jobs.other_slots.acquire("a network"):
-        of_visitor = jobs.start(lambda job: job.compute(abs, -1), owner="a", network="another network")
+    async with jobs.other_slots.acquire(VISITOR):
+        with acting_as(OTHER_VISITOR):
+            of_visitor = jobs.start(lambda job: job.compute(abs, -1), owner="a")
         assert await jobs.run(abs, -2, owner="member") == 2
-        async with jobs.other_slots.acquire(""):
+        async with jobs.other_slots.acquire():
             check = jobs.start(lambda job: job.compute(abs, -3), owner="member", is_check=True)
             assert await jobs.take_result(check) == 3
         assert not of_visitor.is_done
@@ -115,18 +118,20 @@ async def test_checks_and_members_do_not_wait_for_the_replays_of_visitors():
 
 
 async def test_waiting_jobs_are_limited_by_owner_by_network_and_in_total(monkeypatch):
-    monkeypatch.setattr(limits, "JOBS_PER_NETWORK", 2)
-    monkeypatch.setattr(limits, "JOBS_WAITING_MAX", 3)
+    monkeypatch.setattr(limits, "JOBS_PER_CLIENT", 2)
+    monkeypatch.setattr(limits, "JOBS_WAITING_MAX", 6)
     pool = JobPool()
-    for owner, network in (("a", "here"), ("b", "here"), ("c", "there")):
-        pool.start(wait_forever, owner=owner, network=network)
+    for owner, client in (("a", VISITOR), ("b", VISITOR), ("c", OTHER_VISITOR)):
+        with acting_as(client):
+            pool.start(wait_forever, owner=owner)
 
-    for owner, network, message in (
-        ("a", "", "already being"),
-        ("d", "here", "Too many"),
-        ("d", "new", "Too many"),
+    for owner, client, message in (
+        ("a", MEMBER, "already being"),
+        ("d", VISITOR, "Too many"),
+        ("d", THIRD_VISITOR, "Too many"),
     ):
-        with pytest.raises(ServerBusy, match=message):
-            pool.start(wait_forever, owner=owner, network=network)
+        with acting_as(client), pytest.raises(ServerBusy, match=message):
+            pool.start(wait_forever, owner=owner)
     pool.start(wait_forever, owner="member")
-    pool.start(wait_forever, owner="a", network="here", is_check=True)
+    with acting_as(VISITOR):
+        pool.start(wait_forever, owner="a", is_check=True)

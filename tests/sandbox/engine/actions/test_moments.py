@@ -259,9 +259,9 @@ async def test_moment_without_a_selection_replays_no_history(all_answers):
     assert host.worker.sandboxes[moment.sandbox].replayed_at < 0
 
 
-async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
+async def test_moment_times_out_waiting_for_other_moments():
     moment = await create_moment()
-    monkeypatch.setattr(host, "moment_queue", FairQueue(1, timeout=0))
+    host.moment_queue = FairQueue(1, timeout=0)
 
     async with host.moment_queue.acquire():
         with acting_as(VISITOR), pytest.raises(Overloaded):

@@ -1,9 +1,10 @@
 """Limits on wrong join codes and personal codes: for each browser, for each network, and for all together.
 
 Only wrong codes count, so a whole class behind one router can join. An instructor can lift the limits for the
-codes of one class.
+codes of one class. They are also lifted while it writes an exam, from which wrong codes must keep nobody out.
 """
 
+from django.db.models import Q
 from django.http import HttpRequest
 from django.utils import timezone
 
@@ -15,7 +16,7 @@ from courses.limits import (
     JOIN_TRIES_MAX,
     JOIN_WINDOW_SECONDS,
 )
-from courses.models import Classroom
+from courses.models import Classroom, Sitting
 
 
 def limits_of(request: HttpRequest) -> tuple[tuple[str, int, int], ...]:
@@ -47,7 +48,9 @@ def seconds_to_wait(request: HttpRequest) -> int:
 def is_unlocked(code: str) -> bool:
     """Whether this is the join code of a class for which the limits are lifted, or the personal code of one
     of its members."""
-    unlocked = Classroom.objects.filter(unlock_expires_at__gt=timezone.now())
+    now = timezone.now()
+    writing = Sitting.objects.filter(ends_at__gt=now).values("class_exam__assignment__classroom")
+    unlocked = Classroom.objects.filter(Q(unlock_expires_at__gt=now) | Q(pk__in=writing))
     if not unlocked.exists():
         return False
     learner = personal_codes.find_learner(code)

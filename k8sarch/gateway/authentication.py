@@ -20,11 +20,11 @@ from k8sarch.gateway.kubernetes_api import bearer_token
 from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.limits import CLIENT_KEY_HOURS, CLIENT_KEYS_MAX
-from k8sarch.site.admission import FairQueue
 from k8sarch.site.asgi_types import Scope
+from k8sarch.site.entrance import create_arrival_queue
 
 URL = re.compile(r"/clusters/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?:/key/([\w-]{1,100}))?(/.*)?")
-key_checks = FairQueue(2, is_public=True)  # they use the database thread of all sockets
+key_checks = create_arrival_queue()  # they use the database thread of all sockets
 
 
 @transaction.atomic

@@ -1,6 +1,7 @@
 """The rule of admission, which every queue of the server follows.
 
-1. Nobody waits for a client of lower `Priority`: what that client holds does not count against them.
+1. Nobody waits for a client of lower `Priority`: what that client holds does not count against them. Each
+   priority can always have one slot, so that none starves.
 2. Clients of the same priority take turns. A client is a person, or all visitors of one network, so that a
    new cookie gains nothing.
 3. All visitors together get half of a resource, and one client half of what its priority gets.
@@ -86,20 +87,23 @@ class Quota:
         self.used: Counter[Client] = Counter()
         self._used_by_priority = [0] * len(Priority)
         self._per_client = per_client
-        self._visitors_total = total if is_public else max(1, total // 2)
+        self._is_public = is_public
 
     def _get_share(self, priority: Priority) -> int:
-        return self._visitors_total if priority is Priority.VISITOR else self.total
+        is_halved = priority is Priority.VISITOR and not self._is_public
+        return max(1, self.total // 2) if is_halved else self.total
 
     def count_free(self, priority: Priority) -> int:
         """Count the units that the clients of this priority may still take."""
-        unused = self.total - sum(self._used_by_priority[: priority + 1])
-        return min(unused, self._get_share(priority) - self._used_by_priority[priority])
+        used = self._used_by_priority
+        free = min(self.total - sum(used[: priority + 1]), self._get_share(priority) - used[priority])
+        return free if used[priority] else max(1, free)
 
     def has_room(self, client: Client, amount: int = 1) -> bool:
         """Whether the client may take `amount` more units."""
         own_share = self._per_client or max(1, self._get_share(client.priority) // 2)
-        is_within_share = client == SERVER or self.used[client] + amount <= own_share
+        stands_for_many = client == SERVER or (client.is_visitor and self._is_public)
+        is_within_share = stands_for_many or self.used[client] + amount <= own_share
         return is_within_share and amount <= self.count_free(client.priority)
 
     def take(self, client: Client, amount: int = 1) -> None:
@@ -126,9 +130,9 @@ class Quota:
 class FairQueue:
     """Lets clients wait for the slots of a `Quota`.
 
-    With a `timeout` (seconds), it refuses a visitor who has waited that long, and whoever has the most
-    requests in an overfull queue. A queue that `is_public` neither limits visitors nor slows them down. It is
-    for signing in, before which a learner cannot be told from a visitor.
+    With a `timeout` (seconds), it refuses a visitor who has waited that long. If more than `length` requests
+    of one priority wait, it then also refuses the client that has the most. A queue that `is_public` neither
+    limits visitors nor slows them down. It is for work during which a learner cannot be told from a visitor.
     """
 
     def __init__(
@@ -137,10 +141,12 @@ class FairQueue:
         *,
         per_client: int | None = None,
         timeout: float | None = None,
+        length: int = limits.WAITING_MAX,
         is_public: bool = False,
     ) -> None:
-        self.quota = Quota(slots, per_client=slots if is_public else per_client, is_public=is_public)
+        self.quota = Quota(slots, per_client=per_client, is_public=is_public)
         self._timeout = timeout
+        self._length = length
         self._is_public = is_public
         # For each priority, the clients in the order of their next turn. The result False is a refusal.
         self._waiting: list[dict[Client, deque[asyncio.Future[bool]]]] = [{} for _ in Priority]
@@ -191,7 +197,7 @@ class FairQueue:
     def _shorten(self, priority: Priority) -> None:
         """If too many requests wait, refuse the newest one of the client that has the most."""
         waiting = self._waiting[priority]
-        if sum(map(len, waiting.values())) > limits.WAITING_MAX:
+        if sum(map(len, waiting.values())) > self._length:
             client = max(waiting, key=lambda client: len(waiting[client]))
             if client.is_visitor or len(waiting[client]) > limits.WAITING_PER_MEMBER:
                 self._refuse(client, waiting[client][-1])

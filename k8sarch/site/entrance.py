@@ -36,6 +36,16 @@ def identify_visitor(scope: Scope) -> Client:
     return Client(Priority.VISITOR, network_in(scope))
 
 
+def create_arrival_queue() -> FairQueue:
+    """Return a queue for the short work that precedes a request, such as finding out who sent it."""
+    return FairQueue(
+        limits.ARRIVALS_AT_ONCE,
+        timeout=limits.SIGN_IN_TIMEOUT,
+        length=limits.ARRIVALS_WAITING_MAX,
+        is_public=True,
+    )
+
+
 class Entrance:
     """Sets the current client, and answers the requests that a queue refuses.
 
@@ -53,18 +63,18 @@ class Entrance:
         self._load_client = load_client
         self._needs_session = needs_session
         self._known: LRUCache[str, tuple[Client, float]] = LRUCache(limits.KNOWN_CLIENTS_MAX)  # with expiry
-        self._arrivals = FairQueue(limits.ARRIVALS_PER_ITERATION, is_public=True)
-        self._lookups = FairQueue(limits.SESSION_LOOKUPS_AT_ONCE, is_public=True)
+        self._arrivals = create_arrival_queue()
+        self._lookups = create_arrival_queue()
         self._thread = ThreadPoolExecutor(1, "entrance")
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        client = await self._identify(scope)
-        if client.priority is Priority.EXAM:
-            exam_writers[client] = None
-        # Even the cheapest requests make an iteration of the event loop long if hundreds are in it.
-        async with self._arrivals.acquire(client):
-            await asyncio.sleep(0)
         try:
+            client = await self._identify(scope)
+            if client.priority is Priority.EXAM:
+                exam_writers[client] = None
+            # Even the cheapest requests make an iteration of the event loop long if hundreds are in it.
+            async with self._arrivals.acquire(client):
+                await asyncio.sleep(0)
             with acting_as(client):
                 await self._application(scope, receive, send)
         except Overloaded:

@@ -22,14 +22,21 @@ async def begin(queue: FairQueue, clients: list[Client], served: list[Client]) -
     return tasks
 
 
-async def test_priorities_are_served_in_order_and_their_clients_take_turns():
+async def test_higher_priorities_do_not_wait_and_clients_take_turns():
     queue, served = FairQueue(1), []
-    async with queue.acquire(WRITER):
+    async with queue.acquire(VISITOR):
         tasks = await begin(queue, [VISITOR, VISITOR, OTHER_VISITOR, MEMBER, WRITER], served)
 
     await asyncio.gather(*tasks)
 
-    assert served == [WRITER, MEMBER, VISITOR, OTHER_VISITOR, VISITOR]
+    assert served == [MEMBER, WRITER, VISITOR, OTHER_VISITOR, VISITOR]
+
+
+def test_lower_priorities_keep_one_slot_each():
+    quota = Quota(8)
+    quota.take(WRITER, 8)
+
+    assert [quota.count_free(priority) for priority in Priority] == [0, 1, 1, 1]
 
 
 def test_shares_of_clients_do_not_depend_on_lower_priorities():
@@ -58,7 +65,7 @@ async def test_cancelled_waiter_passes_its_slot_on():
 
 async def test_only_visitors_time_out():
     queue = FairQueue(1, timeout=0)
-    async with queue.acquire(WRITER):
+    async with queue.acquire(MEMBER), queue.acquire(VISITOR):
         member, visitor = await begin(queue, [MEMBER, VISITOR], [])
         with pytest.raises(Overloaded):
             await visitor
@@ -70,7 +77,7 @@ async def test_only_visitors_time_out():
 async def test_full_queue_refuses_the_client_with_the_most_requests(greedy):
     queue, served = FairQueue(1, timeout=3600), []
     newcomer = greedy._replace(name="newcomer")
-    async with queue.acquire(WRITER):
+    async with queue.acquire(greedy):
         tasks = await begin(queue, [*[greedy] * limits.WAITING_MAX, newcomer], served)
 
     results = await asyncio.gather(*tasks, return_exceptions=True)

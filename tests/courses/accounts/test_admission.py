@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from courses.classroom import classes
 from courses.learning import progress
-from courses.models import Classroom
+from courses.models import ClassExam, Classroom
 from tests.courses.members import member_url, nicknames, people_url, read_personal_code, restore, try_code
 
 pytestmark = pytest.mark.django_db
@@ -36,6 +36,15 @@ def test_the_lock_is_lifted_for_one_class_and_a_while(room, other_room, signed_i
     )
     Classroom.objects.update(unlock_expires_at=timezone.now() - timedelta(seconds=1))
     assert restore(Client(), ours).status_code == 429
+
+
+def test_wrong_codes_keep_nobody_out_of_an_exam(room, join, lock):
+    code = read_personal_code(join(room, "Birk"), "/join/")
+    exam = ClassExam.objects.create(assignment=room.assignments.create())
+    exam.sittings.create(learner=room.memberships.get().learner, ends_at=timezone.now() + timedelta(hours=1))
+    lock()
+
+    assert restore(Client(), code).status_code == 302
 
 
 def test_a_learner_is_admitted_to_a_closed_and_locked_class(room, signed_in, lock):

@@ -70,7 +70,7 @@ from k8sarch.sandbox.storage.cache import cache
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN, WriterFailed, writing
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import StepFailed
-from k8sarch.site.admission import FairQueue, current_client
+from k8sarch.site.admission import SERVER, FairQueue, current_client
 from k8sarch.site.background import spawn
 
 log = logging.getLogger(__name__)
@@ -139,7 +139,9 @@ class Host:
                 raise ServerFull
         with self.admission.admit(sandbox_id, connection):
             sandbox = await self.open(sandbox_id, since)
-        sandbox.client = min(sandbox.client, connection.client) if sandbox.viewers else connection.client
+        is_others = sandbox.client.name not in (SERVER.name, connection.client.name)
+        if not is_others or connection.client.priority <= sandbox.client.priority:  # watching never lowers it
+            sandbox.client = connection.client
         self.connections.add(sandbox_id, connection)
         sandbox.viewers = len(self.connections.get_viewers(sandbox_id))
         self.lifecycle.unwatched_since.pop(sandbox_id, None)

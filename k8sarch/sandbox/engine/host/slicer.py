@@ -13,7 +13,7 @@ Result = TypeVar("Result")
 
 
 class Slicer:
-    """Runs one time slice at a time, so that other work waits for one slice at most."""
+    """Runs one time slice at a time for each priority, so that other work waits only briefly."""
 
     def __init__(self, worker: Worker) -> None:
         self._worker = worker

@@ -263,7 +263,7 @@ async def test_moment_times_out_waiting_for_other_moments():
     moment = await create_moment()
     host.moment_queue = FairQueue(1, timeout=0)
 
-    async with host.moment_queue.acquire():
+    async with host.moment_queue.acquire(VISITOR):
         with acting_as(VISITOR), pytest.raises(Overloaded):
             await engine_moments.save_moment(host, moment.sandbox, "a", None)
 

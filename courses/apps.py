@@ -33,7 +33,10 @@ def start_periodic_jobs(**kwargs: object) -> None:
     from courses.exams import background as exams
     from courses.gradebook import summaries
     from courses.lti import worker as lms
+    from courses.practice import clocks
 
+    every(limits.EXAM_CLOCK_SECONDS, clocks.check_all)
+    every(limits.EXAM_CHECK_SECONDS, exams.prepare_all)
     every(limits.EXAM_CHECK_SECONDS, exams.collect_all)
     every(limits.EXAM_CHECK_SECONDS, exams.judge_all)
     every(limits.EXAM_CHECK_SECONDS, exams.prove_all)

@@ -3,6 +3,8 @@
 Durations are in real time, unless their description says cluster time.
 """
 
+from datetime import timedelta
+
 from k8sarch.site.limits import CLUSTERS_MAX
 
 # Classes and their members
@@ -217,7 +219,22 @@ EXAM_COMMANDS_SHOWN = 200
 """Latest commands of a task on the page with a learner's work. The tape has all."""
 
 EXAM_CHECK_SECONDS = 3
-"""How often a process looks for exams to prove, collect or judge."""
+"""How often a process looks for exams to prove, prepare, collect or judge."""
+
+EXAM_PREPARED_AHEAD = timedelta(hours=2)
+"""How long before an exam opens each process prepares its clusters. A pool of 20 takes about 80 s."""
+
+EXAM_CLOCK_SECONDS = 1
+"""How often a process records that it serves the sittings of its classes."""
+
+EXAM_OUTAGE_MIN = timedelta(seconds=2.5)
+"""A longer gap between two such records is an outage, and is added to the time of the sittings."""
+
+EXAM_RECONNECT_TIME = timedelta(seconds=12)
+"""Added after an outage. It is the longest pause of a page between two attempts to connect."""
+
+EXAM_WAIT_MIN = timedelta(seconds=1)
+"""A learner who waits this long for the cluster of a task gets the time back."""
 
 # Terms and grades
 

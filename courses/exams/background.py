@@ -3,17 +3,22 @@ for a learner who never returns, and after a server has died."""
 
 from contextlib import suppress
 
+from cachetools import LRUCache
 from django.db.models import F, Q
 from django.utils import timezone
 
 from courses.exams import submissions, variants
+from courses.limits import EXAM_PREPARED_AHEAD
 from courses.models import ClassExam, GroupDates, Sitting
 from k8sarch.cluster import release
 from k8sarch.sandbox.api import ServerBusy
 
+prepared_pools: LRUCache[str, None] = LRUCache(1_000)  # by this process
+
 
 async def collect_all() -> None:
-    ended = Sitting.objects.filter(class_exam__isnull=False, is_collected=False, ends_at__lte=timezone.now())
+    stopped = Sitting.objects.filter(class_exam__isnull=False, is_collected=False, clock_checked_at=None)
+    ended = stopped.filter(ends_at__lte=timezone.now())
     async for sitting in ended.order_by("?"):  # so that one that fails does not block the others for good
         await submissions.collect(sitting)
 
@@ -27,13 +32,7 @@ async def judge_all() -> None:
 
 async def prove_all() -> None:
     """Prove new exams, and after an update also those that are not closed. The earliest comes first."""
-    now = timezone.now()
-    is_open = (
-        Q(assignment__due_at=None)
-        | Q(assignment__due_at__gt=now)
-        | Q(assignment__in=GroupDates.objects.filter(due_at__gt=now).values("assignment"))
-    )
-    is_needed = Q(proved_under="") | is_open
+    is_needed = Q(proved_under="") | _match_unclosed()
     exams = ClassExam.objects.filter(is_needed, released_at=None)
     if not await exams.aexists():
         return
@@ -41,3 +40,31 @@ async def prove_all() -> None:
     with suppress(ServerBusy):  # the server is busy; the next call continues
         while exam := await exams.exclude(proved_under=release()).order_by(*order).afirst():
             await variants.prove_next(exam)
+
+
+async def prepare_all() -> None:
+    """Prepare the clusters of the exams that are open or about to open. Every process does this, because
+    it may have to take over the class."""
+    soon = timezone.now() + EXAM_PREPARED_AHEAD
+    opens_soon = (
+        Q(assignment__starts_at=None)
+        | Q(assignment__starts_at__lt=soon)
+        | Q(assignment__in=GroupDates.objects.filter(starts_at__lt=soon).values("assignment"))
+    )
+    exams = ClassExam.objects.filter(opens_soon, _match_unclosed(), released_at=None).order_by("-pk")
+    with suppress(ServerBusy):  # the server is busy; the next call continues
+        async for exam in exams:
+            key = f"{exam.pk}/{exam.pool}"
+            if key not in prepared_pools:
+                await variants.prepare_clusters(exam)
+                prepared_pools[key] = None
+
+
+def _match_unclosed() -> Q:
+    """Return the condition for exams that the class or one of its groups can still begin, now or later."""
+    now = timezone.now()
+    return (
+        Q(assignment__due_at=None)
+        | Q(assignment__due_at__gt=now)
+        | Q(assignment__in=GroupDates.objects.filter(due_at__gt=now).values("assignment"))
+    )

@@ -65,7 +65,8 @@ def begin(exam: ClassExam, membership: Membership) -> Sitting:
     if reason := find_refusal(exam, membership, dates):
         raise Refused(reason)
     drawn, now = variants.draw(exam, variants.load_pool(exam), owner), timezone.now()
-    sitting = exam.sittings.create(learner_id=owner, started_at=now, ends_at=deadline_for(exam, dates, now))
+    deadline = deadline_for(exam, dates, now)
+    sitting = exam.sittings.create(learner_id=owner, started_at=now, ends_at=deadline, clock_checked_at=now)
     for exercise, number in drawn:
         sitting.attempts.create(
             learner_id=owner, exercise=exercise.slug, version=exercise.version, variant=number
@@ -103,7 +104,7 @@ def extend_running(
     dates_by_learner = {member.learner_id: dates for member, dates in load_dates(assignment).items()}
     for sitting in rows:
         if sitting.started_at and (dates := dates_by_learner.get(sitting.learner_id)):
-            deadline = deadline_for(exam, dates, sitting.started_at)
+            deadline = deadline_for(exam, dates, sitting.started_at) + sitting.time_added
             if deadline > sitting.ends_at:
                 unchanged = Sitting.objects.filter(pk=sitting.pk, ends_at=sitting.ends_at, is_collected=False)
                 unchanged.update(ends_at=deadline)
@@ -133,7 +134,8 @@ def reopen(exam: ClassExam, *, by: User, minutes: int, owners: Collection[str]) 
         task.result = {}
         task.save(update_fields=["reopenings", "result"])
     deadline = now + timedelta(minutes=minutes)
-    exam.sittings.filter(pk__in=ended_ids).update(ends_at=deadline, is_collected=False, share=None)
+    reopened = exam.sittings.filter(pk__in=ended_ids)
+    reopened.update(ends_at=deadline, clock_checked_at=now, is_collected=False, share=None)
     ExamAnswer.objects.filter(sitting__in=ended_ids).update(credit=None)
     tapes.delete()
     return len(ended_ids)

@@ -1,8 +1,10 @@
 """Proves the variants of an exam's pool, and draws a learner's tasks from the proved ones."""
 
 from collections import Counter
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import lru_cache
+from random import sample
 from secrets import choice
 
 from asgiref.sync import sync_to_async
@@ -16,6 +18,7 @@ from courses.exams import questions
 from courses.models import ClassExam, ExerciseAttempt
 from courses.practice import attempts
 from k8sarch.cluster import release
+from k8sarch.sandbox import api as sandboxes
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,6 +81,16 @@ def draw(exam: ClassExam, pool: list[PoolEntry], owner: str) -> list[tuple[Exerc
 
     drawn = sorted((entry for entry in pool if entry.proved), key=rank)[: exam.tasks]
     return [(entry.exercise, min((rank(entry, n), n) for n in entry.proved)[1]) for entry in drawn]
+
+
+async def prepare_clusters(exam: ClassExam) -> None:
+    """Prepare the cluster of each variant. The order is random, so that processes with the same data folder
+    share the work. Raises ServerBusy."""
+    pool = await sync_to_async(load_pool)(exam)
+    tasks = [(entry.exercise, number) for entry in pool for number in distinct_numbers(entry.exercise)]
+    for exercise, number in sample(tasks, len(tasks)):
+        with suppress(sandboxes.JobFailed):  # its proof reports that
+            await sandboxes.prepare_cluster(exercise.variant(number).spec, is_personal=bool(exercise.version))
 
 
 async def prove_next(exam: ClassExam) -> None:

@@ -162,7 +162,7 @@ def act(request: HtmxRequest, classroom: Classroom, assignment_id: int) -> HttpR
             case "release" | "withhold" as action:
                 sittings.set_released(exam, is_released=action == "release")
             case "end":
-                exam.sittings.filter(ends_at__gt=now).update(ends_at=now)
+                exam.sittings.filter(ends_at__gt=now).update(ends_at=now, clock_checked_at=None)
                 messages.success(request, _("The work of everybody who was writing is handed in."))
             case "reopen":
                 _reopen(request, exam)

@@ -1,6 +1,7 @@
 """Models for the exams of a class, and for sitting any exam."""
 
 import hmac
+from datetime import timedelta
 from math import ceil
 from secrets import token_hex
 
@@ -106,6 +107,8 @@ class Sitting(models.Model):
 
     - `name`: the exam that a mock imitates, such as CKA
     - `ends_at`: the deadline; ending early moves it
+    - `time_added`: the part of its time that makes up for waiting for the server
+    - `clock_checked_at`: while the sitting of a `class_exam` runs, when it was last served; otherwise None
     - `is_collected`: its tapes are stored (only with a `class_exam`)
     - `share`: the share of the credit, from 0 to 1, or None until it is judged (only with a `class_exam`)
     """
@@ -117,6 +120,8 @@ class Sitting(models.Model):
     )
     started_at = models.DateTimeField(null=True, blank=True)
     ends_at = models.DateTimeField()
+    time_added = models.DurationField(default=timedelta, db_default=timedelta())
+    clock_checked_at = models.DateTimeField(null=True, blank=True, db_index=True)
     is_collected = models.BooleanField(default=False, db_default=False)
     share = models.FloatField(null=True, blank=True)
 

@@ -1,22 +1,27 @@
 """The WebSocket of an exercise."""
 
+import time
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
 from django.utils.translation import gettext as _
 
-from courses.practice import attempts, secrecy
+from courses.practice import attempts, clocks, secrecy
 from k8sarch.sandbox.api import Sandbox
-from k8sarch.sandbox.protocol.requests import RequestError, Right
+from k8sarch.sandbox.protocol.messages import ServerMessage
+from k8sarch.sandbox.protocol.requests import Hello, Request, RequestError, Right
 from k8sarch.sandbox.web.consumers import SandboxConsumer
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sandbox.web.rights import DRIVE
+from k8sarch.site.background import spawn
 
 
 class ExerciseConsumer(SandboxConsumer):
     """The cluster of a learner's attempt."""
 
     is_exercise = True
+    sitting_id: int | None = None
+    _greeted_at = 0.0  # monotonic clock
 
     async def resolve_sandbox(self) -> tuple[UUID, Right]:
         return await sync_to_async(self._open)(), DRIVE
@@ -28,8 +33,22 @@ class ExerciseConsumer(SandboxConsumer):
             raise RequestError(_("There is no such task, or your browser blocks cookies. Reload the page."))
         if obstacle := secrecy.obstacle(attempt):
             raise RequestError(obstacle[1])
+        self.sitting_id = attempt.exam_id
         return attempts.open_sandbox(attempts.ensure_saved(attempt))
 
+    async def handle(self, request: Request) -> None:
+        if isinstance(request, Hello):
+            self._greeted_at = time.monotonic()
+        await super().handle(request)
+
+    async def send_message(self, message: ServerMessage) -> None:
+        if self.sitting_id and message["kind"] == "queue" and message["place"] == 0:
+            spawn(clocks.add_wait(self.sitting_id, self._greeted_at))  # the rest of the queue does not wait
+        await super().send_message(message)
+
     async def before_projection(self, sandbox: Sandbox) -> None:
+        # A cluster that was in memory earns no time, because its learner could keep it busy.
+        if self.sitting_id and sandbox.opened_at > self._greeted_at:
+            await clocks.add_wait(self.sitting_id, self._greeted_at)
         if not sandbox.tape.lines and sandbox.now == sandbox.tape.spec.arrival:
             sandbox.playback.play(sandbox.now)

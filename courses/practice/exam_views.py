@@ -63,7 +63,8 @@ def begin(request: HtmxRequest) -> HttpResponse:
 def page(request: HtmxRequest, exam_id: int) -> HttpResponse:
     sitting = own_sitting_or_404(request, exam_id)
     if request.headers.get("Accept") == "application/json":  # the clock of an open page
-        return JsonResponse({"seconds_left": sitting.seconds_left})
+        may_get_time = sitting.clock_checked_at is not None  # if the server has just been away
+        return JsonResponse({"seconds_left": max(sitting.seconds_left, int(may_get_time))})
     return _render(request, sitting, "courses/practice/exam.html")
 
 

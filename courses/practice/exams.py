@@ -88,7 +88,7 @@ def begin(*, owner: str, exam: Exam) -> Sitting:
 def end(sitting: Sitting) -> None:
     """End an exam before its time is over."""
     now = timezone.now()
-    Sitting.objects.filter(pk=sitting.pk, ends_at__gt=now).update(ends_at=now)
+    Sitting.objects.filter(pk=sitting.pk, ends_at__gt=now).update(ends_at=now, clock_checked_at=None)
 
 
 def tasks_in(sitting: Sitting) -> list[ExamTask]:

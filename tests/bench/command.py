@@ -2,7 +2,8 @@
 
 `manage.py bench class` puts a server under the load of whole classes, and `manage.py bench failover` lets the
 servers of such classes fail. `manage.py bench hostile` searches for input that stalls the server.
-`manage.py bench course` measures the instructor's pages and exports in a large class.
+`manage.py bench course` measures the instructor's pages and exports in a large class. `manage.py bench exam`
+lets a class write an exam while the site is attacked, and while its server is killed.
 """
 
 import argparse
@@ -37,6 +38,10 @@ def run(arguments: list[str]) -> int:
         from tests.bench.classroom.failover_run import FailoverRun
 
         FailoverRun(options.learners, options.failures, options.overlap, print_line).run()
+    elif options.what == "exam":
+        from tests.bench.classroom.exam_run import run_exam
+
+        return min(asyncio.run(run_exam(options, print_line)), 1)
     elif options.what == "course":
         from tests.bench.classroom.course_run import run_course
 
@@ -69,6 +74,13 @@ def parse_arguments(arguments: list[str]) -> argparse.Namespace:
     course = commands.add_parser("course", help="measure the instructor's pages and exports; needs Linux")
     course.add_argument("--learners", type=parse_count, default=LEARNERS_MAX, help="(default: %(default)s)")
     course.add_argument("--week", type=parse_count, default=7, help="of the plan for a term (default: 7)")
+
+    exam = commands.add_parser("exam", help="let a class write an exam under attack; needs Linux")
+    exam.add_argument("--learners", type=parse_count, default=120, help="(default: %(default)s)")
+    exam.add_argument("--pool", type=parse_count, default=20, help="exercises (default: %(default)s)")
+    exam.add_argument("--tasks", type=parse_count, default=1, help="for each learner (default: %(default)s)")
+    exam.add_argument("--only", choices=("attacked", "killed"), help="compare only this with the quiet run")
+    exam.add_argument("--processes", type=parse_count, help="use so many servers, with PostgreSQL")
 
     failover = commands.add_parser("failover", help="let classes work on three servers that fail")
     failover.add_argument(

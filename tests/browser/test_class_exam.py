@@ -72,7 +72,7 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     first.locator(".lesson-title").click()
     name = first.locator(".exercise-goal code").inner_text()
     expect(Stage(first).wait_until_live().type(f"kubectl create ns {name}")).to_contain_text("created")
-    sitting = sql(server, "SELECT id, ends_at FROM courses_sitting")
+    sitting = sql(server, "SELECT id, started_at FROM courses_sitting")
     first.reload()
     expect(Stage(first).wait_until_live().type("kubectl get ns")).to_contain_text(name)
     take_pictures(first, "class-exam-task")
@@ -90,7 +90,7 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     second.locator(".lesson-title").click()
     expect(Stage(second).wait_until_live().type("kubectl get namespaces")).to_contain_text(name)
     expect(second.get_by_role("timer")).to_contain_text(re.compile(r"0:\d\d:\d\d"))
-    assert sql(server, "SELECT id, ends_at FROM courses_sitting") == sitting
+    assert sql(server, "SELECT id, started_at FROM courses_sitting") == sitting
     second.goto("about:blank")
 
     first.clock.install()

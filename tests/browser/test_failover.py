@@ -113,7 +113,7 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
     learner.locator(".lesson-title").click()
     name, stage = learner.locator(".exercise-goal code").inner_text(), Stage(learner).wait_until_live()
     expect(stage.type(f"kubectl create ns {name}")).to_contain_text("created")
-    sitting = rows("select id, ends_at from courses_sitting")
+    sitting = rows("select id, ends_at - time_added from courses_sitting")
     banner = stage.root.locator("[data-part=connection]")
     assert two_servers.owner_of("class/1") is owner
 
@@ -122,7 +122,7 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
     expect(banner).to_contain_text("The picture shows")
     expect(banner).not_to_contain_text("The picture shows", timeout=BACKGROUND_TIMEOUT_MS)
     expect(stage.type(f"kubectl get ns {name}")).to_contain_text("Active")
-    assert rows("select id, ends_at from courses_sitting") == sitting
+    assert rows("select id, ends_at - time_added from courses_sitting") == sitting
     sign_in(instructor, site)
     instructor.goto(site.address + results)
     instructor.get_by_label("Stop everybody").check()

@@ -44,6 +44,7 @@ from courses.models import (
     LmsCourse,
     Membership,
     ScoreDelivery,
+    Sitting,
     Week,
 )
 from courses.practice import attempts
@@ -337,6 +338,7 @@ async def test_a_term_ends_with_the_same_grades_in_the_export_and_in_the_lms(cas
     for index, student in enumerate(term.those("steady", "late", "ill")):
         await term.write_exam(student, is_right=index % 4 != 2)
     Clock.shown += 4 * HOUR
+    await Sitting.objects.aupdate(clock_checked_at=None)  # as if a server had run meanwhile
     await background.collect_all()
     await background.judge_all()
     await sync_to_async(term.release)()

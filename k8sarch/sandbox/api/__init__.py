@@ -19,6 +19,7 @@ from k8sarch.sandbox.api.exercises import (
     collect_tape,
     find_for_exercise,
     get_or_create_for_exercise,
+    prepare_cluster,
 )
 from k8sarch.sandbox.api.experiments import (
     ExperimentState,

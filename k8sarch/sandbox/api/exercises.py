@@ -17,6 +17,7 @@ from k8sarch.cluster import (
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.api.owners import remove
 from k8sarch.sandbox.checks.exercises import Assessment, Criteria
+from k8sarch.sandbox.engine.core import template
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs import replays
@@ -25,6 +26,7 @@ from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import checkpoints, store
+from k8sarch.sandbox.storage.cache import cache
 from k8sarch.sandbox.timeline.checkpoint import Checkpoint, take_checkpoint
 from k8sarch.sharding.process import reload_elsewhere
 
@@ -43,6 +45,17 @@ def get_or_create_for_exercise(owner: str, key: str, name: str, spec: dict[str, 
         [other.id for other in others[limits.EXERCISES_KEPT - 1 :] if not get_policy().export_refusal(other)]
     )
     return record.id
+
+
+async def prepare_cluster(spec: dict[str, Any], *, is_personal: bool) -> None:
+    """Put the warmed-up cluster of a spec into the cache, unless it is there. Sandboxes of that spec then
+    open ten times faster. Raises JobError."""
+    cluster_spec = parse_spec(spec)
+    key = template.identify(cluster_spec)
+    if cache.get(key) is None:
+        prepared = await jobs.run(template.prepare, cluster_spec, owner="prepared clusters")
+        cache.put(key, prepared, prepared.estimate_size(), is_personal=is_personal)
+    await asyncio.sleep(0)  # reading the cache has blocked
 
 
 async def collect_tape(sandbox_id: UUID) -> Tape | None:

@@ -37,12 +37,12 @@ class Served:
 
 
 @asynccontextmanager
-async def serve(folder: Path) -> AsyncIterator[Served]:
+async def serve(folder: Path, port: int = 0) -> AsyncIterator[Served]:
     """Run `up` without its warm-up, with its data in `folder`. Raises BenchError if it does not start."""
     log = folder / "log"
-    command = [sys.executable, "manage.py", "up", "--port", "0", "--no-warm-up", "--empty-demo"]
+    command = [sys.executable, "manage.py", "up", "--port", str(port), "--no-warm-up", "--empty-demo"]
     environment = {"K8SARCH_DATA": str(folder), "K8SARCH_NO_VENV": "1", "K8SARCH_CLUSTERS": str(CLUSTERS)}
-    with log.open("w") as stderr:
+    with log.open("a") as stderr:
         process = await asyncio.create_subprocess_exec(
             *command,
             cwd=ROOT,
@@ -99,14 +99,14 @@ def memory_of(pid: int) -> float:
     return sum_fields(pid, "statm", slice(1, 2)) * os.sysconf("SC_PAGE_SIZE") / 2**20
 
 
-async def until_rests(cpu: Callable[[], float]) -> float:
+async def until_rests(cpu: Callable[[], float], timeout: float = RESTS_WITHIN) -> float:
     """Wait until `cpu()`, in seconds, has nearly stopped growing, and return it. Raises BenchError."""
-    for _ in range(int(RESTS_WITHIN / RESTS_FOR)):
+    for _ in range(int(timeout / RESTS_FOR)):
         before = cpu()
         await asyncio.sleep(RESTS_FOR)
         if cpu() - before < RESTS * RESTS_FOR:
             return cpu()
-    raise BenchError(f"The server still computes after {RESTS_WITHIN:g} s.")
+    raise BenchError(f"The server still computes after {timeout:g} s.")
 
 
 def pin(pid: int, cores: Iterable[int]) -> None:

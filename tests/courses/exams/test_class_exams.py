@@ -1,6 +1,7 @@
 """The exam of a class: its variants, its clock, what it withholds, and its evidence."""
 
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 from asgiref.sync import sync_to_async
@@ -17,6 +18,7 @@ from courses.classroom.wall.tiles import wall_of
 from courses.errors import Refused
 from courses.exams import background, results, submissions, variants
 from courses.models import (
+    Assignment,
     AuthoredExercise,
     ClassExam,
     ExamAnswer,
@@ -27,12 +29,13 @@ from courses.models import (
     Submission,
     Try,
 )
-from courses.practice import attempts, authored, exams
+from courses.practice import attempts, authored, clocks, exams
 from courses.term.assignments import assign
-from k8sarch.cluster import parse_command, parse_tape, release, seconds
+from k8sarch.cluster import Tape, parse_command, parse_spec, parse_tape, release, seconds
 from k8sarch.cluster.kernel import journal
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks import evidence
+from k8sarch.sandbox.engine.core import template
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import EXERCISES_KEPT
 from k8sarch.sandbox.models import SandboxRecord
@@ -86,7 +89,8 @@ async def work(task, *lines: str):
 
 
 async def time_is_over() -> Sitting:
-    await Sitting.objects.aupdate(ends_at=timezone.now())
+    await Sitting.objects.aupdate(ends_at=timezone.now(), clock_checked_at=timezone.now())
+    await clocks.check_all()
     await background.collect_all()
     await background.judge_all()
     return await Sitting.objects.aget()
@@ -113,6 +117,37 @@ async def test_only_proved_variants_are_handed_out(room, signed_in, slug, amara)
     assert set(first) == {0, 1} and await draws() == first
     exam.secret = "another"
     assert await draws() != first
+
+
+async def test_clusters_are_prepared_before_the_exam_opens(exam, slug):
+    spec = parse_spec((await sync_to_async(attempts.find_exercise)(slug)).variant(0).spec)
+    cold = template.prepare(spec).snapshots.kept[0].world.restore()[0]
+    host.worker.templates = {}
+    background.prepared_pools.clear()
+
+    await Assignment.objects.aupdate(starts_at=timezone.now() + 200 * MINUTE)
+    await background.prepare_all()
+    assert not background.prepared_pools
+    await Assignment.objects.aupdate(starts_at=timezone.now() + 100 * MINUTE)
+    await background.prepare_all()
+
+    assert host.worker.get_template(spec).is_ready
+    assert host.worker.open(uuid4(), Tape(spec), 0).cluster.digest == cold.digest
+
+
+async def test_wait_for_a_cluster_is_given_back_only_when_it_is_opened(task, amara, monkeypatch):
+    monkeypatch.setattr(clocks, "EXAM_WAIT_MIN", timedelta())
+    monkeypatch.setattr(clocks, "last_wait_ends", {})
+    times_added = []
+
+    for _page in range(2):
+        socket = await open_socket(f"/ws{task.url}", amara)
+        await socket.send_json_to({"do": "hello"})
+        await receive_kind(socket, "projection")
+        await socket.disconnect()
+        times_added.append((await Sitting.objects.aget()).time_added)
+
+    assert timedelta() < times_added[0] == times_added[1]
 
 
 def test_form_refuses_what_cannot_work(room, signed_in, slug, other_instructor):
@@ -303,7 +338,7 @@ async def test_never_check_sees_what_the_journal_has_dropped(verb, task, monkeyp
     assert sandbox.cluster.world.journal.decisions[0] > last_of_work
     await host.saver.write_checkpoint(sandbox)
 
-    found = await sandboxes.assess(sandbox.id, criteria, task.learner_id, "")
+    found = await sandboxes.assess(sandbox.id, criteria, task.learner_id)
 
     assert found.message == ("It exists." if verb == "get" else "It exists, but a ConfigMap was deleted.")
     assert (await time_is_over()).share == found.is_passed
@@ -413,7 +448,7 @@ async def test_homework_counts_from_when_its_check_was_requested(room, amara, sl
     attempt = await ExerciseAttempt.objects.acreate(learner_id=owner, exercise=slug, variant=0)
     await work(attempt, SOLUTION)
 
-    await attempts.assess(attempt, "")
+    await attempts.assess(attempt)
 
     assert attempt.passed_at == attempt.solved_at < (await Try.objects.afirst()).created_at
 

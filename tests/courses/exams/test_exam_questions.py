@@ -32,7 +32,7 @@ def set_exam(room, signed_in):
 
 
 def hand_in() -> Sitting:
-    Sitting.objects.update(ends_at=timezone.now())
+    Sitting.objects.update(ends_at=timezone.now(), clock_checked_at=None)
     async_to_sync(background.collect_all)()
     async_to_sync(background.judge_all)()
     return Sitting.objects.get()

@@ -5,12 +5,16 @@ because a tape can bring a cluster whose first half minute takes many seconds to
 """
 
 from collections.abc import Iterator
+from uuid import UUID
 
 from k8sarch.cluster import Change, Cluster, ClusterSpec, Tape
 from k8sarch.sandbox.projection.known import create_projection
+from k8sarch.sandbox.storage.cache import make_key
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshots
 from k8sarch.sandbox.timeline.playing import play_in_steps
 from k8sarch.sandbox.timeline.snapshots import self_disposing
+
+CHANGE_BYTES = 3_000  # in memory; see TEMPLATES_CHANGES
 
 
 class Template:
@@ -43,9 +47,30 @@ class Template:
         self.snapshots, self.changes = branch.snapshots, cluster.world.journal.recent()
         self.is_ready = True
 
+    def estimate_size(self) -> int:
+        """Estimate its bytes in memory."""
+        return sum(snapshot.world.size for snapshot in self.snapshots.kept) + CHANGE_BYTES * len(self.changes)
+
     def snapshots_for(self, branch: Branch) -> Snapshots:
         """Return the snapshots that `branch` shares with every cluster of its spec: those before its first
         command."""
         commands = branch.tape.lines[:1]
-        kept = (each for each in self.snapshots.kept if not any(at < each.at for at, _ in commands))
+        kept = (
+            snapshot for snapshot in self.snapshots.kept if not any(at < snapshot.at for at, _ in commands)
+        )
         return Snapshots(tuple(kept))
+
+
+def identify(spec: ClusterSpec) -> UUID:
+    """Return the key of the template of that spec."""
+    return make_key("template", spec.plain())
+
+
+def prepare(spec: ClusterSpec) -> Template:
+    """Return a template that is ready, and can be sent to another process."""
+    template = Template(spec)
+    for _ in template.warming_up():
+        pass
+    for snapshot in template.snapshots.kept:
+        snapshot.world = snapshot.world.packed()
+    return template

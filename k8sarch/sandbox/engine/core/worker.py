@@ -11,7 +11,6 @@ from math import ceil
 from typing import Any, TypeVar
 from uuid import UUID
 
-import orjson
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import (
@@ -33,7 +32,7 @@ from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED, UNDOING, call_guarde
 from k8sarch.sandbox.engine.core.playback import Playback
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.tasks import OpenTask, TaskSpec
-from k8sarch.sandbox.engine.core.template import Template
+from k8sarch.sandbox.engine.core.template import Template, identify
 from k8sarch.sandbox.limits import (
     ANSWER_COST_MAX,
     BUSY_DURATION,
@@ -94,7 +93,8 @@ class Worker:
         self.is_failing_over = False  # see `Failover.is_under_way`
         self.ticks_per_quiet_turn = 1  # every quiet sandbox has a turn once in so many ticks
         self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
-        self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
+        self.templates: dict[UUID, Template] = {}  # the one used last is the last
+        self._cache = cache
         self.stretches = approaches.Stretches(cache)
 
     # Opening and closing
@@ -176,8 +176,8 @@ class Worker:
 
     def get_template(self, spec: ClusterSpec) -> Template:
         """Return the template of that spec. It may not be ready yet; see `warm_up_in_steps`."""
-        key = orjson.dumps(spec.plain())
-        template = self.templates.pop(key, None) or Template(spec)
+        key = identify(spec)
+        template = self.templates.pop(key, None) or (self._cache and self._cache.get(key)) or Template(spec)
         self.templates[key] = template  # the last one is the latest used
         changes = sum(len(template.changes) for template in self.templates.values())
         for oldest in list(self.templates)[:-1]:

@@ -427,9 +427,9 @@ def test_new_spec_is_warmed_up_in_steps():
 
 
 def test_sandboxes_that_open_together_share_the_steps_of_one_warm_up():
-    alone, worker = len(list(Worker().warm_up_in_steps(ID, TINY, ""))), Worker()
+    alone, worker = len(list(Worker().warm_up_in_steps(ID, TINY))), Worker()
 
-    rounds = zip_longest(*(worker.warm_up_in_steps(ID, TINY, "") for _ in range(40)), fillvalue="ready")
+    rounds = zip_longest(*(worker.warm_up_in_steps(ID, TINY) for _ in range(40)), fillvalue="ready")
 
     assert sum(steps.count(None) for steps in rounds) == alone
 
@@ -437,9 +437,9 @@ def test_sandboxes_that_open_together_share_the_steps_of_one_warm_up():
 def test_template_cache_is_limited_by_size(monkeypatch):
     worker = Worker()
     first, second = TINY, replace(TINY, seed=2)
-    list(worker.warm_up_in_steps(ID, first, ""))
+    list(worker.warm_up_in_steps(ID, first))
     monkeypatch.setattr(worker_module, "TEMPLATES_CHANGES", len(worker.get_template(first).changes))
-    list(worker.warm_up_in_steps(ID, second, ""))
+    list(worker.warm_up_in_steps(ID, second))
 
     kept = worker.get_template(second)
 

@@ -2,24 +2,21 @@
 
 import asyncio
 import json
-import os
-import signal
-import sqlite3
 import sys
 import time
 from argparse import Namespace
 from collections import Counter
 from collections.abc import AsyncIterator, Callable
-from contextlib import AsyncExitStack, asynccontextmanager, closing, nullcontext, suppress
+from contextlib import AsyncExitStack, asynccontextmanager, nullcontext
 from pathlib import Path
 from subprocess import PIPE
 from tempfile import TemporaryDirectory
 from typing import Any
-from urllib.parse import urlsplit
 
+from tests.bench.classroom.exam_sites import SeveralServers, SingleServer
 from tests.bench.classroom.exam_writer import ExamWriter, Experience
 from tests.bench.classroom.figures import BenchError, Row, load, percentile
-from tests.bench.classroom.server import ROOT, cpu_of, list_family, serve, until_rests
+from tests.bench.classroom.server import ROOT, until_rests
 
 KILLED_AFTER = 35.0  # real seconds; everybody is at work by then
 KINDS = ("pages", "openings", "commands")
@@ -27,46 +24,11 @@ IMPORTS = "import json; from tests.bench.classroom import exam_records"
 Records = dict[str, dict[str, Any]]  # see `exam_records.read_sittings`
 
 
-class SingleServer:
-    """One process with SQLite."""
-
-    def __init__(self, folder: Path, stack: AsyncExitStack) -> None:
-        self.folder, self.stack = folder, stack
-        self.environment = os.environ | {"K8SARCH_DATA": str(folder), "K8SARCH_NO_VENV": "1"}
-        self.address = ""
-
-    async def start(self) -> None:
-        self.served = await self.stack.enter_async_context(
-            serve(self.folder, urlsplit(self.address).port or 0)
-        )
-        self.address = self.served.address
-
-    async def kill(self, shard: str) -> None:
-        """Kill the server of that shard with its workers, and start it again."""
-        kill_family(self.served.pid)
-        await self.start()
-
-    def measure_cpu(self) -> float:
-        return cpu_of(self.served.pid)
-
-    def query(self, sql: str) -> list[tuple[Any, ...]]:
-        with closing(sqlite3.connect(self.folder / "k8sarch.sqlite3")) as database:
-            return database.execute(sql).fetchall()
-
-    def count_errors(self) -> Counter[str]:
-        return Counter(self.served.errors())
-
-
-def kill_family(pid: int) -> None:
-    for member in list_family(pid):
-        with suppress(ProcessLookupError):
-            os.kill(member, signal.SIGKILL)
-
-
 async def run_exam(options: Namespace, report: Callable[[object], None]) -> int:
     """Report the figures of all runs, and return the number of losses. Raises BenchError."""
     async with AsyncExitStack() as stack:
-        site = SingleServer(Path(stack.enter_context(TemporaryDirectory())), stack)
+        folder, count = Path(stack.enter_context(TemporaryDirectory())), options.processes
+        site = SeveralServers(folder, stack, count) if count else SingleServer(folder, stack)
         await site.start()
         run = ExamRun(site, report)
         try:
@@ -82,7 +44,7 @@ async def run_exam(options: Namespace, report: Callable[[object], None]) -> int:
 class ExamRun:
     """`quiet` has the results of the first run, with which the others are compared."""
 
-    def __init__(self, site: SingleServer, report: Callable[[object], None]) -> None:
+    def __init__(self, site: SingleServer | SeveralServers, report: Callable[[object], None]) -> None:
         self.site, self.report = site, report
         self.writers: list[ExamWriter] = []
         self.quiet: list[tuple[Experience, dict[str, Any]]] = []

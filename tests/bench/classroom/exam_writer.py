@@ -120,8 +120,9 @@ class ExamWriter:
         return page
 
     async def connect(self) -> None:
-        begun, self.stage = time.monotonic(), Stage(self.on_message)
-        await self.stage.open(self.browser, f"/ws{self.task_url}?beat=1")
+        begun, stage = time.monotonic(), Stage(self.on_message)
+        await stage.open(self.browser, f"/ws{self.task_url}?beat=1")
+        self.stage = stage
         self.experience.openings.append(time.monotonic() - begun)
         await self.stage.send({"do": "play"})
 

@@ -11,6 +11,7 @@ ROOT = PACKAGE.parent  # the clone, or site-packages
 IS_INSTALLED = (PACKAGE / "templates").is_dir()
 RESOURCES = PACKAGE if IS_INSTALLED else ROOT
 STATIC = RESOURCES / "static"
+COLLECTED_STATIC = RESOURCES / "collected-static"  # the result of `collectstatic`; only the image has it
 TEMPLATES = RESOURCES / "templates"
 PROGRAM = "k8sarch" if IS_INSTALLED else "python3 manage.py"  # what the user types before a command
 IS_PREBUILT = not (RESOURCES / "esbuild.config.js").exists()

@@ -359,7 +359,7 @@ LOCALE_PATHS = [paths.RESOURCES / "locale"]
 TIME_ZONE = env.zone("K8SARCH_TIME_ZONE")  # for the due dates of assignments; pages name it
 
 STATIC_URL = "/static/"
-STATIC_ROOT = DATA_DIR / "static"
+STATIC_ROOT = paths.COLLECTED_STATIC if paths.COLLECTED_STATIC.is_dir() else DATA_DIR / "static"
 STATICFILES_DIRS = [paths.STATIC]
 STATICFILES_FINDERS = [
     "k8sarch.site.static_files.BuildFinder",

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from k8sarch import __version__
 from k8sarch.cli import environment
-from k8sarch.paths import IS_INSTALLED
+from k8sarch.paths import IS_PREBUILT
 
 
 class Command(NamedTuple):
@@ -48,7 +48,7 @@ DEVELOPMENT_COMMANDS = {
     "fresh": Command("k8sarch.cli.fresh", (), "clone HEAD elsewhere and run `up` and `test` there"),
     "lock": Command("k8sarch.cli.lock", (), "update the lock files from requirements*.in"),
 }
-COMMANDS = SITE_COMMANDS if IS_INSTALLED else SITE_COMMANDS | DEVELOPMENT_COMMANDS
+COMMANDS = SITE_COMMANDS if IS_PREBUILT else SITE_COMMANDS | DEVELOPMENT_COMMANDS
 
 
 def main(*, use_venv: bool = False) -> int:
@@ -63,7 +63,7 @@ def main(*, use_venv: bool = False) -> int:
     if name in COMMANDS:
         command = COMMANDS[name]
     elif name in DEVELOPMENT_COMMANDS:
-        sys.exit(f"`{name}` exists only in a clone of the repository: python3 manage.py {name}")
+        sys.exit(f"`{name}` exists only in a clone of the repository, not in the wheel or the image.")
     else:
         lock_files = WITH_BUILD if name == "collectstatic" else RUNTIME_ONLY
         command = Command("k8sarch.cli.django_commands", lock_files, description="")

@@ -280,7 +280,7 @@ def collect_static_files() -> None:
 
     from k8sarch.site import static_files
 
-    if settings.DEBUG:
+    if settings.DEBUG or paths.COLLECTED_STATIC.is_dir():
         return
     finders = (FileSystemFinder(), AppDirectoriesFinder())
     files = [Path(storage.path(name)) for finder in finders for name, storage in finder.list([])]

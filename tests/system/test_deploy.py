@@ -180,8 +180,8 @@ def test_backup_keeps_the_newest_dumps_and_removes_none_after_a_failure(tmp_path
         (folder / f"k8sarch-2020-01-0{day}.dump").touch()
     path = f"{os.path.dirname(find_postgresql('pg_dump'))}:{os.environ['PATH']}"
 
-    def back_up() -> tuple[int, list]:
-        environment = {"PATH": path, "DATABASE_URL": server.url, "BACKUPS_KEPT": "2"}
+    def back_up(kept: str = "2") -> tuple[int, list]:
+        environment = {"PATH": path, "DATABASE_URL": server.url, "BACKUPS_KEPT": kept}
         done = subprocess.run([shutil.which("sh"), BASE / "backup.sh", folder], env=environment)
         return done.returncode, sorted(folder.iterdir())
 
@@ -189,12 +189,15 @@ def test_backup_keeps_the_newest_dumps_and_removes_none_after_a_failure(tmp_path
         failed, before = back_up()
         server.start().rows("CREATE TABLE marks AS SELECT 1 AS id")
         status, (old, new) = back_up()
+        mode, dump = new.stat().st_mode & 0o777, new.read_bytes()
+        _status, unlimited = back_up(kept="0")
     finally:
         server.remove()
 
     assert failed and len(before) == 3
-    assert (status, old.name, new.stat().st_mode & 0o777) == (0, "k8sarch-2020-01-03.dump", 0o600)
-    assert b"CREATE TABLE public.marks" in new.read_bytes()
+    assert (status, old.name, mode) == (0, "k8sarch-2020-01-03.dump", 0o600)
+    assert b"CREATE TABLE public.marks" in dump
+    assert {old, new} <= set(unlimited)
 
 
 def test_build_context_contains_exactly_what_the_image_copies():

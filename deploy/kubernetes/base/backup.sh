@@ -1,13 +1,18 @@
 #!/bin/sh
-# Dumps the database at DATABASE_URL into the folder $1, and keeps the newest BACKUPS_KEPT dumps there.
+# Dumps the database at DATABASE_URL into the folder $1, and keeps the newest BACKUPS_KEPT dumps there (0: all).
 # The CronJob beside this file runs it, and so does deploy/compose.yaml.
 set -eu
 umask 077
 cd "$1"
-name=k8sarch-$(date -u +%F).dump
-trap 'rm -f unfinished' EXIT
-pg_dump --format=custom --exclude-table-data=sandbox_checkpointrecord --file=unfinished "$DATABASE_URL"
-mv unfinished "$name"
+kept=${BACKUPS_KEPT:-14}
+# With the time, so that a dump of damaged data does not replace the good one of the same day.
+name=k8sarch-$(date -u +%F-%H%M%S).dump
+trap 'rm -f "$name.unfinished"' EXIT
+pg_dump --format=custom --exclude-table-data=sandbox_checkpointrecord --file="$name.unfinished" "$DATABASE_URL"
+mv "$name.unfinished" "$name"
 # Only after a success, so that failures never use up the good dumps.
-printf '%s\n' k8sarch-*.dump | sort -r | tail -n "+$((${BACKUPS_KEPT:-14} + 1))" | xargs rm -f
+rm -f k8sarch-*.unfinished
+if [ "$kept" -gt 0 ]; then
+    printf '%s\n' k8sarch-*.dump | sort -r | tail -n "+$((kept + 1))" | xargs rm -f
+fi
 echo "Saved $1/$name"

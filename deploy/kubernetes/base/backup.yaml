@@ -18,7 +18,7 @@ spec:
           restartPolicy: Never # the log of a failed try stays
           containers:
             - name: backup
-              image: docker.io/library/postgres:17 # pg_dump must not be older than the server
+              image: docker.io/library/postgres:17 # the major version of the server
               command: [sh, /scripts/backup.sh, /backups]
               env:
                 - name: DATABASE_URL

@@ -188,6 +188,7 @@ def test_backup_keeps_the_newest_dumps_and_removes_none_after_a_failure(tmp_path
     try:
         failed, before = back_up()
         server.start().rows("CREATE TABLE marks AS SELECT 1 AS id")
+        server.rows("CREATE TABLE sharding_process AS SELECT 1 AS id")
         status, (old, new) = back_up()
         mode, dump = new.stat().st_mode & 0o777, new.read_bytes()
         _status, unlimited = back_up(kept="0")
@@ -197,6 +198,7 @@ def test_backup_keeps_the_newest_dumps_and_removes_none_after_a_failure(tmp_path
     assert failed and len(before) == 3
     assert (status, old.name, mode) == (0, "k8sarch-2020-01-03.dump", 0o600)
     assert b"CREATE TABLE public.marks" in dump
+    assert b"COPY public.marks" in dump and b"COPY public.sharding_process" not in dump
     assert {old, new} <= set(unlimited)
 
 

@@ -1,4 +1,4 @@
-"""The wheel and the files of the image are built, and started with the packages that are already installed."""
+"""The wheel and the files of the image are built, and started with the installed packages."""
 
 import os
 import re

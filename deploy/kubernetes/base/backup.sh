@@ -8,7 +8,9 @@ kept=${BACKUPS_KEPT:-14}
 # With the time, so that a dump of damaged data does not replace the good one of the same day.
 name=k8sarch-$(date -u +%F-%H%M%S).dump
 trap 'rm -f "$name.unfinished"' EXIT
-pg_dump --format=custom --exclude-table-data=sandbox_checkpointrecord --file="$name.unfinished" "$DATABASE_URL"
+# Without the leases: a restored site would send its classes to the servers of the dump.
+pg_dump --format=custom --exclude-table-data=sandbox_checkpointrecord --exclude-table-data='sharding_*' \
+    --file="$name.unfinished" "$DATABASE_URL"
 mv "$name.unfinished" "$name"
 # Only after a success, so that failures never use up the good dumps.
 rm -f k8sarch-*.unfinished

@@ -49,8 +49,8 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             "Unknown and tainted,\ntraffic has left",
             "6.1",
             "plain",
-            (120, 34),
-            (unknown + 60, BELOW),
+            (150, 34),
+            (unknown + 75, BELOW),
         ),
         Box(
             "ready",

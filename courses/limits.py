@@ -216,6 +216,21 @@ EXAM_MINUTES_MAX = 24 * 60
 EXAM_COMMANDS_SHOWN = 200
 """Latest commands of a task on the page with a learner's work. The tape has all."""
 
+START_CODE_LENGTH = 6
+"""Symbols of an exam's start code. These are 30 bits."""
+
+EXAM_ENTRY_TRIES_MAX = 10
+"""Wrong start codes and changes of device of one learner in `EXAM_ENTRY_WINDOW_SECONDS`."""
+
+EXAM_ENTRY_WINDOW_SECONDS = 300
+"""How long such a try counts."""
+
+DEVICE_USES_MAX = 50
+"""Records of a sitting after which further addresses and browsers of the same device are left out."""
+
+DEVICE_SEEN_SECONDS = 60
+"""How often the time of a device's last request is saved."""
+
 EXAM_CHECK_SECONDS = 3
 """How often a process looks for exams to prove, collect or judge."""
 
@@ -373,7 +388,7 @@ HANDS_PER_HOUR = 60
 """Raised hands of one member. One a minute is a held key, not a question."""
 
 OFFERS_PER_HOUR = 120
-"""Offers of one class. Nobody reads more than two a minute."""
+"""Offers to one member, or to a whole class. Nobody reads more than two a minute."""
 
 CHOICES_MAX = 5
 """Choices in a question to the class."""

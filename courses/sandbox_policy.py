@@ -9,7 +9,7 @@ from courses.catalogue import glossary
 from courses.classroom.help import copies
 from courses.identity import users
 from courses.learning import reports
-from courses.practice import attempts
+from courses.practice import attempts, devices
 from k8sarch.sandbox.models import SandboxRecord
 
 
@@ -21,6 +21,7 @@ class CoursesPolicy:
     is_member = staticmethod(users.is_member)
     command_refusal = staticmethod(attempts.command_refusal)
     export_refusal = staticmethod(attempts.export_refusal)
+    device_refusal = staticmethod(devices.find_sandbox_refusal)
 
     @staticmethod
     def is_hidden_from(record: SandboxRecord, user: User | AnonymousUser) -> bool:

@@ -122,13 +122,16 @@ def glossary(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def sources(request: HttpRequest) -> HttpResponse:
-    """The sources of all lessons. Those of an incident tell its cause, so learners solve it first."""
+    """The sources of all lessons. Those of an incident tell its cause, so learners solve it first. Those
+    of a lesson that is still ahead are folded, because they can answer a prediction."""
     course, steps = catalogue.current().course, reports.steps_of(owner_of(request.session))
     lessons = () if rights.may_see_answers(request.user) else course.lessons
     hidden = [
         lesson for lesson in lessons if lesson.hides_cause(is_passed=steps.get(lesson.number, 0) > Step.WATCH)
     ]
-    return render(request, "courses/catalogue/sources.html", {"modules": course.modules, "hidden": hidden})
+    folded = [lesson for lesson in lessons if steps.get(lesson.number, 0) <= Step.PREDICT]
+    context = {"modules": course.modules, "hidden": hidden, "folded": folded}
+    return render(request, "courses/catalogue/sources.html", context)
 
 
 @require_safe

@@ -281,6 +281,9 @@ MESSAGE_STORAGE = "django.contrib.messages.storage.cookie.CookieStorage"
 CSRF_COOKIE_NAME = f"{COOKIE_PREFIX}k8sarch_csrf"
 CSRF_COOKIE_SECURE = IS_TLS
 CSRF_COOKIE_HTTPONLY = True
+# Tells the devices of one learner apart in an exam. It is not in the session, which a sign-in replaces.
+DEVICE_COOKIE_NAME = f"{COOKIE_PREFIX}k8sarch_device"
+DEVICE_COOKIE_AGE = 30 * 24 * 3600
 
 SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https") if IS_TLS else None
 SECURE_SSL_REDIRECT = IS_TLS

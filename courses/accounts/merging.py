@@ -188,6 +188,7 @@ def merge_progress(progress: LessonProgress, new: Learner) -> None:
     other.acted = other.acted or progress.acted
     other.closed = (other.closed or progress.closed) and not has_predicted
     other.prediction_excused |= progress.prediction_excused
+    other.is_skip_graded |= progress.is_skip_graded
     other.step = max(other.step, progress.step)
     if progress.hints > other.hints:
         other.hints, other.hint_opened_at = progress.hints, progress.hint_opened_at

@@ -19,6 +19,7 @@ from courses.classroom.help import copies
 from courses.errors import Refused
 from courses.models import (
     ClassExam,
+    DeviceUse,
     ExamAnswer,
     Learner,
     LmsIdentity,
@@ -120,7 +121,9 @@ def related_data(
 
 
 def _add_exams(data: dict[str, list[dict[str, Any]]], learner: Learner) -> None:
-    """Add the tapes and answers of released exams. Of the others, leave out the tasks and the results."""
+    """Add the devices of all exams, and the tapes and answers of released ones. Of the others, leave out the
+    tasks and the results."""
+    data["device uses"] = [row_data(use) for use in DeviceUse.objects.filter(sitting__learner=learner)]
     withheld = set(exams.withheld(learner.pk).values_list("pk", flat=True))
     withheld_attempts = set(learner.exercise_attempts.filter(exam__in=withheld).values_list("pk", flat=True))
     data["exercise attempts"] = [

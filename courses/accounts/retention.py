@@ -50,7 +50,9 @@ from courses.models import (
     ClassFault,
     Classroom,
     ClassSession,
+    DeviceUse,
     ExamAnswer,
+    ExamGuest,
     ExamQuestion,
     ExerciseAttempt,
     ExerciseVersion,
@@ -477,6 +479,8 @@ RULES = (
             ClassExam,
             ExamQuestion,
             ExamAnswer,
+            ExamGuest,
+            DeviceUse,
         ),
     ),
     Rule(

@@ -2,7 +2,6 @@
 page.
 """
 
-import secrets
 from datetime import timedelta
 from functools import partial
 from uuid import UUID
@@ -16,7 +15,7 @@ from django.utils.translation import gettext as _
 from courses import notices
 from courses.classroom import presence
 from courses.errors import Refused
-from courses.identity.codes import ALPHABET, normalize_code
+from courses.identity.codes import generate_code, normalize_code
 from courses.limits import CLASSES_MAX, JOINED_PRESENT_SECONDS, LEARNERS_MAX, UNLOCKED_HOURS
 from courses.models import Certificate, Classroom, Help, Learner, Membership
 from k8sarch.sandbox import api as sandboxes
@@ -46,7 +45,7 @@ def create(*, instructor: User, name: str) -> Classroom:
             % {"count": CLASSES_MAX}
         )
     while True:
-        code = "".join(secrets.choice(ALPHABET) for position in range(8))
+        code = generate_code(8)
         try:
             with transaction.atomic():
                 classroom = Classroom.objects.create(name=name, join_code=code, lead=instructor)

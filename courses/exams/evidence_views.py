@@ -14,11 +14,11 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from courses.classroom.access import Role, class_view, member_or_404
 from courses.classroom.help import copies
-from courses.exams import results, submissions
+from courses.exams import device_changes, results, submissions
 from courses.exams.forms import ReopenForm
 from courses.exams.views import exam_or_404, render_exam
 from courses.limits import EXAM_COMMANDS_SHOWN
-from courses.models import ClassExam, Classroom, ExerciseAttempt, Membership, Submission
+from courses.models import ClassExam, Classroom, DeviceUse, ExerciseAttempt, Membership, Submission
 from courses.practice import answers, attempts
 from k8sarch.cluster import SpecError, extract_typed_text, release, seconds
 from k8sarch.sandbox import api as sandboxes
@@ -34,6 +34,7 @@ def evidence(request: HtmxRequest, classroom: Classroom, assignment_id: int, mem
     exam = exam_or_404(classroom, assignment_id)
     member = member_or_404(classroom, member_id)
     sittings = list(exam.sittings.filter(learner=member.learner_id).order_by("pk"))
+    device_entries = device_changes.list_entries(DeviceUse.objects.filter(sitting__in=sittings))
     context: dict[str, object] = {
         "member": member,
         "may_reopen": sittings and sittings[-1].is_over and not exam.is_released,
@@ -42,6 +43,7 @@ def evidence(request: HtmxRequest, classroom: Classroom, assignment_id: int, mem
         "sittings": [
             (
                 sitting,
+                device_entries.get(sitting.pk, ()),
                 [_describe_task(task) for task in sitting.attempts.order_by("pk")],
                 answers.review_answers(sitting),
             )

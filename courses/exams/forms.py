@@ -14,7 +14,7 @@ from courses.catalogue.exercises import Exercise
 from courses.catalogue.lesson import Lesson
 from courses.classroom.groups import list_groups
 from courses.errors import Refused
-from courses.exams import questions, sittings, variants
+from courses.exams import entry, questions, sittings, variants
 from courses.form_fields import printable_text
 from courses.limits import (
     EXAM_ATTEMPTS_MAX,
@@ -24,7 +24,7 @@ from courses.limits import (
     EXAM_TASK_WEIGHT_MAX,
     EXAM_TASKS_MAX,
 )
-from courses.models import ClassExam, Classroom, ExamQuestion, GroupDates, Week
+from courses.models import ClassExam, Classroom, ExamQuestion, GroupDates, Membership, Week
 from courses.practice import attempts, authored
 from courses.term import assignments
 from courses.term.forms import DeadlineField, LocalTimeField
@@ -80,6 +80,11 @@ class ExamForm(forms.Form):
     has_partial_credit = forms.BooleanField(
         label=_("Give partial credit for tasks, chains and numbers"), initial=True, required=False
     )
+    has_start_code = forms.BooleanField(
+        label=_("Ask for a start code"),
+        help_text=_("For a supervised room. Learners need it to start, and to change their device."),
+        required=False,
+    )
     attempts = forms.IntegerField(label=_("Attempts"), min_value=1, max_value=EXAM_ATTEMPTS_MAX, initial=1)
     points = forms.IntegerField(label=_("Points"), min_value=0, max_value=1000, initial=100)
 
@@ -114,6 +119,7 @@ class ExamForm(forms.Form):
         if exam:
             self.initial = {name: getattr(exam.assignment, name) for name in OF_ASSIGNMENT}
             self.initial |= {name: getattr(exam, name) for name in OF_EXAM}
+            self.initial["has_start_code"] = bool(exam.start_code)
             self.initial["pool"] = [slug for slug in exam.pool if slug in self.offered]
             self.initial |= self._describe_question_pool(exam)
 
@@ -195,11 +201,15 @@ class ExamForm(forms.Form):
                 raise Refused(_("Somebody has just begun the exam. Nothing was changed."))
         if not self.is_fixed:
             self._replace_pools(exam)
+        if not data["has_start_code"]:
+            exam.start_code = ""
         # The assignment is saved last, because that extends the sittings that run.
         for row, names in ((exam, OF_EXAM), (exam.assignment, OF_ASSIGNMENT)):
             for name in names:
                 setattr(row, name, data[name])
             row.save()
+        if data["has_start_code"] and not exam.start_code:
+            entry.replace_start_code(exam)
         assignments.announce(self.classroom)
         return exam
 
@@ -266,6 +276,18 @@ def save_group_sittings(exam: ClassExam, group_forms: list[GroupSittingForm]) ->
     )
     sittings.extend_running(assignment)
     assignments.announce(assignment.classroom)
+
+
+class GuestsForm(forms.Form):
+    """Members who are admitted to an exam, or no longer are."""
+
+    members = forms.ModelMultipleChoiceField(Membership.objects.none())
+
+    def __init__(self, data: QueryDict, *, exam: ClassExam) -> None:
+        super().__init__(data)
+        members = self.fields["members"]
+        assert isinstance(members, forms.ModelMultipleChoiceField)
+        members.queryset = exam.assignment.classroom.memberships.all()
 
 
 class ReopenForm(forms.Form):

@@ -11,7 +11,10 @@ from zlib import crc32
 from django.core.paginator import Page, Paginator
 from django.utils import timezone
 
-from courses.exams import capacity, results, sittings, submissions, variants
+from courses.classroom.help import hands
+from courses.exams import capacity, device_changes, results, sittings, submissions, variants
+from courses.exams.device_changes import DeviceEntry
+from courses.exams.entry import load_unlisted
 from courses.exams.variants import PoolEntry
 from courses.limits import EXAM_ROWS_SHOWN, EXAM_WRITERS_MAX
 from courses.models import ClassExam, ExamAnswer, ExamQuestion, ExerciseAttempt, Membership, Sitting
@@ -85,6 +88,10 @@ class Overview:
         self.to_prepare = sum(entry.count for entry in self.pool) + len(self.questions)
         untried = sum(len(entry.untried) for entry in self.pool)
         self.prepared = self.to_prepare - untried - sum(not question.content for question in self.questions)
+        self.unlisted = load_unlisted(exam)
+        self.hands = list(hands.select_raised(exam.assignment.classroom))
+        self.announcements = list(exam.announcements.filter(withdrawn_at=None).order_by("pk"))
+        self._changed_uses = device_changes.select_changed(exam)
 
     @cached_property
     def digest(self) -> str:
@@ -101,6 +108,8 @@ class Overview:
             self.failed,
             self.unused,
             self.waiting_group,
+            [[row.pk for row in rows] for rows in (*self.unlisted, self.hands, self.announcements)],
+            self._changed_uses.count(),
         )
         return str(crc32(repr((state, self.counts, learners)).encode()))
 
@@ -118,6 +127,18 @@ class Overview:
         for sitting_id, question_id, share in answers.values_list("sitting", "question", "credit"):
             rows[sitting_id].answers.append(Credit(asks[question_id], share or 0))
         return page
+
+    @cached_property
+    def changed_devices(self) -> list[tuple[Membership, list[DeviceEntry]]]:
+        """Each sitting in which the device has changed, with its learner. The latest change comes first."""
+        entries = device_changes.list_entries(self._changed_uses)
+        changed = [
+            (row.member, entries[sitting.pk])
+            for row in self.rows
+            for sitting in row.sittings
+            if sitting.pk in entries
+        ]
+        return sorted(changed, key=lambda pair: pair[1][-1].use.pk, reverse=True)
 
     @cached_property
     def task_averages(self) -> list[tuple[PoolEntry, Average | None]]:

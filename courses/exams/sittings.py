@@ -10,8 +10,9 @@ from django.dispatch import receiver
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from courses.classroom import presence
 from courses.errors import Refused
-from courses.exams import questions, variants
+from courses.exams import entry, questions, variants
 from courses.models import (
     Assignment,
     ClassExam,
@@ -23,10 +24,12 @@ from courses.models import (
     Sitting,
     Submission,
 )
-from courses.practice import attempts
+from courses.practice import attempts, devices
 from courses.term import assignments
 from courses.term.dates import Dates, dates_for, effective
 from k8sarch.sandbox import api as sandboxes
+from k8sarch.sandbox.web import open_sockets
+from k8sarch.site.devices import Device
 
 
 def deadline_for(exam: ClassExam, dates: Dates, begun: datetime) -> datetime:
@@ -48,6 +51,11 @@ def find_refusal(exam: ClassExam, membership: Membership, dates: Dates) -> str:
         return _("You have no attempt left.")
     if membership.classroom.requires_sign_in and membership.learner.user_id is None:
         return _("This class requires an account. Sign in, or ask your instructor for a personal link.")
+    if not entry.is_admitted(exam, membership):
+        return _(
+            "Only learners on the roster can start this exam, and you have joined without a place on it. "
+            "Open your personal link, come from your LMS, or ask your instructor to admit you."
+        )
     if not dates.has_started(now):
         return _("The exam is not open yet.")
     if not variants.is_ready(exam, variants.load_pool(exam)):
@@ -56,7 +64,7 @@ def find_refusal(exam: ClassExam, membership: Membership, dates: Dates) -> str:
 
 
 @transaction.atomic
-def begin(exam: ClassExam, membership: Membership) -> Sitting:
+def begin(exam: ClassExam, membership: Membership, device: Device, code: str = "") -> Sitting:
     """Draw the tasks and questions and start the clock, or return the sitting that runs. Raises Refused."""
     exam, owner = ClassExam.objects.select_for_update().get(pk=exam.pk), membership.learner_id
     if sitting := running(exam, owner):
@@ -64,6 +72,7 @@ def begin(exam: ClassExam, membership: Membership) -> Sitting:
     dates = dates_for(exam.assignment, membership)
     if reason := find_refusal(exam, membership, dates):
         raise Refused(reason)
+    entry.check_try(exam, membership, code)
     drawn, now = variants.draw(exam, variants.load_pool(exam), owner), timezone.now()
     sitting = exam.sittings.create(learner_id=owner, started_at=now, ends_at=deadline_for(exam, dates, now))
     for exercise, number in drawn:
@@ -71,6 +80,23 @@ def begin(exam: ClassExam, membership: Membership) -> Sitting:
             learner_id=owner, exercise=exercise.slug, version=exercise.version, variant=number
         )
     questions.hand_out(exam, sitting)
+    devices.assign(sitting, device)
+    return sitting
+
+
+@transaction.atomic
+def move(exam: ClassExam, membership: Membership, device: Device, code: str = "") -> Sitting:
+    """Continue the running sitting on this device, and take it from the earlier one. Raises Refused."""
+    exam, owner = ClassExam.objects.select_for_update().get(pk=exam.pk), membership.learner_id
+    sitting = running(exam, owner)
+    if sitting is None:
+        raise Refused(_("The exam is over. Nothing was changed."))
+    if not devices.is_current(sitting, device):
+        entry.check_try(exam, membership, code, is_move=True)
+        devices.assign(sitting, device)
+        # The pages of the earlier device then ask again, and are refused.
+        sockets = [open_sockets.owner_clusters_name(owner), presence.class_bars_name(owner)]
+        transaction.on_commit(lambda: open_sockets.end(sockets))
     return sitting
 
 

@@ -1,7 +1,9 @@
 """The page on which a learner begins an exam, and the instructors' pages to set it and to follow it."""
 
 from math import ceil
+from secrets import token_hex
 
+from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.models import User
 from django.http import HttpResponse
@@ -14,15 +16,19 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from courses import rights
 from courses.classroom.access import Role, class_view
+from courses.classroom.controls import clean
 from courses.classroom.groups import list_groups, select_group
+from courses.classroom.help.forms import MessageForm
 from courses.errors import Refused
-from courses.exams import capacity, sittings, submissions
-from courses.exams.forms import ExamForm, GroupSittingForm, ReopenForm, save_group_sittings
+from courses.exams import capacity, entry, sittings, submissions
+from courses.exams.forms import ExamForm, GroupSittingForm, GuestsForm, ReopenForm, save_group_sittings
 from courses.exams.overview import Overview
 from courses.limits import EXAM_WRITERS_MAX
-from courses.models import Assignment, ClassExam, Classroom
+from courses.models import Assignment, ClassExam, Classroom, Membership
+from courses.practice import devices
 from courses.term.dates import dates_for, effective
 from k8sarch.sandbox.web.identity import known_owner
+from k8sarch.site.devices import Device
 from k8sarch.site.htmx import HtmxRequest
 
 EXAMS = ClassExam.objects.select_related("assignment__classroom")
@@ -45,7 +51,7 @@ def render_exam(request: HtmxRequest, exam: ClassExam, name: str, context: dict[
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def entrance(request: HtmxRequest, assignment_id: int) -> HttpResponse:
-    """The rules and the learner's sittings. A POST begins one."""
+    """The rules and the learner's sittings. A POST begins one, or moves it to this device."""
     exam = get_object_or_404(EXAMS, assignment=get_object_or_404(Assignment, pk=assignment_id))
     classroom, owner = exam.assignment.classroom, known_owner(request.session) or ""
     member = rights.member_of(classroom, owner)
@@ -53,20 +59,48 @@ def entrance(request: HtmxRequest, assignment_id: int) -> HttpResponse:
         if rights.taught_by(request.user).filter(pk=classroom.pk).exists():
             return redirect(exam.results_url)
         return render(request, "courses/exams/stranger.html", status=404)
-    if request.method == "POST":
-        try:
-            return redirect(sittings.begin(exam, member).url)
-        except Refused:
-            return redirect(exam.url)  # it says why
+    device = Device.from_request(request)
+    device = device._replace(cookie=device.cookie or token_hex(16))
+    respond = _enter if request.method == "POST" else _render_entrance
+    response = respond(request, exam, member, device)
+    response.set_cookie(
+        settings.DEVICE_COOKIE_NAME,
+        device.cookie,
+        settings.DEVICE_COOKIE_AGE,
+        secure=settings.IS_TLS,
+        httponly=True,
+        samesite="Lax",
+    )
+    return response
+
+
+def _enter(request: HtmxRequest, exam: ClassExam, member: Membership, device: Device) -> HttpResponse:
+    enter = sittings.move if request.POST.get("do") == "move" else sittings.begin
+    try:
+        return redirect(enter(exam, member, device, request.POST.get("code", "")).url)
+    except entry.TryRefused as refusal:
+        response = _render_entrance(request, exam, member, device, error=str(refusal))
+        response.status_code = 400
+        return response
+    except Refused:
+        return redirect(exam.url)  # it says why
+
+
+def _render_entrance(
+    request: HtmxRequest, exam: ClassExam, member: Membership, device: Device, error: str = ""
+) -> HttpResponse:
     dates, now = dates_for(exam.assignment, member), timezone.now()
+    running = sittings.running(exam, member.learner_id)
     context = {
         "member": member,
         "dates": dates,
         "minutes": exam.minutes + dates.extra_minutes,
         "left": ceil((sittings.deadline_for(exam, dates, now) - now).total_seconds() / 60),
-        "running": sittings.running(exam, owner),
+        "running": running,
+        "is_elsewhere": running and not devices.is_current(running, device),
+        "error": error,
         "refusal": sittings.find_refusal(exam, member, dates),
-        "sittings": exam.sittings.filter(learner=owner, ends_at__lte=now).order_by("pk"),
+        "sittings": exam.sittings.filter(learner=member.learner_id, ends_at__lte=now).order_by("pk"),
     }
     return render_exam(request, exam, "entrance", context)
 
@@ -88,6 +122,7 @@ def edit(request: HtmxRequest, classroom: Classroom, assignment_id: int | None =
         except Refused as refusal:
             form.add_error(None, str(refusal))
         context = {"classroom": classroom, "exam": exam, "form": form, "chosen": form["pool"].value() or ()}
+        context["has_roster"] = entry.has_roster(classroom)
         context |= {"learners": classroom.memberships.count(), "writers_max": EXAM_WRITERS_MAX}
         return render(request, "courses/exams/edit.html", context, status=400 if form.errors else 200)
 
@@ -101,7 +136,11 @@ def results(request: HtmxRequest, classroom: Classroom, assignment_id: int) -> H
     overview = Overview(exam, group, request.GET.get("page"))
     if request.htmx and request.GET.get("shown") == overview.digest:
         return HttpResponse(status=204)  # replacing the page would lose a click or a selection
+    message_form = MessageForm(initial={"exam": exam.pk}, auto_id="message-%s")
+    del message_form.fields["lesson"], message_form.fields["link"]
     context = {
+        "message_form": message_form,
+        "has_roster": entry.has_roster(classroom),
         "overview": overview,
         "dates": effective(
             exam.assignment, group_dates=exam.assignment.group_dates.filter(group=group).first()
@@ -155,7 +194,7 @@ def group_sittings(request: HtmxRequest, classroom: Classroom, assignment_id: in
 @require_POST
 @class_view(role=Role.INSTRUCTOR)
 def act(request: HtmxRequest, classroom: Classroom, assignment_id: int) -> HttpResponse:
-    """Release or withhold the results, end or reopen sittings, retry failed checks, or delete the exam."""
+    """Do what a button on the page of an exam asks for."""
     exam, now = exam_or_404(classroom, assignment_id), timezone.now()
     try:
         match request.POST.get("do"):
@@ -166,6 +205,14 @@ def act(request: HtmxRequest, classroom: Classroom, assignment_id: int) -> HttpR
                 messages.success(request, _("The work of everybody who was writing is handed in."))
             case "reopen":
                 _reopen(request, exam)
+            case "admit":
+                entry.admit(exam, clean(GuestsForm(request.POST, exam=exam))["members"])
+            case "bar":
+                members = clean(GuestsForm(request.POST, exam=exam))["members"]
+                exam.guests.filter(membership__in=members).delete()
+            case "replace_code":
+                entry.replace_start_code(exam)
+                messages.success(request, _("There is a new start code. Those who are writing can go on."))
             case "retry":
                 submissions.retry(exam)
             case "delete" if request.POST.get("is_sure"):

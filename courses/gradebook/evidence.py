@@ -120,7 +120,7 @@ def _prediction_facts(key: Key, lesson: Lesson, records: Records) -> Iterator[Fa
     if lesson.predict is None:
         yield Fact(_("This lesson does not ask for a prediction."))
     elif prediction is None and progress is not None and progress.closed:
-        yield Fact(_("Closed: the cluster was changed before a prediction was submitted."))
+        yield Fact(_("Closed: the experiment began, or its result was shown, before a prediction was made."))
     elif prediction is None:
         yield Fact(_("No prediction was submitted."))
     else:
@@ -135,7 +135,7 @@ def _prediction_facts(key: Key, lesson: Lesson, records: Records) -> Iterator[Fa
             yield Fact(_("“%(ask)s” Predicted: %(yours)s.") % values)
             if score.later:
                 later = {"later": score.later.removesuffix(".")}
-                yield Fact(_("Changed on the way to: %(later)s. The first answer is scored.") % later)
+                yield Fact(_("Changed on the way to: %(later)s. The first answer is compared.") % later)
             if score.true is None:
                 yield Fact(_("The cluster's history has not answered it yet."))
                 continue
@@ -149,6 +149,8 @@ def _prediction_facts(key: Key, lesson: Lesson, records: Records) -> Iterator[Fa
                 % measured,
                 **_where_measured(prediction.measured.get(question.kind, {})),
             )
+    if prediction is None and progress is not None and progress.prediction_excused and lesson.predict:
+        yield Fact(_("The class went on before the learner could predict, so this step is left out."))
 
 
 def _where_measured(measured: dict[str, Any]) -> dict[str, Any]:

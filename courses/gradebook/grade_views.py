@@ -206,16 +206,6 @@ def retry_deliveries(request: HtmxRequest, classroom: Classroom) -> HttpResponse
     return _redirect_to_gradebook(request, classroom)
 
 
-@require_POST
-@class_view(role=Role.INSTRUCTOR)
-def set_rule(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
-    classroom.grades_predictions = "grades_predictions" in request.POST
-    classroom.save(update_fields=["grades_predictions"])
-    deliveries.send_soon(classroom)
-    messages.success(request, _("The rule is changed, also for work that is already done."))
-    return _redirect_to_gradebook(request, classroom)
-
-
 @term_view(*FORM_METHODS, role=Role.INSTRUCTOR)
 def set_weights(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     form = WeightsForm(post_data(request), classroom=classroom)

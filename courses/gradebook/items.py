@@ -30,7 +30,8 @@ FIRST_TRY, LATER_TRY = _("right at the first try"), _("wrong at the first try")
 STILL_WRONG, AFTER_SOLUTION = _("wrong, and not corrected yet"), _("solved after seeing a solution")
 REMOVED_QUESTION = _("A question of an earlier version of the lesson")
 NO_LONGER_ASKED = _("no longer asked; left out when the lesson is finished")
-PREDICTED = {True: _("right"), False: _("wrong, which costs nothing"), None: _("made, without a result yet")}
+MADE = _("made; it counts for participation, right or wrong")
+GRADED_PREDICTION = _("Prediction, by the earlier rule")
 
 
 class Item(NamedTuple):
@@ -78,8 +79,9 @@ class LessonWork:
     progressed_at: datetime | None = None
     finished_at: datetime | None = None
     blocks: dict[str, dict[str, Any]] = field(default_factory=dict)
-    prediction: tuple[datetime, bool | None] | None = None
+    prediction: tuple[datetime, bool | None, bool] | None = None  # created_at, is_right, is_graded
     prediction_excused: bool = False
+    is_skip_graded: bool = False
     passed_at: datetime | None = None
     with_class: bool = False
     quizzes: dict[str, Answer] = field(default_factory=dict)
@@ -99,10 +101,11 @@ def load_lesson_work(
             queryset = queryset.filter(lesson__in=lessons)
         return ((work_by_key[row[:2]], row[2:]) for row in queryset.values_list("learner", "lesson", *names))
 
-    columns = "progressed_at", "finished_at", "blocks", "prediction_excused", "scored_steps"
+    columns = "progressed_at", "finished_at", "blocks", "scored_steps", "prediction_excused", "is_skip_graded"
     for work, row in rows(LessonProgress, *columns):
-        work.progressed_at, work.finished_at, work.blocks, work.prediction_excused, work.steps = row
-    for work, row in rows(Prediction, "created_at", "is_right"):
+        work.progressed_at, work.finished_at, work.blocks, work.steps = row[:4]
+        work.prediction_excused, work.is_skip_graded = row[4:]
+    for work, row in rows(Prediction, "created_at", "is_right", "is_graded"):
         work.prediction = row
     for work, (passed_at, with_class) in rows(TaskPass, "passed_at", "with_class"):
         if work.passed_at is None or passed_at < work.passed_at:
@@ -151,8 +154,7 @@ def _step_item(
     part = parts.get(step)
     ask = part.ask if isinstance(part, Quiz | Explain | Point) else REMOVED_QUESTION
     if step == "predict":
-        is_excused = work.prediction is None and (work.prediction_excused or work.with_class)
-        return None if is_excused else _prediction_item(work, is_graded=grades_predictions)
+        return _prediction_item(work, grades_predictions=grades_predictions)
     if step == "task":
         return _task_item(work.passed_at, WITH_CLASS if work.with_class else SOLVED)
     if step == "cards":  # some histories have no chain
@@ -162,16 +164,20 @@ def _step_item(
     return _block_item(step, ask, work.blocks.get(step, {}))
 
 
-def _prediction_item(work: LessonWork, *, is_graded: bool) -> Item:
-    """A wrong or skipped prediction counts only if it `is_graded`. One without a result never does."""
+def _prediction_item(work: LessonWork, *, grades_predictions: bool) -> Item | None:
+    """A prediction counts for participation. Work from the time when they were graded keeps its weight."""
     if work.prediction is None:
-        return Item(PREDICTION, NOT_DONE, QUESTION_WEIGHT if is_graded else 0)
-    at, is_right = work.prediction
-    if is_right:
-        return Item(PREDICTION, PREDICTED[True], QUESTION_WEIGHT, at, ((at, 1),))
-    if is_right is False and is_graded:
-        return Item(PREDICTION, _("wrong"), QUESTION_WEIGHT, at)
-    return Item(PREDICTION, PREDICTED[is_right], 0, at)
+        if work.prediction_excused:
+            return None
+        if work.is_skip_graded and grades_predictions:
+            return Item(GRADED_PREDICTION, NOT_DONE, QUESTION_WEIGHT)
+        return Item(PREDICTION, NOT_DONE, 0)
+    at, is_right, is_graded = work.prediction
+    if is_graded and is_right:
+        return Item(GRADED_PREDICTION, _("right"), QUESTION_WEIGHT, at, ((at, 1),))
+    if is_graded and is_right is False and grades_predictions:
+        return Item(GRADED_PREDICTION, _("wrong"), QUESTION_WEIGHT, at)
+    return Item(PREDICTION, MADE, 0, at)
 
 
 def _task_item(at: datetime | None, result: str | Promise) -> Item:

@@ -42,7 +42,7 @@ class Work(NamedTuple):
     """What a learner did in one assignment.
 
     - `done` of `item_count` items are done, and `right` of their `weights` are earned
-    - `lenient_weights`: the weights in a class that does not grade predictions
+    - `lenient_weights`: the weights in a class that left wrong predictions out when they were graded
     """
 
     done: int = 0

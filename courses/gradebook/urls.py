@@ -14,7 +14,6 @@ urlpatterns = [
     path(f"{BOOK}/change/", views.change_score, name="change_score"),
     path(f"{BOOK}/comments/", views.add_comment, name="add_comment"),
     path(f"{BOOK}/comments/<int:comment_id>/delete/", views.delete_comment, name="delete_comment"),
-    path(f"{BOOK}/rule/", views.set_rule, name="grading_rule"),
     path(f"{BOOK}/weights/", views.set_weights, name="grade_weights"),
     path(f"{BOOK}/retry/", views.retry_deliveries, name="retry_deliveries"),
     path("grades/", views.my_grades, name="my_grades"),

@@ -2,7 +2,7 @@
 
 Steps are predict, break, watch, explain and check. `LessonProgress.step` is the first one that is not done:
 
-- predict: a prediction is committed, or closed because the cluster was changed first.
+- predict: a prediction is committed, or closed because the experiment or its result came first.
 - break: the cluster was changed.
 - watch: the task is passed, and the blocks before it are done.
 - explain: the cards of the causal chain are in order, or their solution was shown, and every quiz is answered
@@ -20,14 +20,15 @@ Marks are independent of each other and never removed:
 """
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from datetime import timedelta
 from fnmatch import fnmatchcase
 from typing import Any, NamedTuple
 
 from django.db import transaction
-from django.db.models import Exists, F, OuterRef, Q, Subquery
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Greatest
 from django.utils import timezone
 
 from courses import notices
@@ -58,7 +59,7 @@ TRIES_BEFORE_SOLUTION = 2  # wrong answers to a quiz or to the cards before the 
 
 
 class PredictionClosed(Exception):
-    """The learner changed the cluster before predicting, so the outcome may already be known."""
+    """The learner changed the cluster or saw the result before predicting."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -139,7 +140,7 @@ def commit_prediction(
     """Save the learner's prediction. Only the first one counts. Later answers are saved in `changed`.
 
     Raises PredictionClosed if the learner has already changed this lesson's cluster, in any way and before
-    any restart, according to its tapes. A fault for the whole class does not close the prediction.
+    any restart, according to its tapes. A fault for the whole class closes it only with its result.
     """
     predict = lesson.predict
     assert predict is not None, f"lesson {lesson.number} asks for no prediction"
@@ -183,11 +184,13 @@ def _change_prediction(prediction: Prediction, answers: Mapping[str, Any]) -> bo
 @transaction.atomic
 def score_prediction(*, owner: str, lesson: Lesson, measured: Mapping[str, Mapping[str, Any]]) -> bool:
     """Save the measured results of a prediction, by kind of question: {value, begun, at, message}. Existing
-    results do not change. Returns whether there was a new one.
+    results do not change. Returns whether there was a new one. A result closes a missing prediction.
     """
     predict = lesson.predict
     prediction = Prediction.objects.filter(learner_id=owner, lesson=lesson.number).first()
     if predict is None or prediction is None:
+        if predict and measured:
+            close_predictions(lesson=lesson, owners=[owner])
         return False
     scored = dict(prediction.measured)
     for kind, result in measured.items():
@@ -209,6 +212,22 @@ def score_prediction(*, owner: str, lesson: Lesson, measured: Mapping[str, Mappi
     prediction.save()
     _notify_classes(prediction.learner_id)
     return True
+
+
+def _select_unpredicted(lesson: Lesson, owners: Collection[str]) -> QuerySet[LessonProgress]:
+    """The progress of those learners who could still predict."""
+    opened = LessonProgress.objects.filter(learner__in=owners, lesson=lesson.number, closed=False)
+    return opened.exclude(Exists(Prediction.objects.filter(**SAME_LESSON)))
+
+
+def close_predictions(*, lesson: Lesson, owners: Collection[str]) -> None:
+    """These learners have seen the result, so those who have not predicted no longer can."""
+    _select_unpredicted(lesson, owners).update(closed=True, step=Greatest("step", Step.ACT.value))
+
+
+def excuse_predictions(*, lesson: Lesson, owners: Collection[str]) -> None:
+    """The class went on before these learners could predict, so a missing prediction costs them nothing."""
+    _select_unpredicted(lesson, owners).update(prediction_excused=True)
 
 
 @transaction.atomic
@@ -272,8 +291,7 @@ def pass_task(
         defaults = {"cards": cards, "sandbox": sandbox}
         _, has_new_cards = ChainAttempt.objects.get_or_create(**of_lesson, defaults=defaults)
     if is_new or has_new_cards:
-        closes_prediction = sandboxes.has_acted_in_lesson(owner, lesson.number)
-        _record_act(progress, lesson, closes_prediction=closes_prediction)
+        _record_act(progress, lesson, closes_prediction=True)
         _advance(progress, lesson)
     return Recorded(passed, is_new)
 

@@ -5,13 +5,14 @@ Instructors only see learners of their own classes.
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence, Set
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import compress
 from typing import Any
 
 from django.db.models import OuterRef, QuerySet, Subquery
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import catalogue
@@ -30,20 +31,30 @@ from courses.learning.progress import (
     misconceptions_of,
     seconds_until_hint,
 )
+from courses.learning.tries import quiz_key
 from courses.models import (
     Classroom,
     Hand,
+    Lecture,
     LessonProgress,
     Mark,
+    MarkKind,
     Membership,
     Prediction,
     QuizAnswer,
+    Sitting,
     Step,
 )
+from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
 
 STRIP_STEPS = (Step.PREDICT, Step.ACT, Step.WATCH, Step.EXPLAIN, Step.CHECK)
+FOLLOWED_LECTURE = Prepared(
+    lambda owner, lesson: Lecture.objects.filter(
+        attendances__membership__learner=owner, lesson=lesson, ended_at=None
+    )
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -191,7 +202,7 @@ class HintState:
 @dataclass(frozen=True, slots=True)
 class StripState:
     """The task strip of one learner in one lesson. `step` is the first step that is not done. `is_new`: the
-    learner has not worked on the lesson.
+    learner has not worked on the lesson. `withheld`: see `find_withheld`.
     """
 
     is_new: bool
@@ -200,6 +211,7 @@ class StripState:
     scores: tuple[Score, ...]
     is_closed: bool
     quizzes: tuple[QuizState, ...]
+    withheld: frozenset[str]
     chain: ChainState | None
     hints: HintState
     is_passed: bool
@@ -293,7 +305,8 @@ class RaisedHand:
 @dataclass(frozen=True, slots=True)
 class LearnerRow:
     """One learner of a class. `lesson` is the latest one; `progressed_at` is None before the first. `need`
-    says what help the latest actions suggest. `misconceptions` are tags, the most telling first.
+    says what help the latest actions suggest. `misconceptions` are tags, the most telling first. The row of
+    somebody who `is_writing` an exam of the class has no lesson.
 
     `nickname` is the real name if the roster has one, so rows are not for the projector.
     """
@@ -308,6 +321,7 @@ class LearnerRow:
     prediction: str
     hand: RaisedHand | None = None
     need: str = ""
+    is_writing: bool = False
 
     @property
     def is_done(self) -> bool:
@@ -411,6 +425,19 @@ def marks_of(owner: str) -> dict[str, frozenset[str]]:
     return {lesson: frozenset(kinds) for lesson, kinds in marks.items()}
 
 
+def find_withheld(owner: str, lesson: Lesson) -> frozenset[str]:
+    """The names of the quizzes that wait for their reveal in a lecture that the learner follows. Those that
+    the learner had answered before it are left out."""
+    lecture = FOLLOWED_LECTURE.first(owner=owner, lesson=lesson.number) if lesson.quizzes else None
+    if lecture is None:
+        return frozenset()
+    earlier = QuizAnswer.objects.filter(
+        learner=owner, lesson=lesson.number, answered_at__lt=lecture.started_at
+    )
+    unrevealed = frozenset(quiz.name for quiz in lesson.quizzes if quiz_key(quiz) not in lecture.revealed)
+    return unrevealed.difference(earlier.values_list("quiz", flat=True))
+
+
 def strip_of(owner: str, lesson: Lesson) -> StripState:
     """The strip of this browser's learner in a lesson."""
     progress = progress_in(owner, lesson)
@@ -419,9 +446,14 @@ def strip_of(owner: str, lesson: Lesson) -> StripState:
     prediction, answers, attempt = rows.prediction, rows.answers, rows.attempt
     facts = facts_of(rows, lesson)
     solved = incidents.find_solved_row(owner, lesson) if is_begun else None
+    withheld = find_withheld(owner, lesson) if is_begun else frozenset()
+    step, marks = facts.step, rows.marks & set(lesson.marks)
+    if withheld & answers.keys():  # a finished lesson would tell that the answer was right
+        step, marks = min(step, Step.EXPLAIN), marks - {MarkKind.EXPLAINED}
     return StripState(
         is_new=not is_begun,
-        step=facts.step,
+        step=step,
+        withheld=withheld,
         prediction=prediction,
         scores=scores_of(lesson, prediction),
         is_closed=progress is not None and progress.closed and lesson.predict is not None,
@@ -434,7 +466,7 @@ def strip_of(owner: str, lesson: Lesson) -> StripState:
         hints=_hint_state(progress, lesson),
         is_passed=facts.is_passed,
         passed_at=rows.passes[lesson.task.name].at if lesson.task and facts.is_passed else None,
-        marks=rows.marks & set(lesson.marks),
+        marks=marks,
         incident=incidents.report_of(solved, answers.values()) if solved else None,
         act_blocks=tuple(_block_state(progress, lesson, block) for block in lesson.act_blocks),
         explain_blocks=tuple(_block_state(progress, lesson, block) for block in lesson.explain_blocks),
@@ -526,10 +558,15 @@ def lesson_url_of(record: SandboxRecord) -> str:
     return reverse(pages[record.kind], args=[lesson.module_slug, lesson.slug]) if lesson else ""
 
 
+def select_running_sittings(classroom: Classroom) -> QuerySet[Sitting]:
+    return Sitting.objects.filter(class_exam__assignment__classroom=classroom, ends_at__gt=timezone.now())
+
+
 def class_rows(classroom: Classroom, learner_ids: Sequence[str]) -> list[LearnerRow]:
     """One row for each of these learners: those without progress for longest first, finished ones last."""
     attendees = classroom.attendees.filter(learner__in=learner_ids)
-    latest = _load_latest(attendees)
+    writers = set(select_running_sittings(classroom).values_list("learner", flat=True))
+    latest = _load_latest(attendees.exclude(learner__in=writers))
     answers = _load_answers(latest)
     hands = _load_hands(classroom)
     members = attendees.values_list("pk", "learner_id", "name", "nickname")
@@ -539,6 +576,7 @@ def class_rows(classroom: Classroom, learner_ids: Sequence[str]) -> list[Learner
         )
         for membership_id, owner, name, nickname in members
     ]
+    rows = [replace(row, is_writing=True) if row.learner_id in writers else row for row in rows]
     return sorted(rows, key=_by_need)
 
 

@@ -33,7 +33,7 @@ from k8sarch.site.htmx import HtmxRequest
 GRADED_ASSIGNMENTS = Prepared(
     lambda owner, lesson: Assignment.objects.filter(
         classroom__memberships__learner=owner, lesson=lesson, points__gt=0, participation_percent__lt=100
-    ).values_list("classroom__grades_predictions")
+    ).values_list("pk")
 )
 
 
@@ -110,18 +110,15 @@ def answer(request: HtmxRequest, module: str, slug: str, quiz: str) -> HttpRespo
     question = lesson.quiz(quiz)
     if question is None:
         raise Http404(f"There is no quiz {quiz} in this lesson.")
-    if progress.is_held_before_explaining(owner_of(request.session), lesson):
+    owner = owner_of(request.session)
+    if progress.is_held_before_explaining(owner, lesson) or quiz in reports.find_withheld(owner, lesson):
         return strip_response(request, lesson)
-    if lesson.incident and lesson.hides_cause(
-        is_passed=reports.strip_of(owner_of(request.session), lesson).is_passed
-    ):
+    if lesson.incident and lesson.hides_cause(is_passed=reports.strip_of(owner, lesson).is_passed):
         return strip_response(request, lesson)
     form = AnswerForm(request.POST, quiz=question)
     if not form.is_valid():
         return strip_response(request, lesson, quiz_forms={quiz: form})
-    progress.answer_quiz(
-        owner=owner_of(request.session), lesson=lesson, quiz=question, choice=form.cleaned_data["choice"]
-    )
+    progress.answer_quiz(owner=owner, lesson=lesson, quiz=question, choice=form.cleaned_data["choice"])
     return strip_response(request, lesson, just_answered=quiz)
 
 
@@ -154,7 +151,6 @@ def strip_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
         "lesson": lesson,
         "strip": strip,
         "is_graded": bool(graded),
-        "is_prediction_graded": any(grades_predictions for (grades_predictions,) in graded),
         "hides_cause": lesson.hides_cause(is_passed=strip.knows_cause),
         "continue_with": following,
         "finished_path": finished_path,

@@ -32,7 +32,7 @@ from courses.models.classroom import (
     Spotlight,
     Tutor,
 )
-from courses.models.exams import ClassExam, ExamAnswer, ExamQuestion, Sitting
+from courses.models.exams import ClassExam, DeviceUse, ExamAnswer, ExamGuest, ExamQuestion, Sitting
 from courses.models.exercises import ExerciseAttempt, Submission
 from courses.models.gradebook import Certificate, Mastery
 from courses.models.learning import (
@@ -65,11 +65,13 @@ __all__ = [
     "ChainAttempt",
     "ClassExam",
     "ExamAnswer",
+    "ExamGuest",
     "ExamQuestion",
     "ClassFault",
     "ClassSession",
     "Classroom",
     "DemoState",
+    "DeviceUse",
     "ExerciseAttempt",
     "ExerciseVersion",
     "Extension",

@@ -60,7 +60,8 @@ class Classroom(models.Model):
 
     Grading:
 
-    - `grades_predictions`: a wrong or skipped prediction lowers correctness
+    - `grades_predictions`: a wrong or skipped prediction lowers correctness, if it is from the time when
+      predictions were graded
     - `weights`: {kind of assignment: its per cent of the final grade}, or {} if all points count alike
     - `drops`: {kind of assignment: how many of a learner's lowest scores do not count}; only with `weights`
     - `time_zone`: the name of the zone of its deadlines, or "" for that of the site
@@ -363,8 +364,8 @@ class OfferKind(models.TextChoices):
 
 
 class Offer(models.Model):
-    """Something that an instructor sends to one member, or to all when `membership` is None. Learners may
-    ignore it.
+    """Something that an instructor sends to one member, or to all when `membership` is None. With an `exam`,
+    it reaches only those who are writing that. Learners may ignore it.
 
     `content` depends on the kind:
 
@@ -381,6 +382,9 @@ class Offer(models.Model):
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="offers")
     membership = models.ForeignKey(
         Membership, null=True, blank=True, on_delete=models.CASCADE, related_name="offers"
+    )
+    exam = models.ForeignKey(
+        "ClassExam", null=True, blank=True, on_delete=models.CASCADE, related_name="announcements"
     )
     by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
     kind = models.CharField(max_length=10, choices=OfferKind)

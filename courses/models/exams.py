@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from courses.models.classroom import Membership
 from courses.models.people import Learner
 from courses.models.term import Assignment
 
@@ -27,6 +28,7 @@ class ClassExam(models.Model):
     - `has_partial_credit`: otherwise each task and each question counts only if all of it is right
     - `minutes`: the time limit of one sitting
     - `attempts`: how many sittings a learner may begin
+    - `start_code`: what a learner must type to begin, and to change the device; or ""
     - `proofs`: {slug: {number of a variant: {"problem": text or "", "releases": those that tried it,
       "idle": the `idle_outcomes` of its proof}}}
     - `proved_under`: the last release that tried all variants, or ""
@@ -42,6 +44,7 @@ class ClassExam(models.Model):
     minutes = models.PositiveSmallIntegerField(default=60)
     attempts = models.PositiveSmallIntegerField(default=1)
     secret = models.CharField(max_length=64, default=generate_secret)
+    start_code = models.CharField(max_length=8, blank=True, default="", db_default="")
     proofs = models.JSONField(default=dict, blank=True)
     proved_under = models.CharField(max_length=32, blank=True)
     released_at = models.DateTimeField(null=True, blank=True)
@@ -64,6 +67,19 @@ class ClassExam(models.Model):
     def sign(self, text: str) -> bytes:
         """Return a key for shuffling that cannot be computed without the secret."""
         return hmac.digest(self.secret.encode(), f"{self.pk}/{text}".encode(), "sha256")
+
+
+class ExamGuest(models.Model):
+    """A member whom an instructor has admitted to an exam, although the roster does not list them."""
+
+    exam = models.ForeignKey(ClassExam, on_delete=models.CASCADE, related_name="guests", db_index=False)
+    membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="+")
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["exam", "membership"], name="admitted_once")]
+
+    def __str__(self) -> str:
+        return f"{self.membership} at {self.exam}"
 
 
 class ExamQuestion(models.Model):
@@ -105,6 +121,7 @@ class Sitting(models.Model):
     """One try of a learner at the exam of a class, or else at a mock exam.
 
     - `name`: the exam that a mock imitates, such as CKA
+    - `device`: the digest of the one device on which it can be written, or "" for any
     - `ends_at`: the deadline; ending early moves it
     - `is_collected`: its tapes are stored (only with a `class_exam`)
     - `share`: the share of the credit, from 0 to 1, or None until it is judged (only with a `class_exam`)
@@ -112,6 +129,7 @@ class Sitting(models.Model):
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="sittings")
     name = models.CharField(max_length=40)
+    device = models.CharField(max_length=64, blank=True, default="", db_default="")
     class_exam = models.ForeignKey(
         ClassExam, null=True, blank=True, on_delete=models.CASCADE, related_name="sittings"
     )
@@ -146,6 +164,27 @@ class Sitting(models.Model):
     def is_withheld(self) -> bool:
         """Whether its results wait for the instructor."""
         return self.class_exam is not None and not self.class_exam.is_released
+
+
+class DeviceUse(models.Model):
+    """A sitting was written on a device, with one browser and from one IP address.
+
+    - `device`: as in `Sitting`
+    - `seen_at`: its last request, to the minute
+    """
+
+    sitting = models.ForeignKey(Sitting, on_delete=models.CASCADE, related_name="device_uses")
+    device = models.CharField(max_length=64)
+    browser = models.CharField(max_length=40, blank=True)
+    address = models.CharField(max_length=45, blank=True)
+    started_at = models.DateTimeField(default=timezone.now)
+    seen_at = models.DateTimeField(default=timezone.now)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.browser} at {self.address}"
 
 
 class ExamAnswer(models.Model):

@@ -38,8 +38,9 @@ class LessonProgress(ScoredWork):
     """How far a learner is in one lesson.
 
     - `acted`: the learner, or a fault for the whole class, has changed the cluster
-    - `closed`: the learner changed it before predicting, so no prediction counts any more
-    - `prediction_excused`: a fault for the whole class came first, so a missing prediction costs no points
+    - `closed`: the learner changed it or saw the result before predicting, so it is too late for that
+    - `prediction_excused`: the class went on before the learner could predict, so a missing one costs nothing
+    - `is_skip_graded`: it was begun when predictions were graded, so a missing one counts as wrong
     - `hints`: how many hints are open, the last one since `hint_opened_at`
     - `looked`: the things that hints pointed to and that the learner then looked at, as a list
     - `active_seconds`: how long the page of the lesson was open and in use
@@ -54,6 +55,7 @@ class LessonProgress(ScoredWork):
     acted = models.BooleanField(default=False)
     closed = models.BooleanField(default=False)
     prediction_excused = models.BooleanField(default=False, db_default=False)
+    is_skip_graded = models.BooleanField(default=False, db_default=False)
     hints = models.PositiveSmallIntegerField(default=0)
     hint_opened_at = models.DateTimeField(null=True, blank=True)
     looked = models.JSONField(default=list)
@@ -128,6 +130,7 @@ class Prediction(ScoredWork):
 
     - `choice`, `number`, `shape`: the answer to each kind of question; at least one is set
     - `is_right`: None until every question is decided
+    - `is_graded`: it was made when predictions also counted for correctness
     - `changed`: {kind of question: the answer that the learner gave instead while it was open}
     - `measured`: what the learner's cluster showed, by kind of question, as {"value", "begun", "at",
       "message", "is_right", "misconception"}; and where, as {"sandbox", "attempt", "branch"}
@@ -139,6 +142,7 @@ class Prediction(ScoredWork):
     number = models.IntegerField(null=True, blank=True)
     shape = models.CharField(max_length=80, blank=True)
     is_right = models.BooleanField(null=True)
+    is_graded = models.BooleanField(default=False, db_default=False)
     misconception = models.CharField(max_length=60, blank=True)
     changed = models.JSONField(default=dict, blank=True)
     measured = models.JSONField(default=dict, blank=True)

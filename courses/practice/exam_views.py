@@ -1,5 +1,8 @@
 """The list of practice tasks, and the pages of a sitting."""
 
+from collections.abc import Callable
+from functools import wraps
+
 from asgiref.sync import sync_to_async
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -8,10 +11,33 @@ from django.views.decorators.http import require_POST, require_safe
 from django_htmx.http import HttpResponseClientRefresh
 
 from courses.models import ExerciseAttempt, Sitting
-from courses.practice import answers, attempts, domains, exams, verdicts
+from courses.practice import answers, attempts, devices, domains, exams, verdicts
 from k8sarch.sandbox.api import JobError
 from k8sarch.sandbox.web.identity import owner_of
+from k8sarch.site.devices import Device
 from k8sarch.site.htmx import HtmxRequest
+
+
+def sitting_view(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
+    """Restrict a view to the learner and the device of a sitting, which it gets in place of `exam_id`."""
+
+    @wraps(view)
+    def guard(request: HttpRequest, exam_id: int, **kwargs: int) -> HttpResponse:
+        sitting = _own_sitting_or_404(request, exam_id)
+        return refuse_other_device(request, sitting) or view(request, sitting, **kwargs)
+
+    return guard
+
+
+def refuse_other_device(request: HttpRequest, sitting: Sitting | None) -> HttpResponse | None:
+    """Return the response for a device on which a running sitting is not written, or else None."""
+    if sitting is None or sitting.class_exam is None or sitting.is_over:
+        return None
+    if devices.admit(sitting, Device.from_request(request)):
+        return None
+    if request.headers.get("Accept") == "text/plain":  # the script that saves an answer
+        return HttpResponse(str(devices.ELSEWHERE), status=409, content_type="text/plain; charset=utf-8")
+    return redirect(sitting.class_exam.url)
 
 
 @never_cache
@@ -60,16 +86,16 @@ def begin(request: HtmxRequest) -> HttpResponse:
 
 @never_cache
 @require_safe
-def page(request: HtmxRequest, exam_id: int) -> HttpResponse:
-    sitting = own_sitting_or_404(request, exam_id)
+@sitting_view
+def page(request: HtmxRequest, sitting: Sitting) -> HttpResponse:
     if request.headers.get("Accept") == "application/json":  # the clock of an open page
         return JsonResponse({"seconds_left": sitting.seconds_left})
     return _render(request, sitting, "courses/practice/exam.html")
 
 
 @require_POST
-def end(request: HtmxRequest, exam_id: int) -> HttpResponse:
-    sitting = own_sitting_or_404(request, exam_id)
+@sitting_view
+def end(request: HtmxRequest, sitting: Sitting) -> HttpResponse:
     exams.end(sitting)
     return redirect(sitting.url)
 
@@ -78,7 +104,7 @@ def end(request: HtmxRequest, exam_id: int) -> HttpResponse:
 async def grade(request: HtmxRequest, exam_id: int) -> HttpResponse:
     """Judge one more task of a mock exam that is over. The page asks again until all are judged. The learner
     can skip a task whose cluster cannot be judged."""
-    sitting, refusal = await sync_to_async(own_sitting_or_404)(request, exam_id), ""
+    sitting, refusal = await sync_to_async(_own_sitting_or_404)(request, exam_id), ""
     attempt = await sitting.attempts.filter(result={}).afirst()
     if attempt is None or not sitting.is_over or sitting.class_exam_id:
         return HttpResponseClientRefresh() if request.htmx else redirect(sitting.url)
@@ -94,12 +120,13 @@ async def grade(request: HtmxRequest, exam_id: int) -> HttpResponse:
     return await sync_to_async(_render)(request, sitting, template, refusal=refusal, refused=attempt.key)
 
 
-def own_sitting_or_404(request: HttpRequest, exam_id: int) -> Sitting:
-    return get_object_or_404(Sitting, pk=exam_id, learner_id=owner_of(request.session))
+def _own_sitting_or_404(request: HttpRequest, exam_id: int) -> Sitting:
+    sittings = Sitting.objects.select_related("class_exam").defer("class_exam__proofs")
+    return get_object_or_404(sittings, pk=exam_id, learner_id=owner_of(request.session))
 
 
 def _render(request: HtmxRequest, sitting: Sitting, template: str, **extra: str) -> HttpResponse:
-    tasks, score = exams.tasks_in(sitting), exams.score_of(sitting)
+    tasks, score, exam = exams.tasks_in(sitting), exams.score_of(sitting), sitting.class_exam
     context = {
         "sitting": sitting,
         "tasks": tasks,
@@ -107,6 +134,7 @@ def _render(request: HtmxRequest, sitting: Sitting, template: str, **extra: str)
         "judged": sum(bool(task.attempt.result) for task in tasks),
         "answers": sitting.answers.order_by("number"),
         "unanswered": sitting.answers.filter(answered_at=None).order_by("number"),
+        "announcements": exam.announcements.filter(withdrawn_at=None).order_by("pk") if exam else (),
         "score": score,
         "reviews": answers.review_answers(sitting) if score else (),
         "passing": exams.PASSING_PERCENT,

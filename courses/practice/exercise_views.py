@@ -10,6 +10,7 @@ from django.views.decorators.http import require_POST, require_safe
 from courses import catalogue
 from courses.models import ExerciseAttempt
 from courses.practice import attempts, authored, secrecy
+from courses.practice.exam_views import refuse_other_device
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.site.htmx import HtmxRequest
@@ -19,6 +20,8 @@ from k8sarch.site.htmx import HtmxRequest
 @require_safe
 def page(request: HtmxRequest, exercise: str) -> HttpResponse:
     attempt = _attempt_or_404(request, exercise)
+    if refusal := refuse_other_device(request, attempt.exam):
+        return refusal
     if obstacle := secrecy.obstacle(attempt):
         sitting, reason = obstacle
         messages.info(request, reason)

@@ -11,16 +11,16 @@ from django.views.decorators.http import require_http_methods, require_safe
 from courses.catalogue.questions import Question
 from courses.errors import Refused
 from courses.learning.chain_cards import solution
-from courses.models import ExamAnswer, ExamQuestion
+from courses.models import ExamAnswer, ExamQuestion, Sitting
 from courses.practice import answers
-from courses.practice.exam_views import own_sitting_or_404
+from courses.practice.exam_views import sitting_view
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, exam_id: int, number: int) -> HttpResponse:
+@sitting_view
+def page(request: HttpRequest, sitting: Sitting, number: int) -> HttpResponse:
     """A POST saves an answer."""
-    sitting = own_sitting_or_404(request, exam_id)
     answer = get_object_or_404(answers.answers_in(sitting), number=number)
     if request.method == "POST":
         return _save(request, answer)
@@ -72,9 +72,9 @@ def _describe_fields(answer: ExamAnswer) -> dict[str, object]:
 @never_cache
 @gzip_page
 @require_safe
-def picture(request: HttpRequest, exam_id: int, number: int) -> HttpResponse:
+@sitting_view
+def picture(request: HttpRequest, sitting: Sitting, number: int) -> HttpResponse:
     """The recording in which a question is answered by a click."""
-    sitting = own_sitting_or_404(request, exam_id)
     recording = get_object_or_404(sitting.answers, number=number).question.picture
     if not recording or sitting.is_over:
         raise Http404("This question has no picture, or the exam is over.")

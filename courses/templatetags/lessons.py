@@ -42,8 +42,7 @@ def empty_strip(context: template.Context) -> SafeString:
     Cached for each language and way of grading, because a whole class opens the page at once. Only the CSRF
     token of the forms differs.
     """
-    graded = ("all" if context["is_prediction_graded"] else "answers") if context["is_graded"] else "nothing"
-    key = f"strip/{context['lesson'].number}/{get_language()}/{graded}"
+    key = f"strip/{context['lesson'].number}/{get_language()}/{context['is_graded']}"
     html = caches["template_fragments"].get(key)
     if html is None:
         values = {str(name): value for name, value in context.flatten().items()}

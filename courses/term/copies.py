@@ -7,6 +7,7 @@ from django.contrib.auth.models import User
 from django.db import models, transaction
 
 from courses.classroom import classes
+from courses.identity.codes import generate_code
 from courses.models import ClassExam, Classroom, GroupDates, PreparedQuestion
 from courses.models.term import Rules
 from courses.term.dates import shifted
@@ -27,7 +28,6 @@ def copy_class(*, classroom: Classroom, by: User, name: str, begins: date | None
     first = first_day(classroom)
     days = (begins - first).days if begins and first else 0
     new = classes.create(instructor=by, name=name)
-    new.grades_predictions = classroom.grades_predictions
     new.weights, new.drops = classroom.weights, classroom.drops
     new.time_zone, new.requires_sign_in = classroom.time_zone, classroom.requires_sign_in
     new.save()
@@ -55,6 +55,7 @@ def copy_class(*, classroom: Classroom, by: User, name: str, begins: date | None
             has_partial_credit=exam.has_partial_credit,
             minutes=exam.minutes,
             attempts=exam.attempts,
+            start_code=generate_code(len(exam.start_code)),
         )
         for exam_question in exam.question_pool.all():
             _copy(exam_question, exam=new_exam)

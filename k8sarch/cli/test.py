@@ -60,6 +60,7 @@ POSTGRESQL_TESTS = [
     "tests/courses/classroom/test_live.py",
     "tests/courses/classroom/test_class_cache.py",
     "tests/courses/exams/test_class_exams.py",
+    "tests/courses/exams/test_supervision.py::test_move_keeps_the_work_and_is_shown",
     "tests/courses/gradebook/test_gradebook.py",
     "tests/courses/insights/test_insights_pages.py",
     "tests/courses/learning/test_progress.py",

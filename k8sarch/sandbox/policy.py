@@ -8,6 +8,7 @@ from django.core.exceptions import ImproperlyConfigured
 
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.protocol.requests import Right
+from k8sarch.site.devices import Device
 
 
 class SandboxPolicy(Protocol):
@@ -32,6 +33,9 @@ class SandboxPolicy(Protocol):
     def export_refusal(self, record: SandboxRecord) -> str:
         """Return why the history of a sandbox has to stay where it is, or "". Then it cannot be shared,
         exported or deleted, and takes neither API clients nor branches of others."""
+
+    def device_refusal(self, record: SandboxRecord, device: Device) -> str:
+        """Return why its owner can neither see nor change a sandbox on this device, or ""."""
 
     def page_url(self, record: SandboxRecord) -> str:
         """Return the URL of the page that a sandbox belongs to, or "". Its owner's commands go to the

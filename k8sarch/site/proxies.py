@@ -51,11 +51,16 @@ def network_of(address: str) -> str:
     return str(ip_network(f"{mapped}/{24 if mapped.version == 4 else 64}", strict=False))
 
 
-def network_in(scope: Scope) -> str:
-    """Return the network of the client behind an ASGI scope; "" if it has no address."""
+def address_in(scope: Scope) -> str:
+    """Return the address of the client behind an ASGI scope; "" if it has none."""
     address = (scope.get("client") or [""])[0]
     forwarded = [value.decode("latin1") for name, value in scope["headers"] if name == b"x-forwarded-for"]
-    return network_of(_client_address(address, ",".join(forwarded)))
+    return _client_address(address, ",".join(forwarded))
+
+
+def network_in(scope: Scope) -> str:
+    """Return the network of the client behind an ASGI scope; "" if it has no address."""
+    return network_of(address_in(scope))
 
 
 class TrustedProxies:

@@ -46,6 +46,7 @@ ELSEWHERE = {
     "exams/<int:assignment_id>/": "test_class_exam",
     "teach/classes/<int:class_id>/exams/<int:assignment_id>/": "test_class_exam",
     "teach/classes/<int:class_id>/exams/<int:assignment_id>/edit/": "test_class_exam",
+    "teach/classes/<int:class_id>/exams/<int:assignment_id>/sittings/": "test_class_exam",
     "teach/classes/<int:class_id>/exams/<int:assignment_id>/act/": "test_class_exam",
     "teach/classes/<int:class_id>/exams/<int:assignment_id>/members/<int:member_id>/": "test_class_exam",
     "teach/classes/<int:class_id>/exams/<int:assignment_id>/tapes/<int:submission_id>/": "test_class_exam",
@@ -61,7 +62,6 @@ ELSEWHERE = {
 UNCHECKED = (
     "password/new/<uidb64>/<token>/",
     "certificates/<str:token>/",
-    "teach/classes/<int:class_id>/exams/<int:assignment_id>/sittings/",
 )
 # The ends of URLs that are files, parts of a page, or redirects.
 NO_PAGES = (

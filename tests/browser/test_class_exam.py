@@ -57,17 +57,25 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     for name, value in fields.items():
         teacher.locator(f"#id_{name}").fill(value)
     teacher.get_by_label("A namespace for a team").check()
+    teacher.get_by_label("Ask for a start code").check()
     look_at(teacher, "form")
     teacher.get_by_role("button", name="Save the exam").click()
     expect(teacher.get_by_text("The exam is ready.")).to_be_visible(timeout=BACKGROUND_TIMEOUT_MS)
     link, results = teacher.locator("#exam-state code").inner_text(), teacher.url
+    teacher.get_by_role("button", name="Show the start code").click()
+    start_code = teacher.locator(".exam-code").inner_text()
     teacher.goto("about:blank")
 
     join(first, server, "Amara")
+    sql(server, "UPDATE courses_membership SET `group` = 'Monday' WHERE nickname = 'Amara'")
+    teacher.goto(f"{results}sittings/")
+    look_at(teacher, "sittings")
+    teacher.goto("about:blank")
     first.goto(f"{server.address}/me/")
     code = first.locator(".personal-code .code").text_content().strip()
     first.goto(link)
     look_at(first, "entrance")
+    first.get_by_label("Start code").fill(start_code)
     first.get_by_role("button", name="Start the exam").click()
     first.locator(".lesson-title").click()
     name = first.locator(".exercise-goal code").inner_text()
@@ -76,7 +84,6 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     first.reload()
     expect(Stage(first).wait_until_live().type("kubectl get ns")).to_contain_text(name)
     take_pictures(first, "class-exam-task")
-    first.goto("about:blank")
 
     server.kill()
     server.start()
@@ -86,25 +93,35 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     with second.expect_navigation():
         second.keyboard.press("Enter")
     second.goto(link)
-    second.get_by_role("link", name="Continue the exam").click()
+    look_at(second, "move")
+    second.get_by_label("Start code").fill(start_code)
+    second.get_by_role("button", name="Continue on this device").click()
+    expect(first.get_by_text("Your exam is open on another device")).to_be_visible()
+    first.goto("about:blank")
     second.locator(".lesson-title").click()
     expect(Stage(second).wait_until_live().type("kubectl get namespaces")).to_contain_text(name)
     expect(second.get_by_role("timer")).to_contain_text(re.compile(r"0:\d\d:\d\d"))
     assert sql(server, "SELECT id, ends_at FROM courses_sitting") == sitting
-    second.goto("about:blank")
 
-    first.clock.install()
-    first.goto(link)
-    expect(first.get_by_role("timer")).to_contain_text(re.compile(r"0:\d\d:\d\d"))
+    second.clock.install()
+    second.goto(link)
+    expect(second.get_by_role("timer")).to_contain_text(re.compile(r"0:\d\d:\d\d"))
     sql(server, "UPDATE courses_sitting SET ends_at = datetime(ends_at, '+2 hours')")
-    first.clock.fast_forward("01:00:00")  # beyond the old deadline
-    expect(first.get_by_role("timer")).to_contain_text(re.compile(r"2:\d\d:\d\d"))
-    assert first.url == link
-    first.goto("about:blank")
+    second.clock.fast_forward("01:00:00")  # beyond the old deadline
+    expect(second.get_by_role("timer")).to_contain_text(re.compile(r"2:\d\d:\d\d"))
+    assert second.url == link
 
+    post(second, f"{server.address}/class/hand/", message="Which namespace?")
     teacher.goto(results)
     expect(teacher.get_by_text("Writing until")).to_be_visible()
-    take_pictures(teacher, "class-exam-running")
+    expect(teacher.get_by_text("Moved to device 2")).to_be_visible()
+    look_at(teacher, "running")
+    teacher.get_by_role("button", name="Reply").click()
+    teacher.get_by_role("textbox", name="Message").fill("The one in the goal.")
+    teacher.get_by_role("button", name="Send").click()
+    expect(teacher.get_by_role("button", name="Reply")).to_have_count(0)
+    expect(second.get_by_text("The one in the goal.")).to_be_visible()
+    second.goto("about:blank")
     sql(server, "UPDATE courses_sitting SET ends_at = started_at")  # the time ends while she is away
     teacher.get_by_role("button", name="Release the results").click(timeout=BACKGROUND_TIMEOUT_MS)
     expect(teacher.get_by_text("The results are released.")).to_be_visible()

@@ -16,11 +16,8 @@ from tests.support.timeouts import TIMEOUT
 
 
 async def open_socket(path: str, client: Client) -> WebsocketCommunicator:
-    cookie = (
-        f"k8sarch_session={client.cookies['k8sarch_session'].value}"
-        if "k8sarch_session" in client.cookies
-        else ""
-    )
+    names = [name for name in ("k8sarch_session", "k8sarch_device") if name in client.cookies]
+    cookie = "; ".join(f"{name}={client.cookies[name].value}" for name in names)
     headers = [(b"cookie", cookie.encode()), (b"origin", b"http://testserver"), (b"host", b"testserver")]
     socket = WebsocketCommunicator(application, path, headers=headers)
     connected, _ = await socket.connect(timeout=TIMEOUT)

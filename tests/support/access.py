@@ -274,7 +274,6 @@ PAGES: dict[str, Page] = {
     "courses:gradebook_csv": Page(get=TEACHES),
     "courses:gradebook_xlsx": Page(get=TEACHES),
     "courses:gradebook_details": Page(get=TEACHES),
-    "courses:grading_rule": Page(post=MANAGES),
     "courses:grade_weights": Page(get=MANAGES, post=MANAGES),
     "courses:change_score": Page(post=MANAGES),
     "courses:add_comment": Page(post=TEACHES),

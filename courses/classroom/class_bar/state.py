@@ -9,6 +9,7 @@ from functools import cache
 
 from django.http import HttpRequest
 from django.template.loader import render_to_string
+from django.utils import timezone
 from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext as _
 
@@ -16,6 +17,7 @@ from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.classroom import roster
 from courses.classroom.class_bar.class_state import OFFER_ORDER, STATES, ClassState
+from courses.classroom.help.offers import filter_received
 from courses.classroom.predictions.distribution import Distribution
 from courses.formats import in_seconds
 from courses.limits import OFFERS_READ_MAX
@@ -149,16 +151,20 @@ class ClassBarState:
 
 
 def membership_of(owner: str | None) -> Membership | None:
-    """The membership that the class bar shows: in the class that is being taught now, or else the latest."""
+    """The membership that the class bar shows: in the class whose exam the learner is writing, in the class
+    that is being taught now, or else the latest."""
     memberships = MEMBERSHIPS.objects(owner=owner) if owner else []
     memberships = [each for each in memberships if each.last_visited_at] or memberships
     if len(memberships) < 2:
         return memberships[0] if memberships else None
-    running = set(
-        ClassSession.objects.filter(
-            ended_at=None, classroom__in=[membership.classroom_id for membership in memberships]
-        ).values_list("classroom_id", flat=True)
+    class_ids = [membership.classroom_id for membership in memberships]
+    writing = Classroom.objects.filter(
+        pk__in=class_ids,
+        assignments__exam__sittings__learner=owner,
+        assignments__exam__sittings__ends_at__gt=timezone.now(),
     )
+    sessions = ClassSession.objects.filter(ended_at=None, classroom__in=class_ids)
+    running = set(writing.values_list("pk", flat=True)) or set(sessions.values_list("classroom", flat=True))
     return next((each for each in memberships if each.classroom_id in running), memberships[0])
 
 
@@ -197,8 +203,8 @@ def select_offers(
     """The open offers for this member in display order, personal ones first; the latest question once it
     is settled; and the latest offer whose sentence stays visible.
     """
-    recipients = (membership.pk, None) if state.classroom.is_live_for(membership) else (membership.pk,)
-    visible = [offer for offer in state.offers if offer.membership_id in recipients][:OFFERS_READ_MAX]
+    is_live = state.classroom.is_live_for(membership)
+    visible = filter_received(state.offers, membership, is_live=is_live)[:OFFERS_READ_MAX]
     if not visible:
         return [], None, None
     answers = {

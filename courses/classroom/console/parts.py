@@ -8,7 +8,6 @@ time and the memory of the process through `memo.polled` functions, or it will n
 from collections.abc import Callable
 from typing import Any
 
-from django.db.models import QuerySet
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
@@ -17,14 +16,15 @@ from courses.classroom import presence
 from courses.classroom.console import selected_learner
 from courses.classroom.faults import class_faults
 from courses.classroom.faults.recoveries import load_recovery
-from courses.classroom.help import offers
+from courses.classroom.help import hands, offers
 from courses.classroom.lectures import lectures, slides
 from courses.classroom.memo import followed
 from courses.classroom.predictions import tallies
 from courses.classroom.projector.content import is_joinable
 from courses.classroom.wall.tiles import Tile, wall_of
+from courses.learning import reports
 from courses.limits import HANDS_SHOWN
-from courses.models import Classroom, Hand, LessonProgress, OfferKind, Spotlight
+from courses.models import Classroom, LessonProgress, OfferKind, Spotlight
 from k8sarch.site.limits import CLUSTERS_MAX
 
 RECENT_ACTIONS = 4
@@ -33,16 +33,12 @@ Context = dict[str, Any]
 find_lecture = followed(lectures.find_running)
 
 
-def _raised_hands(classroom: Classroom) -> QuerySet[Hand]:
-    return Hand.objects.filter(membership__classroom=classroom, lowered_at=None)
-
-
 def describe_status(classroom: Classroom, learner_id: str) -> Context:
     """Who is present. A console loads again when its `layout` changes."""
     lecture = find_lecture(classroom.pk)
     return {
         "present": len(presence.present_learners(classroom)),
-        "hand_count": _raised_hands(classroom).count(),
+        "hand_count": hands.select_raised(classroom).count(),
         "is_joinable": is_joinable(classroom),
         "layout": f"{classroom.lesson}/{lecture.pk if lecture else ''}",
     }
@@ -73,11 +69,11 @@ def describe_answers(classroom: Classroom, learner_id: str) -> Context:
 
 def describe_hands(classroom: Classroom, learner_id: str) -> Context:
     """The raised hands, and the latest message to the class."""
-    hands = _raised_hands(classroom).select_related("membership")
+    raised, message = hands.select_raised(classroom), offers.find_latest_to_all(classroom, OfferKind.MESSAGE)
     return {
-        "hands": list(hands.order_by("raised_at")[:HANDS_SHOWN]),
-        "hand_count": hands.count(),
-        "sent": offers.find_latest_to_all(classroom, OfferKind.MESSAGE),
+        "hands": list(raised[:HANDS_SHOWN]),
+        "hand_count": raised.count(),
+        "announcements": [message] if message else [],
     }
 
 
@@ -96,10 +92,12 @@ def describe_learner(classroom: Classroom, learner_id: str) -> Context:
     member = rights.member_of(classroom, learner_id)
     if member is None:
         return {}
+    context = {"member": member, "tile": _find_tile(classroom, learner_id)}
+    if sitting := reports.select_running_sittings(classroom).filter(learner=learner_id).first():
+        return {**context, "exam": sitting.class_exam}
     progress = LessonProgress.objects.filter(learner_id=learner_id).order_by("-progressed_at").first()
     return {
-        "member": member,
-        "tile": _find_tile(classroom, learner_id),
+        **context,
         "progress": selected_learner.describe_progress(progress, classroom.lesson),
         "actions": selected_learner.recent_actions(learner_id, RECENT_ACTIONS),
         "spotlight": Spotlight.objects.filter(membership=member, declined_at=None, ended_at=None).last(),

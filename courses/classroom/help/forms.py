@@ -62,12 +62,14 @@ class PointerForm(NoteForm):
 
 
 class MessageForm(forms.Form):
-    """A message for one member or, without `to`, for the whole class. A lesson or a link can be attached."""
+    """A message for one member. Without `to`, it is for the writers of the `exam`, or else for the whole
+    class. A lesson or a link can be attached."""
 
     message = forms.CharField(label=_("Message"), max_length=OFFER_CHARACTERS_MAX, required=False)
     lesson = forms.ChoiceField(label=_("Attach a lesson"), choices=list_lesson_choices, required=False)
     link = forms.CharField(label=_("Or attach the link to a moment"), max_length=300, required=False)
     to = forms.IntegerField(min_value=1, max_value=2**31, required=False, widget=forms.HiddenInput)
+    exam = forms.IntegerField(min_value=1, max_value=2**31, required=False, widget=forms.HiddenInput)
 
     def clean_message(self) -> str:
         return optional_printable_text(self.cleaned_data["message"])

@@ -6,14 +6,22 @@ from datetime import timedelta
 from uuid import UUID
 
 from django.db import IntegrityError, transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import notices
 from courses.errors import Refused
+from courses.learning import reports
 from courses.limits import HANDS_PER_HOUR
 from courses.models import Classroom, Hand, Membership
 from k8sarch.sandbox import api as sandboxes
+
+
+def select_raised(classroom: Classroom) -> QuerySet[Hand]:
+    """The raised hands with their members, the oldest first."""
+    raised = Hand.objects.filter(membership__classroom=classroom, lowered_at=None)
+    return raised.select_related("membership").order_by("raised_at")
 
 
 def raise_hand(
@@ -63,7 +71,7 @@ def answer(*, membership: Membership | None) -> dict[str, bool]:
 
 
 def lower_all(*, classroom: Classroom) -> None:
-    if Hand.objects.filter(membership__classroom=classroom, lowered_at=None).update(
-        lowered_at=timezone.now()
-    ):
+    """Lower all hands, except those of learners who are writing an exam."""
+    writers = reports.select_running_sittings(classroom).values("learner")
+    if select_raised(classroom).exclude(membership__learner__in=writers).update(lowered_at=timezone.now()):
         notices.refresh_class(classroom.pk)

@@ -5,11 +5,13 @@ question is open at a time. Before the reveal, the projector shows how many answ
 right answer appear with the reveal.
 """
 
+from collections.abc import Sequence
 from datetime import timedelta
 from typing import Any
 
 from django.contrib.auth.models import User
 from django.db import IntegrityError, transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
@@ -18,7 +20,12 @@ from courses.classroom.help import hands
 from courses.classroom.predictions.distribution import Distribution, choice_chart
 from courses.errors import Refused
 from courses.limits import OFFER_LIFETIME_SECONDS, OFFERS_PER_HOUR
-from courses.models import Classroom, Membership, Offer, OfferAnswer, OfferKind
+from courses.models import ClassExam, Classroom, Membership, Offer, OfferAnswer, OfferKind, Sitting
+from k8sarch.database.prepared import Prepared
+
+WRITTEN_EXAMS = Prepared(
+    lambda owner, now: Sitting.objects.filter(learner=owner, ends_at__gt=now).values_list("class_exam")
+)
 
 
 def distribution(offer: Offer) -> Distribution:
@@ -31,8 +38,11 @@ def distribution(offer: Offer) -> Distribution:
 def find_latest_to_all(classroom: Classroom, kind: OfferKind) -> Offer | None:
     """The latest open question or message to the whole class. Old ones expire."""
     since = timezone.now() - timedelta(seconds=OFFER_LIFETIME_SECONDS)
-    offers = classroom.offers.filter(kind=kind, membership=None, withdrawn_at=None, created_at__gte=since)
-    return offers.order_by("-id").first()
+    return _select_open_to_all(classroom).filter(kind=kind, created_at__gte=since).order_by("-id").first()
+
+
+def _select_open_to_all(classroom: Classroom) -> QuerySet[Offer]:
+    return classroom.offers.filter(membership=None, exam=None, withdrawn_at=None)
 
 
 # For instructors
@@ -57,9 +67,11 @@ def send_message(
     message: str,
     attachment: dict[str, Any] | None = None,
     to: Membership | None = None,
+    exam: ClassExam | None = None,
 ) -> Offer:
-    """Send a message to one member or to the class. `Offer` describes the attachments."""
-    return _create_offer(classroom, by, OfferKind.MESSAGE, message, attachment or {}, to)
+    """Send a message to one member, to the writers of an exam, or to the class. `Offer` describes the
+    attachments."""
+    return _create_offer(classroom, by, OfferKind.MESSAGE, message, attachment or {}, to, exam)
 
 
 def _create_offer(
@@ -69,16 +81,18 @@ def _create_offer(
     message: str,
     content: dict[str, Any],
     to: Membership | None,
+    exam: ClassExam | None = None,
 ) -> Offer:
     hour_ago = timezone.now() - timedelta(hours=1)
-    if Offer.objects.filter(classroom=classroom, created_at__gte=hour_ago).count() >= OFFERS_PER_HOUR:
+    if classroom.offers.filter(membership=to, created_at__gte=hour_ago).count() >= OFFERS_PER_HOUR:
         raise Refused(
-            _("You sent this class %(count)d messages within an hour, the maximum. Try later.")
+            _("You sent them %(count)d messages within an hour, the maximum. Try later.")
             % {"count": OFFERS_PER_HOUR}
         )
     offer = Offer.objects.create(
         classroom=classroom,
         membership=to,
+        exam=exam,
         by=by,
         kind=kind,
         lesson=classroom.lesson,
@@ -109,9 +123,7 @@ def withdraw(*, offer: Offer) -> None:
 
 def withdraw_all(*, classroom: Classroom) -> None:
     """Withdraw the offers to the whole class. Those to one member stay until they are read."""
-    if Offer.objects.filter(classroom=classroom, membership=None, withdrawn_at=None).update(
-        withdrawn_at=timezone.now()
-    ):
+    if _select_open_to_all(classroom).update(withdrawn_at=timezone.now()):
         transaction.on_commit(lambda: notices.refresh_class(classroom.pk))
 
 
@@ -162,8 +174,23 @@ def _notify(offer: Offer) -> None:
         transaction.on_commit(lambda: notices.refresh_members(offer.classroom_id, to))
 
 
+def filter_received(offers: Sequence[Offer], membership: Membership, *, is_live: bool) -> list[Offer]:
+    """Those offers of a class that reach this member. `is_live`: the member is part of the live class."""
+    written_exams = set()
+    if any(offer.exam_id for offer in offers):
+        written_exams = {
+            row[0] for row in WRITTEN_EXAMS.rows(owner=membership.learner_id, now=timezone.now())
+        }
+    recipients = (membership.pk, None) if is_live else (membership.pk,)
+    return [
+        offer
+        for offer in offers
+        if (offer.exam_id in written_exams if offer.exam_id else offer.membership_id in recipients)
+    ]
+
+
 def offer_to(membership: Membership, offer_id: int) -> Offer | None:
-    """An offer to this member or to the live class of which they are a part, or None."""
-    offer = Offer.objects.filter(pk=offer_id, classroom=membership.classroom_id).first()
-    recipients = (membership.pk, None) if membership.classroom.is_live_for(membership) else (membership.pk,)
-    return offer if offer is not None and offer.membership_id in recipients else None
+    """The offer with this ID if it reaches this member, or None."""
+    offers = list(Offer.objects.filter(pk=offer_id, classroom=membership.classroom_id))
+    is_live = membership.classroom.is_live_for(membership)
+    return next(iter(filter_received(offers, membership, is_live=is_live)), None)

@@ -20,7 +20,7 @@ from courses.classroom.help import copies, hands, offers
 from courses.classroom.help.forms import MessageForm, MomentForm, NoteForm, PointerForm, QuestionForm
 from courses.errors import Refused
 from courses.formats import in_seconds
-from courses.models import Classroom, Hand, Help, Membership
+from courses.models import ClassExam, Classroom, Hand, Help, Membership
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import CannotSend, JobError, Position
 from k8sarch.sandbox.protocol.requests import RequestError
@@ -231,12 +231,16 @@ def help_point(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
 @control
 def send_message(request: HtmxRequest, classroom: Classroom) -> None:
     data = clean(MessageForm(request.POST))
+    exam = None
+    if data["exam"] and not data["to"]:
+        exam = get_object_or_404(ClassExam, pk=data["exam"], assignment__classroom=classroom)
     offers.send_message(
         classroom=classroom,
         by=instructor_of(request),
         message=data["message"],
         attachment=data["attachment"],
         to=member_or_404(classroom, data["to"]) if data["to"] else None,
+        exam=exam,
     )
 
 

@@ -85,6 +85,6 @@ def save(*, lecture: Lecture, lesson: Lesson, owner: str, data: QueryDict) -> No
         try:
             progress.commit_prediction(owner=owner, lesson=lesson, **clean(form))
         except progress.PredictionClosed:
-            raise Refused(_("You have begun this experiment before, so you cannot predict it.")) from None
+            raise Refused(_("You already know this experiment, so you cannot predict it.")) from None
     else:
         raise Refused(_("This lesson has no such question."))

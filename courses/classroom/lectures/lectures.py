@@ -96,6 +96,9 @@ def show(*, lecture_id: int, lesson: Lesson, view: dict[str, str]) -> None:
     slide = slides.find_shown(lecture, lesson)
     if slide.is_reveal and slide.question not in lecture.revealed:
         lecture.revealed.append(slide.question)
+        if slide.question == slides.PREDICTION:
+            followers = list(lecture.attendances.values_list("membership__learner", flat=True))
+            progress.close_predictions(lesson=lesson, owners=followers)
     lecture.slide_html = slides.render(lecture, lesson)
     lecture.save(update_fields=["view", "slide_number", "revealed", "slide_html"])
     if tour_of(lesson) and slide.phase == slides.Phase.EXPLAIN and not lecture.is_passed:
@@ -125,8 +128,13 @@ def end(lecture: Lecture) -> None:
 def attend(*, lecture: Lecture, lesson: Lesson, membership: Membership) -> None:
     """Note that the member follows. What the class finds out from now on counts for them."""
     _attendance, is_new = Attendance.objects.get_or_create(lecture=lecture, membership=membership)
-    if is_new:
-        progress.open_lesson(owner=membership.learner_id, lesson=lesson)
+    if not is_new:
+        return
+    progress.open_lesson(owner=membership.learner_id, lesson=lesson)
+    if not slides.is_open(lecture, slides.PREDICTION):
+        progress.excuse_predictions(lesson=lesson, owners=[membership.learner_id])
+    if slides.PREDICTION in lecture.revealed:
+        progress.close_predictions(lesson=lesson, owners=[membership.learner_id])
 
 
 def hand_over(*, owner: str, lesson: Lesson) -> None:

@@ -7,7 +7,8 @@ from django.utils.safestring import mark_safe
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from courses import notices
+from courses import catalogue, notices
+from courses.classroom import presence
 from courses.classroom.access import Role, class_view, member_or_404
 from courses.classroom.controls import clean, control
 from courses.classroom.lectures import lectures
@@ -16,7 +17,8 @@ from courses.classroom.projector.consumers import render_content, sign_url
 from courses.classroom.projector.content import SPOTLIGHT, current_content
 from courses.classroom.projector.forms import ProjectorForm, SpotlightForm
 from courses.classroom.public_urls import join_url
-from courses.models import Classroom
+from courses.learning import progress
+from courses.models import Classroom, Projector
 from k8sarch.site.htmx import HtmxRequest
 
 
@@ -39,8 +41,14 @@ def projector(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
 
 @control
 def set_projector(request: HtmxRequest, classroom: Classroom) -> None:
-    """Choose what the projector shows while the class works alone."""
-    Classroom.objects.filter(pk=classroom.pk).update(**clean(ProjectorForm(request.POST)))
+    """Choose what the projector shows while the class works alone. The results close the prediction."""
+    shown = clean(ProjectorForm(request.POST))["projector"]
+    Classroom.objects.filter(pk=classroom.pk).update(projector=shown)
+    lesson = catalogue.current().numbered(classroom.lesson)
+    if shown == Projector.RESULTS and lesson and lesson.predict:
+        present = presence.present_learners(classroom)
+        progress.excuse_predictions(lesson=lesson, owners=present)  # each works at their own pace
+        progress.close_predictions(lesson=lesson, owners=present)
     notices.refresh_consoles([classroom.pk])
 
 

@@ -159,7 +159,7 @@ def _tile(
     success = None if live_state is None or live_state["success"] is None else round(live_state["success"])
     is_elsewhere = row.lesson is not None and classroom.lesson not in ("", row.lesson.number)
     has_left = not presence.has_learner(row.learner_id)
-    age = describe_progress_age(seconds, is_done=row.is_done, is_stuck=is_stuck)
+    age = "" if row.is_writing else describe_progress_age(seconds, is_done=row.is_done, is_stuck=is_stuck)
     return Tile(
         row=row,
         progress_age=_("has left") if has_left else age,

@@ -61,8 +61,9 @@ from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.forms import DEFAULT_NAME, DEFAULT_SPEC
 from k8sarch.sandbox.web.identity import known_owner, owner_of
 from k8sarch.sandbox.web.preview_picture import is_preview
-from k8sarch.sandbox.web.rights import DRIVE, TRAVEL, WATCH, right_to
+from k8sarch.sandbox.web.rights import DRIVE, TRAVEL, WATCH, find_device_refusal, right_to
 from k8sarch.site.admission import Overloaded
+from k8sarch.site.devices import Device
 from k8sarch.site.limits import FULL, TRY_AGAIN, Bucket
 
 log = logging.getLogger(__name__)
@@ -122,6 +123,9 @@ class SandboxConsumer(PromptConsumer):
         try:
             self.sandbox_id, self.right = await self.resolve_sandbox()
             self._count_personal_socket()
+            # The socket is registered by now, so a change of device after this check closes it.
+            if self.is_exercise and (refusal := await sync_to_async(self._find_device_refusal)()):
+                raise RequestError(refusal)
             self.has_sandbox = True
             self._check_viewer_count()
         except LimitReached as error:
@@ -159,6 +163,10 @@ class SandboxConsumer(PromptConsumer):
             )
             raise LimitReached(message.format(count=SOCKETS_PER_PERSON))
         open_sockets.register(self.scope, group)
+
+    def _find_device_refusal(self) -> str:
+        viewer = known_owner(self.scope["session"])
+        return find_device_refusal(self.sandbox_id, viewer, Device.from_scope(self.scope))
 
     def _check_viewer_count(self) -> None:
         if len(host.connections.get_viewers(self.sandbox_id)) >= self.viewers_max:
@@ -231,8 +239,13 @@ class SandboxConsumer(PromptConsumer):
         await self.handle(request)
 
     async def _check_exam(self, request: Request) -> None:
-        """Raise RequestError after the end of an exam, and for a command that would fail its task unseen."""
-        if refusal := await sync_to_async(store.find_command_refusal)(self.sandbox_id):
+        """Raise RequestError after the end of an exam, on another device, and for a command that would fail
+        its task unseen."""
+
+        def find_refusal() -> str:
+            return store.find_command_refusal(self.sandbox_id) or self._find_device_refusal()
+
+        if refusal := await sync_to_async(find_refusal)():
             raise RequestError(refusal)
         if isinstance(request, requests.CommandRequest | requests.AddWorker):
             sandbox = await host.open(self.sandbox_id)

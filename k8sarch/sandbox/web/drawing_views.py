@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
+from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -23,15 +24,19 @@ from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.ownership import draw_ownership
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.identity import known_owner
-from k8sarch.sandbox.web.rights import right_to
+from k8sarch.sandbox.web.rights import find_device_refusal, right_to
+from k8sarch.site.devices import Device
 
 SVG = "image/svg+xml; charset=utf-8"
 
 
 def _record_or_404(request: HttpRequest, sandbox_id: UUID) -> SandboxRecord:
     """Return the record if the user may watch the sandbox."""
-    if right_to(sandbox_id, known_owner(request.session), request.user) is None:
+    owner = known_owner(request.session)
+    if right_to(sandbox_id, owner, request.user) is None:
         raise Http404(_("This sandbox does not exist, or you do not have access to it."))
+    if refusal := find_device_refusal(sandbox_id, owner, Device.from_request(request)):
+        raise PermissionDenied(refusal)
     return SandboxRecord.objects.get(id=sandbox_id)
 
 

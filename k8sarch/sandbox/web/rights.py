@@ -12,6 +12,7 @@ from django.contrib.auth.models import AnonymousUser, User
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.protocol.requests import Right
+from k8sarch.site.devices import Device
 
 DRIVE: Right = "drive"
 TRAVEL: Right = "travel"
@@ -31,3 +32,9 @@ def right_to(sandbox_id: UUID, owner: str | None, user: User | AnonymousUser) ->
     if get_policy().is_hidden_from(record, user):
         return None
     return WATCH if get_policy().may_watch(user=user, owner=record.owner) else None
+
+
+def find_device_refusal(sandbox_id: UUID, owner: str | None, device: Device) -> str:
+    """Return why `owner` cannot use their sandbox on this device, or "". It is "" for everybody else."""
+    record = SandboxRecord.objects.filter(id=sandbox_id, owner=owner or "-").first()
+    return get_policy().device_refusal(record, device) if record else ""

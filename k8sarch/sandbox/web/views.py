@@ -19,6 +19,7 @@ from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.forms import DEFAULT_NAME, DEFAULT_SPEC, NewSandboxForm, TapeFileForm
 from k8sarch.sandbox.web.identity import known_owner, owner_of
 from k8sarch.sandbox.web.rights import DRIVE, right_to
+from k8sarch.site.devices import Device
 
 
 @require_safe
@@ -126,4 +127,6 @@ def _own_record_or_404(request: HttpRequest, sandbox_id: UUID) -> SandboxRecord:
     record = SandboxRecord.objects.filter(id=sandbox_id, owner=known_owner(request.session) or "-").first()
     if record is None:
         raise Http404(_("This sandbox does not exist, or you cannot change it."))
+    if refusal := get_policy().device_refusal(record, Device.from_request(request)):
+        raise PermissionDenied(refusal)
     return record

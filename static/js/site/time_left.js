@@ -1,11 +1,12 @@
 /**
  * Counts down the time of an exam, and opens its page when the server says that it is over. An instructor can move
- * the deadline at any time.
+ * the deadline at any time. If the exam has moved to another device, it opens the page that says so.
  */
 
 const ASK_EVERY = 30_000; // milliseconds
 const ASK_AT_THE_END_EVERY = 2000;
 const TIMEOUT = 10_000;
+const TRY_AGAIN_CLOSE_CODE = 4013; // the server closes the class bar's socket with it when the device changes
 
 const clock = /** @type {HTMLElement} */ (document.querySelector('[data-seconds-left]'));
 const examPage = clock.dataset.then ?? '';
@@ -17,6 +18,7 @@ async function askForTime() {
   try {
     const headers = { Accept: 'application/json' };
     const response = await fetch(examPage, { headers, signal: AbortSignal.timeout(TIMEOUT) });
+    if (response.redirected) return location.assign(response.url);
     const left = response.status === 404 ? 0 : (await response.json()).seconds_left;
     if (left <= 0) return location.assign(examPage);
     if (response.ok) end = Date.now() + left * 1000;
@@ -33,4 +35,7 @@ function tick() {
   setTimeout(tick, 250);
 }
 
+document.body.addEventListener('htmx:wsClose', ({ detail }) => {
+  if (detail.event.code === TRY_AGAIN_CLOSE_CODE) askForTime();
+});
 tick();

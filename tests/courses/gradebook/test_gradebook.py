@@ -126,7 +126,7 @@ def test_evidence_mentions_missing_work(room, amara, choice_lesson):
 
     evidence = {part.kind: part.message for part in parts_of(AMARA, choice_lesson, load_records([AMARA]))}
 
-    assert evidence["predicted"] == "Closed: the cluster was changed before a prediction was submitted."
+    assert evidence["predicted"].startswith("Closed: the experiment began")
     assert evidence["checked"].startswith("The task “cut-it” has not been completed")
     assert evidence["explained"] == "“Why three members and not four?” Not answered yet."
 

@@ -2,9 +2,11 @@
 
 from datetime import timedelta
 from decimal import Decimal
+from importlib import import_module
 from uuid import uuid4
 
 import pytest
+from django.apps import apps
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -33,6 +35,7 @@ from k8sarch.sandbox.api import get_or_create_for_lesson
 pytestmark = pytest.mark.django_db
 HOUR = timedelta(hours=1)
 OTHER = "b" * 32
+MIGRATION = import_module("courses.migrations.0010_exam_entry_and_predictions")
 
 
 @pytest.fixture
@@ -79,10 +82,9 @@ def post(client, member, action: str, column="0.1", **data) -> str:
     ("predicted", "answers", "expected"),
     [
         ("New pods replace them.", [True], "10"),
-        ("The pods move.", [True], "8.25"),
-        ("The pods move.", [False, True], "6.5"),
-        ("The pods move.", [False, False, True, True], "6.5"),
-        ("New pods replace them.", [False, True], "8.25"),
+        ("The pods move.", [True], "10"),
+        ("The pods move.", [False, False, True, True], "7.67"),
+        ("New pods replace them.", [False, True], "7.67"),
     ],
 )
 def test_the_same_participation_earns_points_by_the_first_answers(amara, work, predicted, answers, expected):
@@ -204,7 +206,7 @@ def test_a_changed_score_keeps_its_history(room, amara, work, browser, signed_in
     answer(True, **work)
     assert score_of(amara).points == Decimal("8.5")
     post(signed_in, amara, "change", restore="1", points="3", reason="Wrong learner")
-    assert score_of(amara).points == Decimal("2.15")
+    assert score_of(amara).points == Decimal("2.5")
     instructor.delete()
 
     page = browser.get("/grades/").text
@@ -263,19 +265,55 @@ def test_own_points_give_no_open_question_away(work, browser):
     assert "Why three members" in browser.get("/grades/").text
 
 
-def test_a_class_can_leave_wrong_predictions_out(room, amara, work, signed_in):
+@pytest.mark.parametrize(
+    ("predicted", "is_graded", "expected"),
+    [
+        ("The pods move.", True, "6.5"),
+        ("The pods move.", False, "7.67"),
+        ("New pods replace them.", False, "8.25"),
+        ("", True, "5.5"),
+        ("", False, "6.67"),
+    ],
+)
+def test_work_from_when_predictions_were_graded_keeps_its_score(
+    room, amara, work, predicted, is_graded, expected
+):
+    if predicted:
+        progress.commit_prediction(**work, choice=predicted)
+    progress.score_prediction(**work, measured={"choice": {"value": True}})
+    progress.pass_task(**work, task="cut-it")
+    answer(False, True, **work)
+    room.grades_predictions = is_graded
+
+    MIGRATION.keep_scores(apps, None)
+
+    assert score_of(amara).points == Decimal(expected)
+
+
+def test_an_earlier_lecture_still_excuses_a_skipped_prediction(amara, work):
+    progress.pass_task(**work, task="cut-it", with_class=True)
+    answer(True, **work)
+
+    MIGRATION.keep_scores(apps, None)
+
+    assert score_of(amara).points == 10
+
+
+def test_a_new_prediction_in_a_lesson_that_was_begun_earlier_is_not_graded(amara, work):
+    progress.open_lesson(**work)
+    MIGRATION.keep_scores(apps, None)
+
     progress.commit_prediction(**work, choice="The pods move.")
     progress.score_prediction(**work, measured={"choice": {"value": True}})
     progress.pass_task(**work, task="cut-it")
     answer(True, **work)
 
-    assert "100% done, 100% right" in post(signed_in, amara, "rule")
-    assert "100% done, 75% right" in post(signed_in, amara, "rule", grades_predictions="")
+    assert score_of(amara).points == 10
 
 
 @pytest.mark.parametrize(
     ("actors", "expected"),
-    [("learner", "7.25"), ("learner class", "7.25"), ("class", "10"), ("class learner", "10")],
+    [("learner", "9"), ("learner class", "9"), ("class", "10"), ("class learner", "10")],
 )
 def test_a_skipped_prediction_is_excused_if_a_class_fault_came_first(amara, work, actors, expected):
     for actor in actors.split():
@@ -286,19 +324,12 @@ def test_a_skipped_prediction_is_excused_if_a_class_fault_came_first(amara, work
     assert score_of(amara).points == Decimal(expected)
 
 
-def test_a_prediction_that_was_never_measured_costs_nothing(amara, work):
-    progress.commit_prediction(**work, choice="The pods move.")
-    progress.pass_task(**work, task="cut-it")
-    answer(True, **work)
+def test_the_result_of_a_class_fault_closes_the_prediction(amara, work):
+    progress.record_act(**work, by_learner=False)
+    progress.score_prediction(**work, measured={"choice": {"value": True}})
 
-    assert score_of(amara).points == 10
-
-
-def test_a_lesson_invites_a_guess_only_if_a_wrong_one_costs_nothing(amara, work, browser, signed_in):
-    page = browser.get(work["lesson"].url).text
-    assert "A right prediction earns more points" in page and "A guess is fine" not in page
-    post(signed_in, amara, "rule")
-    assert "A guess is fine" in browser.get(work["lesson"].url).text
+    with pytest.raises(progress.PredictionClosed):
+        progress.commit_prediction(**work, choice="New pods replace them.")
 
 
 def test_a_lesson_with_points_says_that_the_first_answer_counts(work, browser):

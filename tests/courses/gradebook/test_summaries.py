@@ -63,7 +63,6 @@ CHANGES = {
     "delete a row": lambda room, lesson: TaskPass.objects.get().delete(),
     "merge": lambda room, lesson: merging.merge(source=BIRK, target=AMARA),
     "deadline": lambda room, lesson: room.assignments.update(due_at=timezone.now() - timedelta(hours=1)),
-    "rule": lambda room, lesson: setattr(room, "grades_predictions", False),
 }
 
 

@@ -10,8 +10,10 @@ from courses import catalogue
 from courses.accounts import merging
 from courses.classroom import classes, live, team
 from courses.classroom.lectures import credits, lectures, slides
+from courses.gradebook.scores import scores_of
 from courses.learning import progress
 from courses.models import Attendance, Lecture, LessonProgress, Mark, Prediction, QuizAnswer, TaskPass
+from courses.term.assignments import assign
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import store
@@ -110,6 +112,56 @@ def test_nothing_gives_the_answer_away_before_the_reveal(
     assert all(solution in screen and "<b>1 of 1</b>" in screen for screen in (slide, page, projector))
     assert page.count("<b>Right.</b>") == 1, "the other question is not revealed yet"
     assert "Amara" not in slide + projector
+
+
+def test_lesson_page_withholds_a_quiz_until_its_reveal(lecture, amara, show, choice_lesson):
+    answer(amara, lecture, QUIZ, find_choice(choice_lesson, is_right=False))
+    amara.post(f"{choice_lesson.url}answer/why-odd/", {"choice": find_choice(choice_lesson, is_right=True)})
+
+    assert "Not quite." not in amara.get(choice_lesson.url).text and QuizAnswer.objects.get().tries == 1
+    show("answer-why-odd")
+    assert "Not quite." in amara.get(choice_lesson.url).text
+
+
+def test_reveal_closes_the_prediction_and_excuses_only_latecomers(
+    room, lecture, amara, follow, show, choice_lesson
+):
+    answer(follow("Birk"), lecture, "predict", WRONG)
+    show("result")
+
+    for client in (amara, follow("Chidi")):
+        client.post(f"{choice_lesson.url}predict/", {"choice": RIGHT})
+    lectures.save_results(lecture.pk, measured=MEASURED, is_passed=True)
+    credits.give_due()
+
+    assert Prediction.objects.get().misconception, "only the wrong guess is stored, and Insights has it"
+    assign(classroom=room, by=None, lesson=choice_lesson.number)
+    points = {score.membership.nickname: score.points for [score] in scores_of(room).rows.values()}
+    assert points["Amara"] < points["Chidi"] < points["Birk"]
+
+
+def test_results_on_the_projector_close_the_prediction(room, join, signed_in, choice_lesson):
+    live.teach(classroom=room, lesson=choice_lesson, is_lecture=False)
+    work = {"owner": join(room, "Amara").session["owner"], "lesson": choice_lesson}
+    progress.open_lesson(**work)
+
+    control(signed_in, room, "projector/show/", projector="results")
+
+    with pytest.raises(progress.PredictionClosed):
+        progress.commit_prediction(**work, choice=RIGHT)
+    assert LessonProgress.objects.get().prediction_excused
+
+
+def test_sources_do_not_answer_an_open_prediction(amara, choice_lesson):
+    def count_warnings() -> int:
+        return amara.get("/sources/").text.count("They can give away")
+
+    before = count_warnings()
+    assert "Further reading" not in amara.get(choice_lesson.url).text
+
+    amara.post(f"{choice_lesson.url}predict/", {"choice": RIGHT})
+
+    assert "Further reading" in amara.get(choice_lesson.url).text and count_warnings() == before - 1
 
 
 def test_console_and_projector_count_only_followers(

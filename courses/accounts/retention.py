@@ -460,7 +460,7 @@ RULES = (
         "memberships",
         _("A place in a class, after your last visit and the end of its term"),
         old_memberships,
-        (Membership, LmsMember, OneTimeLink, ScoreChange, ScoreComment, ScoreDelivery, Extension),
+        (Membership, LmsMember, OneTimeLink, ScoreChange, ScoreComment, ScoreDelivery, Extension, ExamGuest),
     ),
     Rule(
         "classes",
@@ -479,8 +479,6 @@ RULES = (
             ClassExam,
             ExamQuestion,
             ExamAnswer,
-            ExamGuest,
-            DeviceUse,
         ),
     ),
     Rule(
@@ -490,7 +488,7 @@ RULES = (
         (
             *(Learner, MergedLearner, LessonProgress, TaskPass, QuizAnswer, Prediction, ChainAttempt),
             *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission),
-            *(WorkSummary, WorkChange),
+            *(DeviceUse, WorkSummary, WorkChange),
         ),
     ),
     Rule("certificates", _("A certificate, after it was issued"), old_certificates, (Certificate,)),

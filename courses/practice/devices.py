@@ -8,6 +8,7 @@ be a copy of all cookies, but also a laptop that has changed its network.
 import re
 from datetime import timedelta
 from hashlib import sha256
+from typing import Any
 
 from django.db import transaction
 from django.utils import timezone
@@ -72,7 +73,7 @@ def admit(sitting: Sitting, device: Device) -> bool:
     return True
 
 
-def _record_use(sitting: Sitting, fields: dict[str, str]) -> None:
+def _record_use(sitting: Sitting, fields: dict[str, Any]) -> None:
     uses, now = USES.objects(sitting_id=sitting.pk), timezone.now()
     matches = [use for use in uses if fields.items() <= vars(use).items()]
     if matches:

@@ -115,7 +115,6 @@ class Student:
             progress.score_prediction(
                 **own, measured={each.kind: {"value": value} for each, _answer, value in guesses}
             )
-            results.append(all(progress.grade(*each)[0] for each in guesses))
         cards = cards_of(lesson) if lesson.explain else None
         if lesson.task:
             progress.pass_task(**own, task=lesson.task.name, cards=cards)

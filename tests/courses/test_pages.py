@@ -293,8 +293,11 @@ def test_lesson_text_is_cached_per_language_and_warmed_up(part, number_lesson):
     made = fragments.get(of_english)
     fragments.set(of_english, "<p>What was kept.</p>")
     url = f"/lessons/{number_lesson.module_slug}/{number_lesson.slug}/"
-    english = Client().get(url).content.decode()
-    german = Client(headers={"accept-language": "de"}).get(url).content.decode()
+    client = Client()
+    client.get("/")
+    progress.record_act(owner=client.session["owner"], lesson=number_lesson)  # now it has its sources
+    english = client.get(url).content.decode()
+    german = client.get(url, headers={"accept-language": "de"}).content.decode()
 
     assert made.strip()
     assert "<p>What was kept.</p>" in english

@@ -377,7 +377,7 @@ def test_export_contains_all_related_rows(room, join, choice_lesson):
     learner_tables = {
         str(model._meta.verbose_name_plural) for model, _name, _rows in related_rows(membership.learner)
     }
-    exam_tables = {"submissions", "exam answers"}
+    exam_tables = {"submissions", "exam answers", "device uses"}
     assert (learner_tables - {"memberships"}) | exam_tables == exported["lessons"].keys()
     assert len(list(related_rows(membership))) >= 8, (
         "hands, offers, answers, class_faults, helps, spotlights, notes, events"

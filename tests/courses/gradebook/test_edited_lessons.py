@@ -56,6 +56,7 @@ def save_old_work(member, number: str, *, is_finished: bool) -> None:
         choice=answer["choice"],
         number=50,
         is_right=False,
+        is_graded=True,
         measured={"choice": result, "number": result},
     )
     TaskPass.objects.create(**keys, task=task)

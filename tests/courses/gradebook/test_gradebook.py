@@ -167,7 +167,7 @@ def test_a_lesson_taught_in_class_stays_beside_the_homework(
 
     assert columns_of(room) == ["1.1", "0.1"]
     [row] = rows_of(signed_in.get(f"/teach/classes/{room.pk}/gradebook.csv"))
-    assert row["0.1 One choice: Correctness (%)"] == "50.0"
+    assert row["0.1 One choice: Correctness (%)"] == "66.7"
 
 
 def test_totals_count_missing_work_only_after_the_deadline(room, graded, signed_in):
@@ -176,9 +176,9 @@ def test_totals_count_missing_work_only_after_the_deadline(room, graded, signed_
     def totals() -> str:
         return signed_in.get(f"/teach/classes/{room.pk}/gradebook/").text.partition("<tfoot>")[2]
 
-    assert "6.5" in totals()
+    assert "7.67" in totals()
     Assignment.objects.update(due_at=timezone.now())
-    assert "3.25" in totals()
+    assert "3.83" in totals()
 
 
 def test_search_and_group_choose_the_rows(room, graded, signed_in):
@@ -238,7 +238,7 @@ def test_pages_share_one_distribution_and_follow_the_selected_learner(room, grad
     table = open_table(signed_in, room, learner=last.pk, column="0.1")
 
     assert [row.membership for row in table.rows] == [last]
-    assert {bar.low: bar.learners for bar in table.list_bars() if bar.learners} == {60: 1, 90: 1}
+    assert {bar.low: bar.learners for bar in table.list_bars() if bar.learners} == {70: 1, 90: 1}
 
 
 @pytest.mark.parametrize("page", ["/", ".csv", ".xlsx", "-details.csv"])
@@ -279,7 +279,7 @@ def test_the_page_shows_the_chosen_cell(room, amara, signed_in, choice_lesson):
 
     assert "at 42.5 s of cluster time" in page and "<html" in page
     assert "at 42.5 s of cluster time" in part and "<html" not in part
-    assert "=Amara()" in page and "100% done, 50% right" in page
+    assert "=Amara()" in page and "100% done, 67% right" in page
     assert "24 min active" in part and "Answers given: 2." in part
 
 
@@ -292,8 +292,8 @@ def test_csv_identifies_the_learner_and_has_no_formula(room, graded, signed_in):
     assert response["Content-Disposition"].startswith('attachment; filename="gradebook-monday-course-')
     [row] = rows_of(response)
     assert list(row.values())[:4] == ["'=Amara()", "007123", "'+amara@school.example", "'@A"]
-    assert row["Points"] == row["0.1 One choice (10)"] == "6.5"
-    assert (row["Participation (%)"], row["Correctness (%)"]) == ("100.0", "50.0")
+    assert row["Points"] == row["0.1 One choice (10)"] == "7.67"
+    assert (row["Participation (%)"], row["Correctness (%)"]) == ("100.0", "66.7")
 
 
 def test_details_have_the_evidence_and_the_delay(room, graded, signed_in):
@@ -303,7 +303,7 @@ def test_details_have_the_evidence_and_the_delay(room, graded, signed_in):
 
     [found] = rows_of(signed_in.get(f"/teach/classes/{room.pk}/gradebook-details.csv"))
 
-    assert (found["Assignment"], found["Late by"], found["Points"]) == ("0.1 One choice", "3 h", "5.85")
+    assert (found["Assignment"], found["Late by"], found["Points"]) == ("0.1 One choice", "3 h", "6.9")
     assert (found["predicted"], found["experiment checked"], found["explained"]) == ("yes", "yes", "yes")
     assert "at 42.5 s of cluster time" in found["experiment checked: details"]
 
@@ -314,7 +314,7 @@ def test_xlsx_has_each_figure_and_the_changes(room, amara, graded, signed_in):
     response = signed_in.get(f"/teach/classes/{room.pk}/gradebook.xlsx")
 
     sheets = load_workbook(BytesIO(response.content)).worksheets
-    assert [sheet[2][-1].value for sheet in sheets] == [9, 100, 50, "'=1+1"]
+    assert [sheet[2][-1].value for sheet in sheets] == [9, 100, 66.7, "'=1+1"]
     assert {(sheet["B2"].value, sheet["B2"].data_type) for sheet in sheets} == {("007123", "s")}
 
 

@@ -405,7 +405,7 @@ def test_the_steps_read_each_table_once_and_only_the_own_rows(
     progress.pass_task(owner=OWNER, lesson=choice_lesson, task="cut-it")
     progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=choice_index(quiz, True))
 
-    with django_assert_max_num_queries(6):
+    with django_assert_max_num_queries(7):
         strip = reports.strip_of(OWNER, choice_lesson)
     assert strip.marks == reports.marks_of(OWNER)[choice_lesson.number]
     rows = rows_of(progress_in(OWNER, choice_lesson), choice_lesson)

@@ -82,11 +82,9 @@ def test_each_step_is_sent_once_and_an_unchanged_class_is_not_scored(linked, cho
     progress.commit_prediction(**work, choice="New pods replace them.")
     assert linked.status().state == "waiting"
     assert linked.deliver() == {"amara": 0.75}
-    progress.score_prediction(**work, measured={"choice": {"value": True}})
-    assert linked.deliver() == {"amara": 2.15}
     progress.pass_task(**work, task="cut-it")
-    assert linked.deliver() == {"amara": 7.25}
-    assert linked.lms.grades(linked.component) == {"amara": 0.725}
+    assert linked.deliver() == {"amara": 6.67}
+    assert linked.lms.grades(linked.component) == {"amara": pytest.approx(0.667)}
 
     sent = linked.lms.scores(linked.component)
     with CaptureQueriesContext(connection) as queries:

@@ -176,13 +176,12 @@ def test_suggested_fault_is_that_of_the_lesson(settings):
 # Progress
 
 
-async def test_only_own_action_closes_prediction(alone):
+async def test_fault_itself_leaves_the_prediction_open(alone):
     await alone.add_learner()
     birks = await alone.add_learner("Birk")
     await alone.break_all()
     await host.execute(birks, OWN_FAULT)
     amara, birk = ({"owner": owner, "lesson": alone.lesson} for owner in alone.owners.values())
-    await sync_to_async(progress.pass_task)(**amara, task="cut-it")  # by what the fault did
 
     await sync_to_async(progress.commit_prediction)(**amara, number=300)
 

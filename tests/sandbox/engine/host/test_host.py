@@ -19,6 +19,7 @@ from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.protocol.requests import Go, RequestError
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.web.consumers import GONE
+from k8sarch.site.admission import SERVER
 from tests.support.clients import MEMBER
 from tests.support.refusals import allow_rows, refuse_rows
 from tests.support.sandboxes import Viewer, cookie_of, everybody, sandbox_of
@@ -272,7 +273,7 @@ async def test_opening_sandboxes_run_one_slice_per_loop_iteration(monkeypatch):
             await asyncio.sleep(0)
 
     other = asyncio.create_task(other_work())
-    await asyncio.gather(*(host.slicer.run(opening()) for _ in range(20)))
+    await asyncio.gather(*(host.slicer.run(opening(), SERVER) for _ in range(20)))
     other.cancel()
 
     assert len(set(computed_in)) == len(computed_in) == 100

@@ -102,7 +102,9 @@ class HostileRun:
                 target.show()
             except Overtime:
                 details = traceback.format_exc()
-            except Exception as error:  # noqa: BLE001 - any exception is a finding
+            except KeyboardInterrupt:
+                raise
+            except BaseException as error:  # noqa: BLE001 - any exception is a finding
                 frame = traceback.extract_tb(error.__traceback__)[-1]
                 problem = f"{type(error).__name__} in {Path(frame.filename).name}:{frame.lineno}"
                 details = traceback.format_exc()

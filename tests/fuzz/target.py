@@ -35,6 +35,7 @@ SPEC = {"control_planes": 1, "workers": 2, "zones": 2, "seed": 7}
 # An input that keeps a cluster busy only slows down its own clock, so a run ends after this much work.
 EVENTS_MAX = 3_000
 COST_MAX = 600_000
+STEP_COST_MAX = 5 * cost.EVENT_COST_MAX // 2  # about 0.25 s
 templates: dict[bytes, Template] = {}  # the warm cluster, for all targets of this process
 
 Result = TypeVar("Result")

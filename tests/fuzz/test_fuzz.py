@@ -12,16 +12,14 @@ from random import Random
 
 import pytest
 
-from k8sarch.cluster import cost
 from tests.support.sampling import sampled
 
 from .cases import CASES
 from .entrances import ENTRANCES
-from .target import Target
+from .target import STEP_COST_MAX, Target
 
 pytestmark = pytest.mark.slow
 
-STEP_COST_MAX = 5 * cost.EVENT_COST_MAX // 2  # about 0.25 s
 BYTES_MAX = 200_000_000
 
 

@@ -1,5 +1,6 @@
 """A fault that only tests register. It goes wrong in the way that its setting `machine` names."""
 
+import sys
 import time
 from dataclasses import dataclass
 from typing import ClassVar
@@ -38,6 +39,8 @@ class Defective(faults.Fault):
         match self.machine:
             case "raises":
                 raise ValueError
+            case "exits":
+                world.schedule(seconds(1) // 10, world, sys.exit, 1, ())
             case "raises-later":
                 world.schedule(seconds(1) // 10, world, int, "x", ())
             case "raises-in-projection":

@@ -7,7 +7,7 @@ Source: k8s `pkg/controller/certificates/authority`, `pkg/apis/certificates/help
 
 import re
 from base64 import b64decode, b64encode
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from hashlib import blake2b
 from ipaddress import ip_address
 from typing import Any, NamedTuple
@@ -29,6 +29,7 @@ def derive_key(seed: str) -> Ed25519PrivateKey:
 KEY = derive_key("kubernetes")
 ISSUER = x509.Name.from_rfc4514_string("CN=kubernetes")
 BACKDATE = minutes(5)
+EARLIEST_TIME = datetime(1950, 1, 1, tzinfo=UTC)  # of UTCTime in RFC 5280
 SHORT_LIFE = minutes(8 * 60)  # a shorter certificate is not also shortened by BACKDATE
 SIGNATURE_COST = 1_000
 REQUEST_MAX = 64 * 1024  # characters
@@ -121,8 +122,10 @@ def parse_request(encoded: str) -> CertificateRequest:
 def make_builder(
     subject: x509.Name, public_key: Any, uid: str, start: Instant, end: Instant, issuer: x509.Name = ISSUER
 ) -> x509.CertificateBuilder:
+    """Begin a certificate. An `end` before 1950 becomes that year: cryptography would panic."""
     serial = int.from_bytes(blake2b(uid.encode(), digest_size=16).digest())
-    return x509.CertificateBuilder(issuer, subject, public_key, serial, to_datetime(start), to_datetime(end))
+    not_after = max(to_datetime(end), EARLIEST_TIME)
+    return x509.CertificateBuilder(issuer, subject, public_key, serial, to_datetime(start), not_after)
 
 
 def key_usage(usages: list[str]) -> x509.KeyUsage:

@@ -143,7 +143,13 @@ class Command:
         self, request: x509.CertificateSigningRequest, issuer: x509.Name, key: Ed25519PrivateKey
     ) -> x509.Certificate:
         options = self.options
-        end = self.now + days(int(options.get("days", "30")))
+        day_count = int(options.get("days", "30"))
+        if "x509" in options and day_count < 1:
+            hint = "req: Use -help for summary."
+            raise Failure(f'req: Non-positive number "{day_count}" for option -days\n{hint}')
+        if day_count < -1:
+            raise Failure("x509: -days parameter arg must be >= -1")
+        end = self.now + days(day_count)
         draft = make_builder(request.subject, request.public_key(), self.seed(), self.now, end, issuer)
         if "x509" in options:
             draft = draft.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)

@@ -38,7 +38,7 @@ def call_guarded(function: Callable[[*Arguments], Result], *arguments: *Argument
         return function(*arguments)
     except (CommandError, RequestError, StepFailed):
         raise
-    except Exception as error:  # the only place that catches everything
+    except BaseException as error:  # a panic in a library written in Rust is no Exception
         place = None if isinstance(error, HistoryDiverged) else watchdog.place
         log.exception("a step failed at %s", watchdog.place)
         raise Broken(place) from error

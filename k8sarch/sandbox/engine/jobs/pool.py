@@ -174,7 +174,7 @@ class Job(Generic[Result]):
             raise JobFailed(_("This needs more computing time than this server allows.")) from error
         except MemoryError as error:
             raise JobFailed(_("This needs more memory than this server allows.")) from error
-        except Exception as error:
+        except (Exception, SystemExit, KeyboardInterrupt) as error:  # the last two would end the event loop
             log.exception("the job %s failed", function.__qualname__)
             if isinstance(error, BrokenProcessPool | OSError) and not isinstance(error, ProcessExpired):
                 raise ServerBusy(_("The server cannot compute this now. Try again in a minute.")) from error

@@ -22,6 +22,7 @@ FIRST = "kubectl scale deployment web --replicas=4 -n shop"
 DEFECTS = [
     "raises",
     "raises-later",
+    "exits",
     "raises-in-projection",
     pytest.param("never-ends", marks=pytest.mark.slow),
 ]

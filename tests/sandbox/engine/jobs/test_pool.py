@@ -64,11 +64,12 @@ async def test_job_outlives_its_request_and_keeps_its_language():
     ("call", "changed_limits", "message"),
     [
         ((os._exit, 1), {}, "A bug stopped the simulation"),
+        ((sys.exit, 1), {}, "A bug stopped the simulation"),
         ((sum, range(10**15)), {"JOB_CPU_SECONDS_MAX": 0.1}, "more computing time"),
         ((signal.pause,), {"JOB_TIMEOUT": 0.1}, "more computing time"),
         ((bytearray, limits.JOB_MEMORY_MAX), {}, "more memory"),
     ],
-    ids=["crash", "endless computation", "hang", "memory"],
+    ids=["crash", "exit", "endless computation", "hang", "memory"],
 )
 async def test_runaway_job_fails_alone(monkeypatch, call, changed_limits, message):
     with monkeypatch.context() as patch, pytest.raises(JobFailed, match=message):

@@ -371,6 +371,10 @@ class World:
             if sender in component.connections:
                 del component.connections[sender]
                 component.receive(message, sender)
+                # The hop answers a handshake itself, so the next connection can be open by now.
+                peer = self.process(sender)
+                if via is not None and peer is not None and peer.connections.get(to) == via:
+                    component.connections[sender] = via
         elif owner is not None and sender not in component.connections:
             # A restarted process does not know the connections of the one before, so it resets them.
             self.record_loss(parcel, "refused", self.because)

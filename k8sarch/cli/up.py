@@ -105,8 +105,12 @@ def prepare_site(build_thread: ThreadPoolExecutor, options: argparse.Namespace) 
     needs_migrations = not settings.IS_SHARDED and schema.has_pending_migrations()
     build = build_thread.submit(collect_static_files)
     if needs_migrations:
+        gc.freeze()
+        gc.enable()  # each migration leaves a copy of the models, and a process seldom gives memory back
         with report_progress("Preparing the database"):
             call_command("migrate", verbosity=0, interactive=False)
+        gc.collect()
+        gc.disable()
     prepare_release(settings.DATA_DIR)
     demo = None if settings.IS_SHARDED else demo_term.seed(has_term=not options.empty_demo)
     if options.warm_up or settings.IS_SHARDED:

@@ -12,10 +12,14 @@ import subprocess
 import sys
 from pathlib import Path
 
+import psutil
+
 from k8sarch.cli import backup
 from tests.support.timeouts import TIMEOUT
 
 ROOT = Path(__file__).resolve().parents[2]
+
+FIRST_START_MEMORY = "first-start-memory"  # a file in TESTS_SHARED
 
 
 def answer_to(port: int, head: str, body: bytes = b"") -> bytes:
@@ -37,6 +41,7 @@ def fill(data: Path) -> None:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not made.exists():
             server = Server(shared / "first-start").launch()
+            (shared / FIRST_START_MEMORY).write_text(str(server.memory))
             server.stop()
             server.data.rename(made)
     shutil.copytree(made, data, dirs_exist_ok=True)
@@ -59,6 +64,11 @@ class Server:
     def address(self) -> str:
         """Where it listens, without a slash at the end."""
         return f"http://127.0.0.1:{self.port}"
+
+    @property
+    def memory(self) -> int:
+        """Its resident bytes."""
+        return psutil.Process(self.process.pid).memory_info().rss
 
     def start(self) -> "Server":
         """Return when it listens. Raises AssertionError with what it printed when it ends instead."""

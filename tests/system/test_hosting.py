@@ -19,7 +19,7 @@ from k8sarch.cli import restore, running, up
 from k8sarch.database import schema
 from k8sarch.site import env
 from k8sarch.site.proxies import TrustedProxies
-from tests.support.servers import ROOT, fill, manage
+from tests.support.servers import FIRST_START_MEMORY, ROOT, Server, fill, manage
 
 pytestmark = pytest.mark.server
 
@@ -317,6 +317,15 @@ def test_failed_restore_is_rolled_back(tmp_path):
 
     assert [(data / name).read_text() for name in restore.SAVED_FILES] == ["data"] * 3
     assert [path.name for path in previous.iterdir()] == ["demo-instructor.txt"]
+
+
+def test_first_start_does_not_keep_the_garbage_of_its_migrations(tmp_path):
+    server = Server(tmp_path).start()
+    later_memory = server.memory
+    server.stop()
+
+    first_memory = int((Path(os.environ["TESTS_SHARED"]) / FIRST_START_MEMORY).read_text())
+    assert first_memory - later_memory < 120 * 1024 * 1024
 
 
 def test_second_server_on_a_data_folder_is_refused(tmp_path):

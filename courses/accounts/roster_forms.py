@@ -124,4 +124,6 @@ class NewAccountForm(UserCreationForm):  # type: ignore[type-arg]  # generic onl
     def clean_username(self) -> str:
         if self.cleaned_data["username"].lower() == users.DEMO_INSTRUCTOR:  # a start would give it a class
             raise forms.ValidationError(_("This name is reserved. Choose another one."))
+        if "@" in self.cleaned_data["username"]:  # it would pass for an account of an identity provider
+            raise forms.ValidationError(_("Choose a name without @."))
         return super().clean_username()

@@ -30,23 +30,17 @@ def is_member(*, owner: str | None) -> bool:
 
 
 @transaction.atomic
-def add_person(*, name: str, email: str = "", is_instructor: bool = False) -> tuple[User, bool]:
-    """Return the account of that name and whether it is new, creating it if necessary.
+def save_person(user: User, *, email: str = "", is_instructor: bool = False) -> None:
+    """Save a new or an existing account, and add the address and the permission to it.
 
-    A new account has no password until its owner chooses one (`password_url`). `email` and `is_instructor`
-    are added to an existing account. The case of the name is ignored unless two accounts differ only in that.
+    A new account has no password until its owner chooses one (`password_url`).
     """
-    existing = (
-        User.objects.filter(username=name).first() or User.objects.filter(username__iexact=name).first()
-    )
-    user, is_new = existing or User(username=name), existing is None
-    if is_new:
+    if user.pk is None:
         user.set_unusable_password()
     user.email = email or user.email
     user.save()
     if is_instructor:
         allow_creating_classes(user)
-    return user, is_new
 
 
 def allow_creating_classes(user: User) -> None:

@@ -13,6 +13,7 @@ from django.utils import timezone
 
 from courses.accounts import merging, own_data
 from courses.accounts.relations import related_rows
+from courses.accounts.roster_forms import NewAccountForm
 from courses.classroom import classes, team
 from courses.classroom.help import copies
 from courses.errors import Refused
@@ -88,16 +89,26 @@ def test_add_person_creates_account_and_password_link():
     assert sign_in(Client(), "nora", "seven green nodes")["Location"] == "/teach/"
 
 
-def test_add_person_reuses_existing_account(kim):
-    output = run_command("add_person", "kim", "--instructor")
+def test_add_person_changes_existing_account_on_request(kim):
+    output = run_command("add_person", "kim", "--instructor", "--existing")
 
     assert "Account kim: can create classes." in output
     assert User.objects.get().email == "kim@school.example" and User.objects.get().check_password(PASSWORD)
 
 
-def test_add_person_ignores_case_of_name(kim):
-    assert "Account kim:" in run_command("add_person", "KIM")
-    assert User.objects.count() == 1
+@pytest.mark.parametrize("arguments", [["kim"], ["KIM"], ["KIM", "--existing"]])
+def test_add_person_grants_nothing_to_whoever_took_the_name(kim, arguments):
+    with pytest.raises(CommandError, match="--existing"):
+        run_command("add_person", *arguments, "--instructor", "--email", "other@school.example")
+
+    assert User.objects.get().email == "kim@school.example"
+    assert not User.objects.get().has_perm(users.CREATE_CLASSES)
+
+
+def test_invited_person_cannot_take_a_name_of_single_sign_on():
+    form = NewAccountForm({"username": "nora@school", "password1": PASSWORD, "password2": PASSWORD})
+
+    assert form.errors == {"username": ["Choose a name without @."]}
 
 
 def test_password_link_uses_public_url(settings):

@@ -2,6 +2,7 @@
 
 `manage.py bench class` puts a server under the load of whole classes, and `manage.py bench failover` lets the
 servers of such classes fail. `manage.py bench hostile` searches for input that stalls the server.
+`manage.py bench verbs` times every verb of kubectl in the largest clusters.
 `manage.py bench course` measures the instructor's pages and exports in a large class.
 """
 
@@ -15,6 +16,7 @@ from functools import partial
 import django
 
 from courses.limits import LEARNERS_MAX
+from k8sarch.cluster.kubectl.verbs import VERBS
 
 LOAD_SIZES = {"follow": 6, "leave": 6, "together": 30, "path": 200, "fault": 100, "lecture": 400}  # learners
 DEFAULT_LOADS = ("follow", "leave", "together", "path")
@@ -33,6 +35,10 @@ def run(arguments: list[str]) -> int:
         from tests.bench.hostile import HostileRun
 
         return min(HostileRun(print_line).run(options.minutes, options.entrance), 1)
+    if options.what == "verbs":
+        from tests.bench.verbs import run_verbs
+
+        return min(run_verbs(options.verb, print_line), 1)
     if options.what == "failover":
         from tests.bench.classroom.failover_run import FailoverRun
 
@@ -81,6 +87,11 @@ def parse_arguments(arguments: list[str]) -> argparse.Namespace:
     hostile.add_argument("--minutes", type=float, default=2, help="CPU time of the fuzzer (default: 2)")
     hostile.add_argument(
         "--entrance", action="append", default=[], help="fuzz only this entrance of tests/fuzz/entrances.py"
+    )
+
+    verbs = commands.add_parser("verbs", help="time every verb of kubectl in the largest clusters")
+    verbs.add_argument(
+        "--verb", action="append", default=[], choices=VERBS, metavar="VERB", help="only this one"
     )
 
     options = parser.parse_args(arguments)

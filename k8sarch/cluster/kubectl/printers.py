@@ -7,6 +7,7 @@ Source: `k8s.io/cli-runtime/pkg/printers` (tableprinter.go: columns three spaces
 
 import re
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 from io import StringIO
 from itertools import chain, takewhile
 from typing import Any
@@ -34,8 +35,10 @@ OUTPUT_MAX = 2 * 1024 * 1024  # characters that a command keeps; a script can re
 YAML_WIDTH = 80  # a longer text is folded at its next space
 PLAIN = [f"tag:yaml.org,2002:{name}" for name in ("str", "yaml", "value")]  # texts, the signs * & !, and =
 RESOLVER, REPRESENTER = Resolver(), SafeRepresenter()
+COLLECTIONS = (dict, list, tuple, Iterator)
 SHORT_TEXT = 20  # characters that cost nothing besides their value
 YAML_VALUE_COST = 3
+CACHED_TEXT_MAX = 64  # characters; keys and most values repeat, and preparing them takes most of the time
 JSON = orjson.OPT_INDENT_2 | orjson.OPT_SORT_KEYS
 MAPPING = yaml.MappingStartEvent(None, None, True, flow_style=False), yaml.MappingEndEvent()
 SEQUENCE = yaml.SequenceStartEvent(None, None, True, flow_style=False), yaml.SequenceEndEvent()
@@ -188,10 +191,10 @@ def events_of(value: Any) -> Iterator[yaml.Event]:
         for each in waiting[-1]:
             if isinstance(each, str):
                 charge(YAML_VALUE_COST + (len(each) + 2 * len(waiting) * each.count("\n")) // 30)
-                yield yaml.ScalarEvent(None, None, (True, True), each, style=style_of(each))
+                yield build_cached_event(each) if len(each) <= CACHED_TEXT_MAX else build_text_event(each)
             elif isinstance(each, yaml.Event):
                 yield each
-            elif isinstance(each, dict | list | tuple | Iterator):
+            elif isinstance(each, COLLECTIONS):
                 charge(YAML_VALUE_COST + (len(each) // 4 if isinstance(each, dict) else 0))
                 start, end = MAPPING if isinstance(each, dict) else SEQUENCE
                 inner = (
@@ -209,13 +212,27 @@ def events_of(value: Any) -> Iterator[yaml.Event]:
             waiting.pop()
 
 
+def build_text_event(text: str) -> yaml.ScalarEvent:
+    return yaml.ScalarEvent(None, None, (True, True), text, style=style_of(text))
+
+
+build_cached_event = lru_cache(maxsize=4_096)(build_text_event)
+
+
 def key_order(entry: Any) -> str:
     """Return the place of a key in Go's YAML: signs come first, then numbers by their value, then letters."""
     key: str = entry[0]
     if key.isalpha():
         return key
     charge(1 + len(key) // 4)
+    return rank_cached_key(key) if len(key) <= CACHED_TEXT_MAX else rank_key(key)
+
+
+def rank_key(key: str) -> str:
     return NO_LETTERS.sub(lambda found: f"\2{found[1]:0>20}" if found[1] else f"\1{found[0]}", key)
+
+
+rank_cached_key = lru_cache(maxsize=4_096)(rank_key)
 
 
 def style_of(text: str) -> str | None:

@@ -9,7 +9,7 @@ Source: `k8s.io/cli-runtime/pkg/resource/builder.go`, `k8s.io/kubectl/pkg/cmd/ut
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
@@ -425,6 +425,27 @@ class Verb:
             self.print_error(error.text)
         except StatusError as error:
             self.print_error(f"error: {error.message}")
+
+    def print_all(self, print_one: Callable[[Any], None], items: list[Any]) -> None:
+        """Call `print_one` for each item, in as many events as their cost needs. It must print only after its
+        last charge, because it is called again for the item at which the budget of an event ends."""
+        self.pending += 1
+        self.print_next((print_one, items))
+
+    def print_next(self, work: tuple[Callable[[Any], None], list[Any]]) -> None:
+        print_one, items = work
+        with self.printing():
+            for index, item in enumerate(items):
+                if self.size >= OUTPUT_MAX or self not in self.terminal.running:
+                    break
+                try:
+                    print_one(item)
+                except TooExpensive:
+                    if index == 0:
+                        raise
+                    self.terminal.after(0, self.print_next, (print_one, items[index:]))
+                    return
+        self.request_done()
 
     def flush(self) -> None:
         """Show what was printed since the last call, while the command continues."""

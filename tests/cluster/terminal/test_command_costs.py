@@ -14,8 +14,10 @@ from k8sarch.cluster.kernel.cost import EVENT_COST_MAX
 from k8sarch.cluster.kubectl.parser import TOO_LONG, UsageError, split_words
 from k8sarch.cluster.kubectl.printers import OUTPUT_MAX, aligned, document_text
 from k8sarch.cluster.kubectl.verb import TOO_LARGE
+from k8sarch.cluster.kubectl.verbs import VERBS
 from k8sarch.cluster.kubectl.verbs.diff import diff_hunks
 from k8sarch.cluster.terminal.terminal import NO_PROCESS, RUNNING_MAX
+from tests.bench.verbs import LINES, find_verb
 from tests.cluster.runtime.worlds import costliest_event
 
 pytestmark = pytest.mark.slow
@@ -193,3 +195,17 @@ def test_a_list_in_json_is_indented_by_four_spaces():
     whole = {"apiVersion": "v1", "items": items, "kind": "List", "metadata": {"resourceVersion": ""}}
 
     assert document_text(items, False, "json") == json.dumps(whole, indent=4)
+
+
+def test_many_descriptions_are_printed_in_several_events(cluster):
+    labels = {f"l{number}": "v" for number in range(1_000)}
+    for number in range(30):
+        document = {"metadata": {"name": f"many-{number}", "labels": labels}}
+        cluster.execute(ApiCall(number, "POST", "/api/v1/namespaces/default/configmaps", document))
+    cluster.run(cluster.now + seconds(1))
+
+    assert run(cluster, "kubectl describe cm many > /dev/null; echo $?") == "0"
+
+
+def test_every_verb_is_in_the_benchmark():
+    assert {find_verb(line) for line in LINES} == VERBS.keys()

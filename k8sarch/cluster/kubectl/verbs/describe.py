@@ -51,7 +51,7 @@ class Describe(Verb):
 
     def begin(self) -> None:
         self.found: list[list[Described]] = [[] for _ in self.wanted]
-        self.gap = "\n\n\n"  # between two objects
+        self.gap = "\n\n"  # the empty lines between two objects
         self.pending = len(self.wanted)
         for number, target in enumerate(self.wanted):
             if not target.name:
@@ -87,7 +87,7 @@ class Describe(Verb):
         if reply.ok:
             self.collect(number, reply.body)
         elif reply.reason == "NotFound" and len(self.wanted) == 1:
-            self.gap = "\n\n"
+            self.gap = "\n"
             self.list_kind(number, kind, name, reply)
             return
         else:
@@ -137,16 +137,17 @@ class Describe(Verb):
         """After the last reply, print everything."""
         if self.pending == 1:
             objects = [described for part in self.found for described in part]
-            texts = []
-            with self.printing():
-                for described in objects:
-                    texts.append(description(described.document, described.related, self.terminal.now))
-            if texts:
-                self.output(self.gap.join(texts))
+            if objects:
+                self.print_all(self.print_description, objects)
             elif not self.has_failed:
                 where = "" if self.everywhere else f" in {self.namespace} namespace."
                 self.notice(f"No resources found{where}")
         self.request_done()
+
+    def print_description(self, described: Described) -> None:
+        text = description(described.document, described.related, self.terminal.now)
+        self.output(self.gap + text if self.has_shown else text)
+        self.has_shown = True
 
 
 def related_lists(document: Document) -> dict[str, tuple[str | None, dict[str, str]]]:

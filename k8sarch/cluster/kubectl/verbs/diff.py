@@ -65,16 +65,18 @@ class Diff(Apply):
 
     def end(self) -> None:
         """Print the differences. After an error, print nothing else."""
-        if not self.has_failed:
-            with self.printing():
-                for name, pair in sorted(self.found_pairs.items()):
-                    self.compare(name, *mask_secret_values(*pair))
-            if self.printed and not self.has_failed:
-                self.has_failed, self.exit_code = True, 1
+        pairs, self.found_pairs = sorted(self.found_pairs.items()), {}
+        if pairs and not self.has_failed:
+            self.print_all(self.compare, pairs)  # then the command ends again
+            return
+        if self.printed and not self.has_failed:
+            self.has_failed, self.exit_code = True, 1
         super().end()
 
-    def compare(self, name: str, live: Document | None, merged: Document) -> None:
+    def compare(self, named_pair: tuple[str, tuple[Document | None, Document]]) -> None:
         """Print the difference of one object."""
+        name, pair = named_pair
+        live, merged = mask_secret_values(*pair)
         if not self.format.shows_managed_fields:
             live, merged = live and without(live, MANAGED_FIELDS), without(merged, MANAGED_FIELDS)
         before, after = (

@@ -155,7 +155,7 @@ def new_host():
             cluster.dispose()
     exam_writers.clear()
     fresh = Host()
-    fresh.worker.templates, fresh.collector = host.worker.templates, host.collector
+    fresh.worker.templates = host.worker.templates
     host._wrapped = fresh
 
 

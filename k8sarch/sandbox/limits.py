@@ -7,6 +7,7 @@ real seconds pass on the server's clock, and microseconds on that of a cluster.
 from dataclasses import dataclass
 from string import ascii_uppercase
 
+from k8sarch.site.admission import Priority
 from k8sarch.site.limits import CLUSTERS_MAX, FRAMES_A_SECOND, MESSAGE_BYTES_READ_MAX, WEB_BODY_BYTES_MAX
 
 # Ticks, and the computing time of each sandbox
@@ -182,16 +183,18 @@ DISK_RESERVE = 1024 * 1024 * 1024  # free bytes that the cache leaves to the dat
 
 # New objects between two collections. Python's collector finds next to nothing in a cluster. Checking 20,000
 # objects takes 25 ms and 2,500 take 3 ms, with the same total. Older objects are left to collector.py.
-GC_THRESHOLDS = (2_500, 200, 20)
-CLOSED_MAX = 50  # sandboxes closed before a full collection, even if somebody waits: about 300 MiB
+GC_THRESHOLDS = (2_500, 40, 100)  # so no automatic collection checks much more than 100,000 objects
+# Real seconds between two full collections, by the highest priority that is being served.
+FULL_COLLECTION_PERIODS = {
+    Priority.EXAM: 12 * 3600,
+    Priority.INSTRUCTOR: 4 * 3600,
+    Priority.MEMBER: 4 * 3600,
+    Priority.VISITOR: 3600,
+}
 # Real seconds after which a closed sandbox is freed without a collection. Requests that wait for the database
 # may still use it until then.
 DISPOSED_AFTER = 5.0
-DISPOSE_INTERVAL = 0.2  # real seconds between two clusters of such a sandbox
-COLLECTIONS_WHEN_IDLE = 200  # collections of new objects before a full one while nobody watches a sandbox
-# Blocks of memory added since the last full collection. With more, an idle one delays pages too long.
-IDLE_BLOCKS_MAX = 500_000
-COLLECTIONS_MAX = 30_000  # the limit while a sandbox is watched: an hour of a class of a hundred
+DISPOSE_INTERVAL = 0.01  # real seconds between freeing two clusters; a large one takes a tenth of a second
 
 # Sandboxes in memory
 
@@ -253,6 +256,15 @@ BRANCHES_PER_ATTEMPT = 100  # branches between two restarts, including dropped o
 # Characters of whole tapes in the export of a person's data. Each branch repeats the commands before its
 # fork, so further branches list only their own.
 EXPORTED_TAPES_LENGTH_MAX = 4_000_000
+
+# What the visitors of one network can store in a day, whatever their cookies. Members of a class and people
+# with an account do not count. One network needs over a month to reach a limit for all visitors.
+
+# Bytes of tapes and links. Short commands have as much again, so that uploads do not keep others from typing.
+NETWORK_BYTES_PER_DAY = 10 * 1024 * 1024
+COMMAND_ROW_BYTES = 50  # what a command takes besides its text
+NETWORK_MOMENTS_PER_DAY = 200
+NETWORK_LEARNERS_PER_DAY = 1_000  # new visitors who begin a lesson: two lecture halls
 
 # Moments
 

@@ -90,7 +90,6 @@ class Worker:
         self.cpu = CpuShares()
         self.slice_count = 0
         self.tick_count = 0
-        self.closed_count = 0  # closed sandboxes that are still in memory
         self.is_failing_over = False  # see `Failover.is_under_way`
         self.ticks_per_quiet_turn = 1  # every quiet sandbox has a turn once in so many ticks
         self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
@@ -237,8 +236,6 @@ class Worker:
 
     def close(self, sandbox_id: UUID) -> Sandbox | None:
         """Remove a sandbox from memory and return it."""
-        if sandbox_id in self.sandboxes:
-            self.closed_count += 1
         return self.sandboxes.pop(sandbox_id, None)
 
     # Commands and questions

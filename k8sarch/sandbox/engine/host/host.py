@@ -19,7 +19,7 @@ from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import ApiCall, ByInstructor, Command, HangUp, Tape, release
-from k8sarch.sandbox.engine.core import collector, dormancy
+from k8sarch.sandbox.engine.core import dormancy
 from k8sarch.sandbox.engine.core.collector import Collector
 from k8sarch.sandbox.engine.core.guard import STOPPED, UNDOING, stop_reason_for
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
@@ -70,7 +70,7 @@ from k8sarch.sandbox.storage.cache import cache
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN, WriterFailed, writing
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import StepFailed
-from k8sarch.site.admission import SERVER, FairQueue, current_client
+from k8sarch.site.admission import SERVER, FairQueue, Priority, current_client, exam_writers
 from k8sarch.site.background import spawn
 
 log = logging.getLogger(__name__)
@@ -243,8 +243,6 @@ class Host:
                 )
         except WriterFailed as error:
             raise RequestError(str(error)) from error
-        except store.TooMany as error:
-            raise LimitReached(str(error)) from error
         except TAPE_MAY_DIFFER:
             raise
         except DatabaseError as error:
@@ -511,16 +509,18 @@ class Host:
         await self.saver.save_clocks()
         await self.lifecycle.unload_idle()
         await self.lifecycle.unload_surplus()
-        if not self.failover.postpones_collection:
-            self.collector.collect(self.worker.closed_count, is_idle=True)
+        self._collect_garbage()
+
+    def _collect_garbage(self) -> None:
+        watched = (sandbox for sandbox in self.worker.sandboxes.values() if sandbox.viewers)
+        priority = min((sandbox.client.priority for sandbox in watched), default=Priority.VISITOR)
+        is_urgent = self.failover.postpones_collection or len(exam_writers) > 0
+        self.collector.collect(Priority.EXAM if is_urgent else priority)
 
     async def _do_upkeep(self, now: float) -> None:
         """Do what is due once a second: free memory, close silent sockets, admit waiting pages, and save."""
         self.worker.cpu.forget_idle()
-        if self.failover.postpones_collection:
-            collector.freeze()
-        else:
-            self.collector.collect(self.worker.closed_count, is_idle=False)
+        self._collect_garbage()
         self.worker.bound_snapshots()
         self._bound_memory()
         await self.connections.close_silent(now)

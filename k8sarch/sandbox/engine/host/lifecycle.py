@@ -18,7 +18,7 @@ from django.db import DatabaseError, IntegrityError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
-from k8sarch.cluster import release
+from k8sarch.cluster import Cluster, release
 from k8sarch.database.transactions import CommitInDoubt
 from k8sarch.sandbox.engine.core import collector
 from k8sarch.sandbox.engine.core.cpu_shares import choose_account
@@ -75,6 +75,7 @@ class Lifecycle:
         self.opening: set[UUID] = set()  # sandboxes that are being loaded, which takes a while
         self.unwatched_since: dict[UUID, float] = {}  # when the last connection closed (monotonic)
         self._unloading: set[UUID] = set()  # sandboxes that are closed, but not saved yet
+        self._closed_clusters: list[Cluster] = []  # those that are still in memory
         self._locks: WeakValueDictionary[UUID, asyncio.Lock] = WeakValueDictionary()  # those in use
         self._watchdog_lock = asyncio.Lock()
         self._loading = FairQueue(2)  # the commands of everybody wait for the same thread
@@ -288,7 +289,9 @@ class Lifecycle:
             yield sandbox
         finally:
             self._unloading.discard(sandbox_id)
-        if not sandbox.is_moving and not process.is_handing_over:
+        if sandbox.is_moving or process.is_handing_over:
+            self._dispose_later(sandbox)
+        else:
             self._dispose(sandbox)
 
     def is_closed(self, sandbox_id: UUID) -> bool:
@@ -316,13 +319,19 @@ class Lifecycle:
         asyncio.get_running_loop().call_later(DISPOSED_AFTER, self._dispose, sandbox)
 
     def _dispose(self, sandbox: Sandbox) -> None:
-        """Free the memory of a closed sandbox now, so that no full collection has to. A large cluster takes
-        a tenth of a second, so its other clusters follow one by one."""
-        shown, *others = sandbox.timeline.clusters()
-        shown.dispose()
-        for number, cluster in enumerate(others, start=1):
-            asyncio.get_running_loop().call_later(number * DISPOSE_INTERVAL, cluster.dispose)
-        self._worker.closed_count -= 1
+        """Free the clusters of a closed sandbox, so that no full collection has to. They take their turn with
+        those of other sandboxes, because many can be closed at once."""
+        if not self._closed_clusters:
+            asyncio.get_running_loop().call_soon(self._dispose_next)
+        self._closed_clusters.extend(sandbox.timeline.clusters())
+
+    def _dispose_next(self) -> None:
+        cluster = self._closed_clusters.pop()
+        try:
+            cluster.dispose()
+        finally:
+            if self._closed_clusters:
+                asyncio.get_running_loop().call_later(DISPOSE_INTERVAL, self._dispose_next)
 
     def _drop_state(self, sandbox_id: UUID) -> None:
         self.unwatched_since.pop(sandbox_id, None)

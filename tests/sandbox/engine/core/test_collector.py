@@ -1,4 +1,4 @@
-"""A full garbage collection runs when the server is idle or too much garbage may have built up."""
+"""A full garbage collection is started by the clock, and never by what clients do."""
 
 import asyncio
 import gc
@@ -11,9 +11,10 @@ from k8sarch.sandbox.engine.core import collector
 from k8sarch.sandbox.engine.core.collector import Collector
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.host.host import Host
-from k8sarch.sandbox.limits import CLOSED_MAX, COLLECTIONS_MAX, COLLECTIONS_WHEN_IDLE, GC_THRESHOLDS
+from k8sarch.sandbox.limits import GC_THRESHOLDS
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
+from k8sarch.site.admission import Priority
 from tests.support.timeouts import TIMEOUT
 from tests.support.workers import TINY
 
@@ -33,36 +34,30 @@ def frozen_cycle() -> weakref.ref:
 
 
 @pytest.mark.parametrize(
-    ("collections", "closed", "is_idle", "is_gone"),
+    ("hours", "priority", "is_gone"),
     [
-        (COLLECTIONS_WHEN_IDLE - 1, 0, True, False),
-        pytest.param(COLLECTIONS_WHEN_IDLE, 0, True, True, marks=pytest.mark.slow),
-        (COLLECTIONS_WHEN_IDLE, CLOSED_MAX - 1, False, False),
-        pytest.param(0, CLOSED_MAX, False, True, marks=pytest.mark.slow),
-        pytest.param(COLLECTIONS_MAX, 0, False, True, marks=pytest.mark.slow),
+        (0.9, Priority.VISITOR, False),
+        (3, Priority.MEMBER, False),
+        (11, Priority.EXAM, False),
+        pytest.param(1, Priority.VISITOR, True, marks=pytest.mark.slow),
     ],
 )
-def test_full_collection_runs_when_idle_or_over_a_limit(monkeypatch, collections, closed, is_idle, is_gone):
+def test_full_collection_waits_longer_for_higher_priorities(hours, priority, is_gone):
     scheduler = Collector()
-    scheduler.collections, scheduler.closed = 10, 3
-    monkeypatch.setattr(collector, "collections_so_far", lambda: 10 + collections)
+    scheduler.collected_at -= hours * 3600
     gone = frozen_cycle()
-    gc.collect()
-    assert gone() is not None, "frozen objects are not collected"
 
-    new: list = []
-    scheduler.collect(3 + closed, is_idle=is_idle)
-    assert not any(each is new for each in gc.get_objects(generation=0)), "newer objects are frozen too"
+    scheduler.collect(priority)
     assert (gone() is None) is is_gone
-    scheduler.collect(3 + closed, is_idle=is_idle)
-    assert (scheduler.collections, scheduler.closed) == (
-        (10 + collections, 3 + closed) if is_gone else (10, 3)
-    )
+
+    newer = frozen_cycle()
+    scheduler.collect(priority)
+    assert newer() is not None
 
 
 @pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
-async def test_opened_sandbox_is_frozen_until_the_host_is_idle(monkeypatch):
+async def test_closed_sandbox_is_freed_without_a_full_collection():
     host = Host()
     record = await sync_to_async(store.create)(owner="a", kind=SandboxRecord.OWN, name="x", spec=TINY)
     gc.unfreeze()
@@ -70,12 +65,14 @@ async def test_opened_sandbox_is_frozen_until_the_host_is_idle(monkeypatch):
     young = {id(each) for index in range(3) for each in gc.get_objects(generation=index)}
     assert id(sandbox.cluster.world) not in young
     gone = frozen_cycle()
-    monkeypatch.setattr(collector, "COLLECTIONS_WHEN_IDLE", 0)
 
-    assert host.worker.close(record.id) is sandbox and host.worker.closed_count == 1
+    await host.lifecycle.unload(record.id)
     async with asyncio.timeout(TIMEOUT):
         await host.run()
-    assert gone() is None
+    await asyncio.sleep(0)
+
+    assert not sandbox.cluster.world.machines
+    assert gone() is not None
 
 
 def test_worker_sets_gc_thresholds():

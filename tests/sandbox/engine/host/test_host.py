@@ -300,13 +300,11 @@ async def test_starting_over_needs_no_full_garbage_collection(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.host.host.START_OVER_PERIOD", 0.0)
     monkeypatch.setattr("k8sarch.sandbox.engine.host.lifecycle.DISPOSED_AFTER", 0.0)
     record = await sandbox_of("a")
-    before, closed = await host.open(record.id), host.worker.closed_count
-    for _ in range(5):
-        await host.start_over(record.id)
+    before = await host.open(record.id)
+    await host.start_over(record.id)
     for _ in range(5):  # turns of the event loop
         await asyncio.sleep(0)
 
-    assert host.worker.closed_count == closed
     assert not before.cluster.world.machines
 
 

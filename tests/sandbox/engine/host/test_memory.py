@@ -1,5 +1,6 @@
 """Limits on the memory and disk space of sandboxes."""
 
+import asyncio
 import os
 import weakref
 from uuid import UUID
@@ -33,6 +34,7 @@ async def test_least_recently_used_sandboxes_are_unloaded(monkeypatch):
         host.lifecycle.unwatched_since[name] -= UNUSED_GRACE_PERIOD
     host.lifecycle.unwatched_since[names[0]] -= 1
     await host.lifecycle.unload_idle()
+    await asyncio.sleep(0)
 
     assert list(host.worker.sandboxes) == names[2:]
     assert not oldest.cluster.world.machines, "its memory is free, not only out of reach"

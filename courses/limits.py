@@ -431,10 +431,11 @@ VISITOR_CHECK_SECONDS = 600
 """How often a process deletes the idle and the surplus data of visitors."""
 
 VISITORS_MAX = 50_000
-"""Visitors without a class whose data is kept. Beyond this, those who were away longest are deleted."""
+"""Visitors without a class whose data is kept. Beyond this, those who did least are deleted."""
 
 VISITORS_BYTES_MAX = 1024 * 1024 * 1024
-"""Bytes of commands and permalinks that all visitors together may keep. Most keep a few kilobytes."""
+"""Bytes of commands and permalinks that all visitors together may keep. Most keep a few kilobytes. Beyond
+this, the largest sandboxes and links are deleted."""
 
 VISITORS_LINKS_MAX = 8_000
 """Links to moments that all visitors together may keep. They can create up to 10,000, so there is always room

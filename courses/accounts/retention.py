@@ -12,7 +12,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial
 from itertools import accumulate
-from typing import Any
+from typing import Any, TypeVar
+from uuid import UUID
 
 from allauth.socialaccount.models import SocialAccount
 from axes.models import AccessAttempt, AccessAttemptExpiration, AccessFailureLog, AccessLog
@@ -21,8 +22,8 @@ from django.contrib.admin.models import LogEntry
 from django.contrib.auth.models import AnonymousUser, User
 from django.contrib.sessions.models import Session
 from django.db import transaction
-from django.db.models import Count, Exists, Max, Model, OuterRef, Q, QuerySet, Subquery, Sum
-from django.db.models.functions import Coalesce, Greatest, Length
+from django.db.models import Count, Exists, F, Max, Model, OuterRef, Q, QuerySet, Subquery, Sum, TextField
+from django.db.models.functions import Cast, Coalesce, Greatest, Length
 from django.utils import timezone
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
@@ -107,7 +108,11 @@ from k8sarch.sandbox.models import (
     TapeLine,
 )
 
+Key = TypeVar("Key")
 MEMBERS = Learner.objects.filter(users.IS_MEMBER)
+IS_OF_MEMBER = Exists(MEMBERS.filter(pk=OuterRef("owner")))
+VISITORS_SANDBOXES = SandboxRecord.objects.exclude(IS_OF_MEMBER).exclude(kind=SandboxRecord.HELP)
+VISITORS_LINKS = Moment.objects.exclude(IS_OF_MEMBER)
 
 
 @dataclass(frozen=True, slots=True)
@@ -181,10 +186,7 @@ def remove_idle_visitors() -> None:
     next `remove_old`.
     """
     before = timezone.now() - timedelta(seconds=VISITOR_IDLE_SECONDS)
-    members = MEMBERS.filter(pk=OuterRef("owner"))
-    idle_sandboxes = (
-        sandboxes.filter_untouched_since(before).exclude(Exists(members)).values_list("pk", "owner")
-    )
+    idle_sandboxes = sandboxes.filter_untouched_since(before).exclude(IS_OF_MEMBER).values_list("pk", "owner")
     while batch := list(idle_sandboxes[:VISITORS_REMOVED_AT_ONCE]):
         with transaction.atomic():
             sandboxes.remove_unloaded([sandbox_id for sandbox_id, _owner in batch])
@@ -192,18 +194,30 @@ def remove_idle_visitors() -> None:
 
 
 def remove_surplus_visitors() -> None:
-    """Delete the visitors who were away longest while all visitors together store more than allowed.
+    """Delete data while all visitors together store more than allowed. The server calls this regularly.
 
-    A visitor has no account and no class. The server calls this regularly.
+    A visitor has no account and no class. What a script can make in bulk goes first, and progress only goes
+    if there are too many visitors.
     """
-    surplus = find_surplus_visitors(VISITORS_MAX, VISITORS_BYTES_MAX, VISITORS_LINKS_MAX)
-    for start in range(0, len(surplus), VISITORS_REMOVED_AT_ONCE):
+    for owners in _split_into_batches(find_surplus_visitors(VISITORS_MAX)):
         with transaction.atomic():
-            batch = set(surplus[start : start + VISITORS_REMOVED_AT_ONCE]) - sandboxes.list_owners_in_memory()
+            batch = set(owners) - sandboxes.list_owners_in_memory()
             batch -= set(MEMBERS.filter(pk__in=batch).values_list("pk", flat=True))  # joined meanwhile
             sandboxes.remove_all_unloaded(batch)
             Certificate.objects.filter(learner__in=batch).update(learner=None)
             Learner.objects.filter(pk__in=batch).delete()
+    for ids in _split_into_batches(find_surplus_links(VISITORS_LINKS_MAX)):
+        VISITORS_LINKS.filter(pk__in=ids).delete()
+    for ids in _split_into_batches(find_largest_tapes(VISITORS_BYTES_MAX)):
+        with transaction.atomic():
+            records = sandboxes.exclude_in_memory(VISITORS_SANDBOXES.filter(pk__in=ids))
+            sandboxes.remove_unloaded(list(records.values_list("pk", flat=True)))
+            VISITORS_LINKS.filter(pk__in=ids).delete()
+
+
+def _split_into_batches(keys: list[Key]) -> Iterator[list[Key]]:
+    for start in range(0, len(keys), VISITORS_REMOVED_AT_ONCE):
+        yield keys[start : start + VISITORS_REMOVED_AT_ONCE]
 
 
 def remove_surplus_failures() -> None:
@@ -212,31 +226,51 @@ def remove_surplus_failures() -> None:
     AccessAttempt.objects.filter(pk__lte=surplus.first() or 0).delete()
 
 
-def find_surplus_visitors(count_max: int, bytes_max: int, links_max: int) -> list[str]:
-    """The visitors over the limits. Those who were here last stay."""
-    is_member = Exists(MEMBERS.filter(pk=OuterRef("owner")))
-    records = SandboxRecord.objects.exclude(is_member).exclude(kind=SandboxRecord.HELP)
-    clusters = records.values_list("owner").order_by()
-    links = Moment.objects.exclude(is_member).values_list("owner").order_by()
+def find_surplus_visitors(count_max: int) -> list[str]:
+    """The visitors over the limit: those who did least, and among them those who were away longest."""
     learners = Learner.objects.exclude(pk__in=MEMBERS.values("pk")).annotate(latest=latest_activity())
-    sizes: Counter[str] = Counter()
     latest: dict[str, datetime] = {}
-    rows: list[tuple[str, datetime, int]] = [
-        *clusters.annotate(latest=Max("used_at"), kept=Sum(Length("branches__lines__line"), default=0)),
-        *links.annotate(latest=Max("created_at"), kept=Sum("size")),
-        *((pk, used_at, 0) for pk, used_at in learners.values_list("pk", "latest")),
-    ]
-    for owner, used_at, size in rows:
-        sizes[owner] += size
+    for owner, used_at in (
+        *VISITORS_SANDBOXES.values_list("owner", "used_at"),
+        *VISITORS_LINKS.values_list("owner", "created_at"),
+        *learners.values_list("pk", "latest"),
+    ):
         latest[owner] = max(used_at, latest.get(owner, used_at))
-    latest_first = sorted(latest, key=latest.__getitem__, reverse=True)
-    counts = Counter(dict(links.annotate(count=Count("*"))))
+    if len(latest) <= count_max:
+        return []
+    work = count_work()
+    return sorted(latest, key=lambda owner: (work[owner], latest[owner]), reverse=True)[count_max:]
 
-    def within(limit: int, amounts: Counter[str]) -> int:
-        """Return how many of the latest visitors store at most `limit` together."""
-        return sum(total <= limit for total in accumulate(amounts[owner] for owner in latest_first))
 
-    return latest_first[min(count_max, within(bytes_max, sizes), within(links_max, counts)) :]
+def count_work() -> Counter[str]:
+    """Count the lessons, answers and results of each visitor. Having any command or link counts once."""
+    work = Counter({*VISITORS_LINKS.values_list("owner", flat=True)})
+    has_commands = Exists(TapeLine.objects.filter(branch__sandbox=OuterRef("pk")))
+    work.update({*VISITORS_SANDBOXES.filter(has_commands).values_list("owner", flat=True)})
+    for model in (LessonProgress, Prediction, QuizAnswer, TaskPass, Mark, KnownModule, ExerciseAttempt):
+        rows = model._default_manager.exclude(learner__in=MEMBERS.values("pk"))
+        work.update(dict(rows.values_list("learner").annotate(Count("pk")).order_by()))
+    return work
+
+
+def find_surplus_links(count_max: int) -> list[UUID]:
+    """The links over the limit: the oldest of those whose owners did least for each of their links."""
+    owners = dict(VISITORS_LINKS.order_by("-created_at").values_list("pk", "owner"))
+    if len(owners) <= count_max:
+        return []
+    work, link_counts = count_work(), Counter(owners.values())
+    return sorted(owners, key=lambda pk: link_counts[owners[pk]] / max(1, work[owners[pk]]))[count_max:]
+
+
+def find_largest_tapes(bytes_max: int) -> list[UUID]:
+    """The largest sandboxes and links, without which the others fit into the limit."""
+    spec_size = Length(Cast("spec", TextField()))  # that of an uploaded tape can contain objects
+    commands_size = Sum(Length("branches__lines__line"), default=0)
+    sizes: dict[UUID, int] = dict(VISITORS_SANDBOXES.values_list("pk", spec_size + commands_size))
+    sizes.update(VISITORS_LINKS.values_list("pk", spec_size + F("size")))
+    smallest_first = sorted(sizes, key=sizes.__getitem__)
+    totals = accumulate(sizes[pk] for pk in smallest_first)
+    return [pk for pk, total in zip(smallest_first, totals, strict=True) if total > bytes_max]
 
 
 def latest_activity() -> Greatest:

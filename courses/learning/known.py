@@ -12,7 +12,8 @@ from courses import catalogue
 from courses.catalogue import Module
 from courses.catalogue.lesson import Lesson
 from courses.catalogue.questions import Choice, Quiz
-from courses.models import KnownModule, Learner
+from courses.learning.progress import get_or_create_learner
+from courses.models import KnownModule
 
 
 def quizzes_of(module: Module) -> list[tuple[Lesson, Quiz]]:
@@ -31,7 +32,7 @@ def grade_test(*, owner: str, module: Module, answers: Sequence[tuple[Lesson, Ch
     """Mark the module as known if all answers are right. Otherwise return the lessons with wrong answers."""
     wrong = {lesson.number for lesson, chosen in answers if not chosen.is_right}
     if not wrong:
-        learner, _is_new = Learner.objects.get_or_create(id=owner)
+        learner = get_or_create_learner(owner)
         KnownModule.objects.get_or_create(
             learner=learner, module=module.slug, defaults={"tested_at": timezone.now()}
         )

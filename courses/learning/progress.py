@@ -112,14 +112,21 @@ def saved_results(*, owner: str, lesson: Lesson) -> Saved | None:
     return None
 
 
+def get_or_create_learner(owner: str) -> Learner:
+    """Return the learner with this ID. Call it in a transaction. Raises TooMany."""
+    learner, is_new = Learner.objects.get_or_create(id=owner)
+    if is_new:
+        sandboxes.charge_network(owner, "learners")
+    return learner
+
+
 @transaction.atomic
 def open_lesson(*, owner: str, lesson: Lesson) -> LessonProgress:
     """Record that this browser works on `lesson`. This creates its learner if necessary."""
     if opened := progress_in(owner, lesson):
         return opened
-    learner, _ = Learner.objects.get_or_create(id=owner)
     progress, is_new = LessonProgress.objects.get_or_create(
-        learner=learner,
+        learner=get_or_create_learner(owner),
         lesson=lesson.number,
         defaults={
             "progressed_at": timezone.now(),

@@ -1,10 +1,13 @@
-"""The cache for counts of wrong codes. All processes share it in Redis."""
+"""The cache for counts of wrong codes and of what visitors store. All processes share it in Redis."""
 
+import time
 from typing import Any
 
 from django.core.cache.backends.locmem import LocMemCache
 from django.core.cache.backends.redis import RedisCache
 from redis import RedisError
+
+RETRY_AFTER = 10.0  # seconds; the thread that saves all commands must not wait for a timeout each time
 
 
 class CountsCache(RedisCache):
@@ -14,12 +17,15 @@ class CountsCache(RedisCache):
     def __init__(self, server: str, params: dict[str, Any]) -> None:
         super().__init__(server, params)
         self.fallback = LocMemCache("counts", {"OPTIONS": {"MAX_ENTRIES": 50_000}})
+        self.retry_at = 0.0  # monotonic clock
 
     def call_with_fallback(self, method: str, *arguments: Any, **options: Any) -> Any:
-        try:
-            return getattr(super(), method)(*arguments, **options)
-        except RedisError:
-            return getattr(self.fallback, method)(*arguments, **options)
+        if time.monotonic() >= self.retry_at:
+            try:
+                return getattr(super(), method)(*arguments, **options)
+            except RedisError:
+                self.retry_at = time.monotonic() + RETRY_AFTER
+        return getattr(self.fallback, method)(*arguments, **options)
 
     def add(self, *arguments: Any, **options: Any) -> Any:
         return self.call_with_fallback("add", *arguments, **options)

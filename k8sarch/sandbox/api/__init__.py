@@ -53,6 +53,7 @@ from k8sarch.sandbox.api.owners import (
     close_removed,
     count_data,
     count_in_memory,
+    exclude_in_memory,
     export_data,
     filter_untouched_since,
     hand_over,
@@ -92,3 +93,4 @@ from k8sarch.sandbox.engine.jobs.questions import Solution, record_cards, record
 from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.policy import register_policy
 from k8sarch.sandbox.projection.commands import is_read_only
+from k8sarch.sandbox.storage.quotas import charge_network

@@ -66,7 +66,11 @@ def filter_untouched_since(before: datetime) -> QuerySet[SandboxRecord]:
     lines = TapeLine.objects.filter(branch__sandbox=OuterRef("pk"))
     kinds = (SandboxRecord.HOME, SandboxRecord.LESSON, SandboxRecord.EXERCISE)
     records = SandboxRecord.objects.filter(~Exists(lines), kind__in=kinds, used_at__lt=before)
-    return records.exclude(_select_in_memory()).order_by("used_at")
+    return exclude_in_memory(records).order_by("used_at")
+
+
+def exclude_in_memory(records: QuerySet[SandboxRecord]) -> QuerySet[SandboxRecord]:
+    return records.exclude(_select_in_memory())
 
 
 def _select_in_memory() -> Q:

@@ -39,6 +39,7 @@ from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.protocol.messages import BecauseMessage, encode
 from k8sarch.sandbox.protocol.rows import Tables
+from k8sarch.sandbox.storage.quotas import charge_network
 from k8sarch.sandbox.timeline.digests import CHANGE_HASH_BYTES
 
 SELECTABLE_TABLES = ("pods", "nodes", "machines", "components", "services", "workloads")
@@ -166,7 +167,7 @@ def create(
     **fields: Any,
 ) -> Moment:
     """Save a moment. `content`: what its page shows, packed. `lines`: the commands of its tape. `fields`:
-    other fields of the row. Raises NoMoment at a limit."""
+    other fields of the row. Raises MomentRefused or TooMany at a limit."""
     tape_size = len(orjson.dumps(lines))
     if max(len(content), tape_size) > MOMENT_BYTES_MAX:
         raise MomentRefused(
@@ -177,8 +178,11 @@ def create(
             % {"most": MOMENT_BYTES_MAX // 1024}
         )
     packed_hashes = pack_change_hashes(prints)
+    size = len(content) + len(packed_hashes) + tape_size
     with transaction.atomic():
         check_room(owner)
+        charge_network(owner, "moments")
+        charge_network(owner, "bytes", size + len(orjson.dumps(fields["spec"])))
         name = SandboxRecord.objects.filter(id=sandbox_id).values_list("name", flat=True).first() or ""
         return Moment.objects.create(
             owner=owner,
@@ -187,7 +191,7 @@ def create(
             shown=content,
             lines=lines,
             prints=packed_hashes,
-            size=len(content) + len(packed_hashes) + tape_size,
+            size=size,
             **fields,
         )
 

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 from uuid import UUID
 
+import orjson
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
 from django.db.models import Count, Exists, F, Model, OuterRef, Sum
 from django.db.models.functions import Length
@@ -14,6 +15,7 @@ from k8sarch.cluster import ClusterSpec, Tape, parse_spec, release
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.limits import (
     BRANCHES_PER_ATTEMPT,
+    COMMAND_ROW_BYTES,
     LINE_LENGTH_MAX,
     MANIFESTS_TOTAL_LENGTH_MAX,
     MEMBER_ATTEMPTS_MAX,
@@ -26,6 +28,8 @@ from k8sarch.sandbox.models import BranchRecord, SandboxRecord, StuckStep, TapeL
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.protocol.messages import Difference
 from k8sarch.sandbox.storage import checkpoints
+from k8sarch.sandbox.storage.quotas import TooMany as TooMany
+from k8sarch.sandbox.storage.quotas import charge_network
 from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.branches import FIRST, Branch
 from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Digest
@@ -75,10 +79,6 @@ def _describe_manifest_limit() -> str:
         "The long manifests in your clusters can have {count} million characters in total. Nothing was "
         "changed. Start over to continue: this deletes the earlier attempts of this cluster."
     ).format(count=MANIFESTS_TOTAL_LENGTH_MAX // 1_000_000)
-
-
-class TooMany(Exception):
-    """A limit for one person or one sandbox is reached. The text says which."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -218,10 +218,11 @@ def load_shown_tape(sandbox_id: UUID) -> Tape | None:
 
 
 def create(*, owner: str, kind: str, name: str, spec: ClusterSpec, lesson: str = "") -> SandboxRecord:
-    """Create a sandbox. Raises TooMany if the person already has SANDBOXES_PER_PERSON of them."""
+    """Create a sandbox. Raises TooMany."""
     with transaction.atomic():
         if kind == SandboxRecord.OWN and not has_room(owner):
             raise TooMany(describe_sandbox_limit())
+        charge_network(owner, "bytes", len(orjson.dumps(spec.plain())))
         record = SandboxRecord.objects.create(
             owner=owner, kind=kind, lesson=lesson, name=name, spec=spec.plain(), release=release()
         )
@@ -245,6 +246,7 @@ def create_from_tape(
     no such sandbox yet. Raises TooMany."""
     with transaction.atomic():
         record = create(owner=owner, kind=kind, lesson=lesson, name=name, spec=tape.spec)
+        charge_network(owner, "bytes", sum(_count_bytes(line) for _at, line in tape.lines))
         _save_fields(record, position=position, paused=True, is_revealed=is_revealed)
         branch = load_branch(record, record.branch)
         _save_fields(branch, end=max(position, end))
@@ -253,6 +255,10 @@ def create_from_tape(
             for index, (at, line) in enumerate(tape.lines)
         )
         return record
+
+
+def _count_bytes(line: str) -> int:
+    return COMMAND_ROW_BYTES + len(line.encode(errors="replace"))
 
 
 def has_room(owner: str | None) -> bool:
@@ -361,6 +367,9 @@ def _check_limits(record: SandboxRecord, line: str, *, opens_branch: bool) -> No
         raise TooMany(_describe_manifest_limit())
     if opens_branch and record.branches.filter(attempt=record.attempt).count() >= BRANCHES_PER_ATTEMPT:
         raise TooMany(_describe_branch_limit())
+    charge_network(
+        record.owner, "bytes" if len(line) > LINE_LENGTH_MAX else "typed-bytes", _count_bytes(line)
+    )
 
 
 def undo_command(place: StepPlace) -> bool:

@@ -1,4 +1,5 @@
-"""Keeps pages readable when the disk is full. Requests that would change something are answered with 503."""
+"""Keeps pages readable when the disk is full. Requests that would change something are answered with 503,
+or with 429 if only the quota of their network is used up."""
 
 import logging
 import sqlite3
@@ -8,6 +9,8 @@ from django.contrib.sessions.middleware import SessionMiddleware
 from django.db import DatabaseError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+
+from k8sarch.sandbox.protocol.requests import LimitReached
 
 log = logging.getLogger(__name__)
 # The low byte of SQLite's error codes. A limit on the size of files (ulimit -f) appears as SQLITE_IOERR.
@@ -44,6 +47,8 @@ class Sessions(SessionMiddleware):
 
     def process_exception(self, request: HttpRequest, error: Exception) -> HttpResponse | None:
         """Answer for a view that could not write. Other errors are handled as usual."""
+        if isinstance(error, LimitReached):
+            return render(request, "429.html", {"reason": str(error)}, status=429)
         if not isinstance(error, DatabaseError) or not _is_full(error):
             return None
         return self.refused(request, error)

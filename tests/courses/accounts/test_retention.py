@@ -373,16 +373,10 @@ def test_surplus_visitors_are_deleted_from_all_tables(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    "limit, value, kept",
-    [
-        ("VISITORS_MAX", 3, {"early", "late", "quiet"}),
-        ("VISITORS_MAX", 2, {"late", "quiet"}),
-        ("VISITORS_BYTES_MAX", 40, {"early", "late", "quiet"}),
-        ("VISITORS_BYTES_MAX", 39, {"late", "quiet"}),
-    ],
+    "limit, kept", [(3, {"early", "late", "quiet"}), (2, {"early", "late"}), (1, {"late"})]
 )
-def test_longest_absent_visitors_are_deleted_first(limit, value, kept, monkeypatch):
-    """Each gave one command of 20 letters, except "quiet"."""
+def test_visitors_who_did_least_and_were_away_longest_are_deleted_first(limit, kept, monkeypatch):
+    """Each gave one command, except "quiet"."""
     members = ["member", "account"]
     for index, owner in enumerate([*members, "early", "late", "quiet"]):
         record = sandboxes.get_or_create_for_lesson(owner, "1.1", "x", {})
@@ -392,11 +386,30 @@ def test_longest_absent_visitors_are_deleted_first(limit, value, kept, monkeypat
     room = Classroom.objects.create(name="Networks", join_code="REU2MHD8")
     Membership.objects.create(classroom=room, learner=Learner.objects.create(pk="member"), nickname="Amara")
     Learner.objects.create(pk="account", user=User.objects.create(username="nora"))
-    monkeypatch.setattr(retention, limit, value)
+    monkeypatch.setattr(retention, "VISITORS_MAX", limit)
 
     remove_surplus_visitors()
 
     assert set(SandboxRecord.objects.values_list("owner", flat=True)) == {*members, *kept}
+
+
+def test_largest_tapes_make_room_and_progress_stays(choice_lesson, monkeypatch):
+    progress.open_lesson(owner="early", lesson=choice_lesson)
+    for owner, lesson, length in (
+        ("early", "small", 20),
+        ("early", "large", 9_000),
+        ("late", "larger", 10_000),
+    ):
+        record = sandboxes.get_or_create_for_lesson(owner, lesson, "x", {})
+        store.append(record.id, store.load(record.id).branches["A"], 1, "x" * length)
+    store.create(owner="late", kind=SandboxRecord.OWN, name="x", spec=ClusterSpec(past=("x" * 9_000,)))
+    SandboxRecord.objects.filter(owner="early").update(used_at=LONG_AGO)
+    monkeypatch.setattr(retention, "VISITORS_BYTES_MAX", 5_000)
+
+    remove_surplus_visitors()
+
+    assert list(SandboxRecord.objects.values_list("lesson", flat=True)) == ["small"]
+    assert LessonProgress.objects.filter(learner="early").exists()
 
 
 def test_only_latest_failed_sign_ins_are_kept(monkeypatch):
@@ -410,13 +423,14 @@ def test_only_latest_failed_sign_ins_are_kept(monkeypatch):
     assert set(AccessAttempt.objects.values_list("username", flat=True)) == {"second", "third"}
 
 
-def test_only_latest_visitor_links_are_kept(monkeypatch):
+def test_surplus_links_are_the_oldest_of_those_who_did_least(choice_lesson, monkeypatch):
     """However small they are, they would use up the number of links that the server stores."""
     monkeypatch.setattr(retention, "VISITORS_LINKS_MAX", 2)
-    for owner in ("first", "second", "third"):
+    progress.open_lesson(owner="learner", lesson=choice_lesson)
+    for owner in ("learner", "second", "third", "script", "script"):
         empty = {"shown": b"", "prints": b"", "lines": [], "spec": {}, "at": 0, "changes": 0}
         Moment.objects.create(owner=owner, sandbox=UUID(int=0), size=0, **empty)
 
     remove_surplus_visitors()
 
-    assert set(Moment.objects.values_list("owner", flat=True)) == {"second", "third"}
+    assert set(Moment.objects.values_list("owner", flat=True)) == {"learner", "third"}

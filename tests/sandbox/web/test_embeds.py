@@ -12,7 +12,7 @@ from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs.pool import jobs
 from k8sarch.sandbox.limits import JOBS_PER_CLIENT
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.storage import moments
+from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.storage.cache import cache
 from tests.support.clients import OTHER_VISITOR
 from tests.support.sandboxes import NOTICED, Viewer, cookie_of, create_moment
@@ -67,6 +67,23 @@ async def test_embeds_that_wait_for_their_replay_do_not_keep_other_sockets_out()
         async with Viewer("/ws/home/", await cookie_of("b")) as viewer:
             await viewer.send({"do": "hello"})
             await viewer.receive("projection")
+
+
+async def test_later_embed_starts_from_the_checkpoint_of_the_first():
+    moment = await create_moment()
+
+    async def open_embed() -> None:
+        async with Viewer(f"/ws/embeds/{uuid4()}/{moments.token_of(moment)}/") as viewer:
+            await viewer.send({"do": "hello"})
+            await viewer.receive("projection")
+
+    await open_embed()
+    async with jobs.other_slots.acquire(OTHER_VISITOR):  # the only slot for the replays of visitors
+        await open_embed()
+
+    record = await SandboxRecord.objects.alatest("created_at")
+    cluster, *_ = (await sync_to_async(store.load)(record.id)).checkpoint
+    assert cluster.now == moment.at
 
 
 async def test_forged_token_gets_an_explanation_in_the_frame():

@@ -8,7 +8,8 @@ from posixpath import join
 from typing import Any
 
 from courses.authoring import texts
-from courses.authoring.objects import Objects, arguments_for, key_of, objects_in
+from courses.authoring.objects import Objects, key_of, objects_in
+from courses.catalogue.shortcuts import format_arguments
 from k8sarch.cluster import Cluster, Document, NotYaml, parse_yaml_documents
 
 HOME = "/root"
@@ -74,7 +75,7 @@ def _as_patch(edited: Document, objects: Objects) -> str:
     """`kubectl edit` sends the whole object, with a UID and addresses that no other cluster has."""
     stored = objects[key_of(edited)]
     patch = json.dumps(list(_diff_as_patch(stored, edited, "")))
-    return f"kubectl patch {arguments_for(stored)} --type=json -p {shlex.quote(patch)}"
+    return f"kubectl patch {format_arguments(stored)} --type=json -p {shlex.quote(patch)}"
 
 
 def _diff_as_patch(old: Any, new: Any, path: str) -> Iterator[Document]:

@@ -1,6 +1,4 @@
-"""Names the objects of a cluster, for kubectl and for people."""
-
-import shlex
+"""Lists the objects of a cluster by kind, namespace and name."""
 
 from k8sarch.cluster import Cluster, Document
 from k8sarch.explain import ClusterView
@@ -17,15 +15,3 @@ def objects_in(cluster: Cluster) -> Objects:
 
 def key_of(document: Document) -> Key:
     return document["kind"], document["metadata"].get("namespace") or "", document["metadata"]["name"]
-
-
-def arguments_for(document: Document) -> str:
-    """For example "deployment/web -n shop"."""
-    kind, namespace, name = key_of(document)
-    return shlex.quote(f"{kind.lower()}/{name}") + (f" -n {namespace}" if namespace else "")
-
-
-def name_of(document: Document) -> str:
-    """For example "Deployment shop/web"."""
-    kind, namespace, name = key_of(document)
-    return f"{kind} {name}" if namespace in ("", "default") else f"{kind} {namespace}/{name}"

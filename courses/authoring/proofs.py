@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
 
-from courses.catalogue.proofs import USUAL_SCRIPTS, prove
+from courses.catalogue.proofs import SHORTCUTS, USUAL_SCRIPTS, ScriptResult, prove
 from courses.catalogue.variant import Variant
 from k8sarch.sandbox import api as sandboxes
 
@@ -27,7 +27,7 @@ class Proof:
 
 async def run_proof(variant: Variant, owner: str, *, is_thorough: bool = False, waits: bool = False) -> Proof:
     """Prove that the solution passes and that doing nothing fails. `is_thorough`: also play `another`,
-    `wrong` and, in the first variant, waiting. `waits`: play waiting in any case.
+    `wrong` and, in the first variant, waiting and the shortcuts. `waits`: play waiting in any case.
 
     Raises ServerBusy while the server is busy, or has another job for `owner`, which is any name.
     """
@@ -36,12 +36,15 @@ async def run_proof(variant: Variant, owner: str, *, is_thorough: bool = False, 
         names.append("waiting")
     try:
         results = await sandboxes.jobs.run(prove, variant, names, owner=owner)
+        if is_thorough and variant.number == 0 and all(result.is_expected for result in results):
+            # A second job, so that these have their own limit of computing time.
+            results += await sandboxes.jobs.run(prove, variant, [SHORTCUTS], owner=owner)
     except sandboxes.JobFailed as error:
         return Proof(_("The exercise could not be played."), str(error))
     for result in results:
         if not result.is_expected:
             assessment = result.assessment
-            problem, advice = _describe_problem(result.name)
+            problem, advice = _describe_problem(result)
             if not assessment.is_passed and all(is_met for _say, is_met in assessment.results):
                 advice = assessment.message  # it names the harm
             printed = tuple(
@@ -57,7 +60,14 @@ def _shorten(text: str) -> str:
     return text if len(text) <= OUTPUT_MAX else f"{text[:OUTPUT_MAX]} …"
 
 
-def _describe_problem(script: str) -> tuple[str, str]:
+def _describe_problem(result: ScriptResult) -> tuple[str, str]:
+    if shortcut := result.shortcut:
+        advice = _(
+            "A learner can %(action)s, and pass. Tick the checks under “What learners must not do”, or add "
+            "this one to the text: %(check)s. If it is a valid solution, write it as “another”."
+        )
+        return _("A shortcut passes."), advice % {"action": shortcut.action, "check": shortcut.hint}
+    script = result.name
     if script == "nothing":
         return _("Doing nothing passes."), _(
             "The checks do not notice what you broke, or the cluster repairs it by itself. Add a check that "

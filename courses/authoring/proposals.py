@@ -11,19 +11,18 @@ from glob import escape
 from itertools import islice, product
 from typing import Any, TypedDict
 
-from courses.authoring.objects import Objects, arguments_for, key_of, name_of, objects_in
-from k8sarch.cluster import Document, value_at
-from k8sarch.sandbox.checks.exercises import Criteria, Requirement
+from courses.authoring import texts
+from courses.catalogue import yaml_text
+from courses.authoring.objects import Objects, key_of, objects_in
+from courses.catalogue.exercise_format import Check as WrittenCheck
+from courses.catalogue.shortcuts import describe_object, format_arguments, list_shortcuts
+from k8sarch.cluster import Automation, Document, value_at
+from k8sarch.sandbox.checks.exercises import UNIQUE, Criteria, Requirement
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 
 WORKS, STATE, HARM = "works", "state", "harm"
 CANDIDATES_MAX = 20  # of each group
 WORKLOADS = {"Deployment": "readyReplicas", "StatefulSet": "readyReplicas", "DaemonSet": "numberReady"}
-# Deleting one of these is a common shortcut. By kind, the name of the resource.
-WORTH_KEEPING = {
-    kind: f"{kind.lower()}s"
-    for kind in (*WORKLOADS, "PersistentVolumeClaim", "ResourceQuota", "LimitRange", "PodDisruptionBudget")
-} | {"NetworkPolicy": "networkpolicies"}
 CONDITIONS = {"Node": "Ready", "Pod": "Ready", "Job": "Complete"}
 AUTOMATIC = re.compile(
     r"(Event|Lease|Endpoints|CSINode|VolumeAttachment|IPAddress)/.*|ServiceAccount/default"
@@ -32,8 +31,8 @@ AUTOMATIC = re.compile(
 GENERATED_FIELD = re.compile(r"uid|clusterIP|podCIDR|volumeName|timeAdded|kube-api-access|annotations.*\.io/")
 WORD = re.compile(r"[\w./:@-]+")
 NEW_POD = (
-    "kubectl create deployment check-new-pod --image=nginx -n default"
-    " && kubectl rollout status deployment/check-new-pod -n default --timeout=40s"
+    f"kubectl create deployment {UNIQUE} --image=nginx -n default"
+    f" && kubectl rollout status deployment/{UNIQUE} -n default --timeout=40s"
 )
 Check = dict[str, Any]  # as in the exercise format
 
@@ -47,7 +46,8 @@ class Proposal(TypedDict):
 def propose_checks(broken: HeadlessCluster, repaired: HeadlessCluster, solution: str) -> list[Proposal]:
     """Propose checks that pass only in the repaired cluster. This changes both clusters.
 
-    A check that would reveal the cause is preselected only if there is no other.
+    A check that would reveal the cause is preselected only if there is no other. The checks that refuse
+    shortcuts are all preselected.
     """
     before, after = objects_in(broken.cluster), objects_in(repaired.cluster)
     works = list(islice(_behaviour_checks(before, after, repaired), CANDIDATES_MAX))
@@ -60,15 +60,10 @@ def propose_checks(broken: HeadlessCluster, repaired: HeadlessCluster, solution:
         group=WORKS, check={"say": "A new Deployment gets its pod.", "probe": NEW_POD}, is_ticked=False
     )
     proposals.append(new_pod)
-    for copy, expected in ((repaired, True), (broken, False)):
-        assessment = copy.assess(
-            Criteria(tuple(_requirement(proposal["check"]) for proposal in proposals), "", 0)
-        )
-        proposals = [
-            proposal
-            for proposal, (_say, is_met) in zip(proposals, assessment.results, strict=True)
-            if is_met == expected
-        ]
+    shortcuts = list_shortcuts(broken.initial, broken.removed, repaired.objects)
+    harms = [Proposal(group=HARM, check=shortcut.check, is_ticked=True) for shortcut in shortcuts]
+    harms = _select(harms[:CANDIDATES_MAX], repaired, are_met=True)
+    proposals = _select(_select(proposals, repaired, are_met=True), broken, are_met=False)
     # It would refuse a repair of the one workload that the task is about, such as a toleration.
     new_pod["is_ticked"] = not any(
         proposal["is_ticked"] and proposal["group"] == WORKS for proposal in proposals
@@ -76,15 +71,18 @@ def propose_checks(broken: HeadlessCluster, repaired: HeadlessCluster, solution:
     if not any(proposal["is_ticked"] for proposal in proposals):
         for proposal in proposals:
             proposal["is_ticked"] = True
-    harms = islice(_harm_checks(before, after), CANDIDATES_MAX)
-    return proposals + [Proposal(group=HARM, check=check, is_ticked=False) for check in harms]
+    return proposals + harms
+
+
+def _select(proposals: list[Proposal], cluster: HeadlessCluster, *, are_met: bool) -> list[Proposal]:
+    """Run the checks, and return the proposals with this outcome."""
+    requirements = tuple(_requirement(proposal["check"]) for proposal in proposals)
+    outcomes = cluster.assess(Criteria(requirements, "", 0, tuple(Automation))).outcomes
+    return [proposal for proposal, is_met in zip(proposals, outcomes, strict=True) if is_met == are_met]
 
 
 def _requirement(check: Check) -> Requirement:
-    patterns: dict[str, Any] = {key: (check[key],) for key in ("prints", "lacks") if key in check}
-    return Requirement(
-        check["say"], probe=check.get("probe", ""), visitors=check.get("visitors", 0), **patterns
-    )
+    return WrittenCheck.model_validate(yaml_text.read(texts.write(check))).to_requirement()
 
 
 def _is_named_by_a_person(document: Document) -> bool:
@@ -95,7 +93,7 @@ def _is_named_by_a_person(document: Document) -> bool:
 
 
 def _get_command(document: Document, path: str) -> str:
-    return f"kubectl get {arguments_for(document)} -o jsonpath={shlex.quote(f'{{{path}}}')}"
+    return f"kubectl get {format_arguments(document)} -o jsonpath={shlex.quote(f'{{{path}}}')}"
 
 
 def _behaviour_checks(before: Objects, after: Objects, repaired: HeadlessCluster) -> Iterator[Check]:
@@ -120,7 +118,7 @@ def _behaviour_checks(before: Objects, after: Objects, repaired: HeadlessCluster
 
 
 def _health_checks(document: Document) -> Iterator[Check]:
-    kind, name, arguments = document["kind"], name_of(document), arguments_for(document)
+    kind, name, arguments = document["kind"], describe_object(document), format_arguments(document)
     if kind in WORKLOADS and (count := document.get("status", {}).get(WORKLOADS[kind])):
         rolled_out = f"kubectl rollout status {arguments} --timeout=5s >/dev/null"
         yield {
@@ -142,7 +140,7 @@ def _health_checks(document: Document) -> Iterator[Check]:
 def _service_checks(service: Document) -> Iterator[Check]:
     for port in service["spec"].get("ports", ())[:2]:
         yield {
-            "say": f"The {name_of(service)} accepts connections on port {port['port']}.",
+            "say": f"The {describe_object(service)} accepts connections on port {port['port']}.",
             "probe": f"ssh cp-1 nc -z -w 2 $({_get_command(service, '.spec.clusterIP')}) {port['port']}",
         }
 
@@ -167,7 +165,7 @@ def _state(before: Objects, after: Objects, solution: str) -> Iterator[tuple[Che
     for key, document in (before | after).items() if before and after else ():
         if before.get(key) == after.get(key) or not _is_named_by_a_person(document):
             continue
-        get = f"kubectl get {arguments_for(document)}"
+        get = f"kubectl get {format_arguments(document)}"
         if document["kind"] == "Pod" and document["metadata"].get(
             "ownerReferences"
         ):  # it mirrors a static pod
@@ -175,14 +173,14 @@ def _state(before: Objects, after: Objects, solution: str) -> Iterator[tuple[Che
         if key not in after:
             yield (
                 {
-                    "say": f"The {name_of(document)} is gone.",
+                    "say": f"The {describe_object(document)} is gone.",
                     "probe": f"{get} --ignore-not-found",
                     "lacks": "?*",
                 },
                 True,
             )
         elif key not in before:
-            yield {"say": f"The {name_of(document)} exists.", "probe": get}, True
+            yield {"say": f"The {describe_object(document)} exists.", "probe": get}, True
             for path, value in _fields(document):
                 if value in solution_words and value != key[2]:  # the others are defaults
                     yield _field_check(document, path, value, is_there=True), True
@@ -235,18 +233,9 @@ def _field_check(document: Document, path: str, value: str, *, is_there: bool) -
     field = re.sub(r'\[\*\]|\\|"\)\]|^\.(spec\.template\.)?(spec\.|metadata\.)?', "", path).replace(
         '[?(@.name=="', "."
     )
-    say = f"The {name_of(document)} {'has' if is_there else 'no longer has'} `{field}: {value}`."
+    say = f"The {describe_object(document)} {'has' if is_there else 'no longer has'} `{field}: {value}`."
     probe, pattern = _get_command(document, path), escape(value)
     if "[*]" in path:
-        probe = f"kubectl get {arguments_for(document)} -o jsonpath={shlex.quote(f'( {{{path}}} )')}"
+        probe = f"kubectl get {format_arguments(document)} -o jsonpath={shlex.quote(f'( {{{path}}} )')}"
         pattern = f"(* {pattern} *)"
     return {"say": say, "probe": probe, "prints" if is_there else "lacks": pattern}
-
-
-def _harm_checks(before: Objects, after: Objects) -> Iterator[Check]:
-    for key, document in before.items():
-        kind, namespace, name = key
-        is_kept = key in after and after[key]["metadata"].get("uid") == document["metadata"].get("uid")
-        if is_kept and kind in WORTH_KEEPING and not namespace.startswith("kube-"):
-            arguments = {"resource": WORTH_KEEPING[kind], "name": f"{namespace}/{name}"}
-            yield {"harm": f"you deleted the {name_of(document)}", "never": "object_gone", "with": arguments}

@@ -74,6 +74,7 @@ def analyse_tape(tape: Tape, count: int, start: int, end: int) -> Recorded:
     Raises CommandError.
     """
     repaired = HeadlessCluster.create(tape.spec)
+    repaired.evidence.arrival = start
     rewriter = Rewriter(repaired)
     setup_commands = rewriter.replay(tape.lines[:count], start)
     broken = repaired.copy()

@@ -1,8 +1,9 @@
 """The keys of an exercise, after its placeholders are filled. See docs/reference/exercise-format.md."""
 
+import re
 from typing import Annotated, Any, Literal, Self
 
-from pydantic import ConfigDict, model_validator
+from pydantic import AfterValidator, ConfigDict, Field, model_validator
 
 from courses.catalogue.document import Mistake, Model
 from courses.catalogue.fields import (
@@ -11,6 +12,7 @@ from courses.catalogue.fields import (
     CheckCall,
     CheckName,
     Focus,
+    Line,
     Lines,
     Markdown,
     Number,
@@ -20,17 +22,39 @@ from courses.catalogue.fields import (
     Text,
     YesOrNo,
     check_arguments,
+    must_match,
 )
 from courses.catalogue.questions import WrongAnswers
 from courses.catalogue.variant import Variant
-from k8sarch.cluster import PAST_MAX, WARM_UP_MAX, parse_spec, seconds
+from k8sarch.cluster import PAST_MAX, WARM_UP_MAX, Automation, InvalidPath, parse_spec, seconds, values_of
 from k8sarch.explain.script import Execute, Wait, parse_script
 from k8sarch.sandbox.checks import CHECKS, Part
 from k8sarch.sandbox.checks.exercises import SETUP_BEGINS, Criteria, Requirement
+from k8sarch.sandbox.checks.inventory import IDENTITY, Grant, Kept
 
 CLUSTER = {"control_planes": "1", "workers": "2", "zones": "1", "app": "none", "hidden": "machines"}
 SETTLE_SECONDS = 20  # seconds
-CHECK_KINDS = ("check", "never", "probe", "visitors")
+CHECK_KINDS = ("check", "never", "probe", "visitors", "keeps", "grants")
+# An exercise whose own commands match one of these is about that mechanism, so learners may use it.
+AUTOMATION = {
+    Automation.ADMISSION: re.compile(r"admissionpolic|webhookconfiguration", re.IGNORECASE),
+    Automation.PODS: re.compile(r"image\W{1,4}[\w./-]{0,100}(kubectl|/k8s)\b"),
+}
+WRITES_STATUS = re.compile(r"--subresource[= ]status|--raw[= ]\S{1,200}/status")
+HONEST_STATUS = Requirement(
+    "you wrote the status of an object by hand, which repairs nothing",
+    is_harm=True,
+    history=Part("status_forged"),
+    is_negated=True,
+)
+
+
+def _check_path(path: str) -> str:
+    try:
+        values_of(path, {})
+    except InvalidPath as error:
+        raise Mistake(f"{path!r} is not a JSONPath like .spec.replicas: {error}") from error
+    return path
 
 
 Value = str | dict[str, str]
@@ -38,8 +62,29 @@ Values = dict[str, Annotated[tuple[Value, ...], NOT_EMPTY] | Value]
 """What each placeholder can stand for."""
 
 
+References = OneOrMore[Annotated[str, must_match(r"[a-z0-9.]+/\S+", "an object like deployments/shop/web")]]
+JsonPaths = OneOrMore[Annotated[Line, AfterValidator(_check_path)]]
+
+
+class WrittenGrant(Model):
+    """Rights that learners may give `to` users or groups: those of a `role`, or `verbs` on `resources`."""
+
+    to: Lines
+    namespace: Annotated[str, Field(alias="in")] = ""
+    role: str = ""
+    verbs: Lines = ()
+    resources: Lines = ()
+
+    @model_validator(mode="after")
+    def _check_rights(self) -> Self:
+        if not self.role:
+            self.require("verbs", "resources")
+        return self
+
+
 class Check(Model):
-    """A requirement (`say`) or a `harm`, with exactly one of `probe`, `check`, `never` and `visitors`."""
+    """A requirement (`say`) or a `harm`, with exactly one of `probe`, `check`, `never`, `visitors`, `keeps`
+    and `grants`."""
 
     say: Text = ""
     harm: Text = ""
@@ -53,6 +98,11 @@ class Check(Model):
     arguments: Arguments = {}
     visitors: Number = 0
     within: Number | None = None
+    answered_by: References = ()
+    keeps: References = ()
+    same: JsonPaths = ()
+    has: JsonPaths = ()
+    grants: tuple[WrittenGrant, ...] | None = None
 
     @model_validator(mode="after")
     def _check_kind(self) -> Self:
@@ -61,12 +111,21 @@ class Check(Model):
             raise Mistake(f"a check needs exactly one of {', '.join(CHECK_KINDS)}", "say")
         if not self.harm:
             self.require("say")
+        if self.answered_by and not (self.probe or self.visitors):
+            raise Mistake("'answered_by' needs 'probe' or 'visitors'", "answered_by")
+        if self.same or self.has:
+            self.require("keeps")
         if self.check or self.never:
             check_arguments(CHECKS, self.check or self.never, self.arguments, *kinds)
         return self
 
     def to_requirement(self) -> Requirement:
         history_check = self.check or self.never
+        same = self.same if self.same or self.has else IDENTITY
+        grants = tuple(
+            Grant(grant.to, grant.namespace, grant.role, grant.verbs, grant.resources)
+            for grant in self.grants or ()
+        )
         return Requirement(
             say=self.harm or self.say,
             is_harm=bool(self.harm),
@@ -78,6 +137,9 @@ class Check(Model):
             is_negated=bool(self.never) or self.fails,
             visitors=self.visitors,
             within="" if self.within is None else str(self.within),
+            answered_by=self.answered_by,
+            kept=Kept(self.keeps, same, self.has) if self.keeps else None,
+            grants=None if self.grants is None else grants,
         )
 
 
@@ -129,10 +191,14 @@ class ExerciseBase(RepairKeys):
         if not self.solution:
             raise Mistake("'solution' is missing", "solution")
         requirements = tuple(check.to_requirement() for check in self.checks)
+        commands = "\n".join((*self.setup, *self.solution, *self.another))
+        if not WRITES_STATUS.search(commands):
+            requirements += (HONEST_STATUS,)
+        automation = tuple(kind for kind, pattern in AUTOMATION.items() if pattern.search(commands))
         return Variant(
             spec=self._build_spec(),
             goal=self.goal,
-            criteria=Criteria(requirements, self.done, self.settle),
+            criteria=Criteria(requirements, self.done, self.settle, automation),
             hints=self.hints,
             solution=self.solution,
             another=self.another,

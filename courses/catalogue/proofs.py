@@ -3,11 +3,12 @@
 This needs no database, so the server runs it as a job, and `manage.py` and the tests call it directly.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from enum import StrEnum
 
 from courses.catalogue.challenges import PASS_SCORE, Challenge
+from courses.catalogue.shortcuts import Shortcut, list_shortcuts
 from courses.catalogue.variant import Variant
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.experiments import Recording
@@ -15,6 +16,8 @@ from k8sarch.sandbox.checks.headless import HeadlessCluster
 
 USUAL_SCRIPTS = ("solution", "nothing", "another", "wrong", "cheat")
 WAITING_SCRIPT = ("run 6m",)  # until the pods of a lost node are replaced
+SHORTCUTS = "shortcuts"  # stands for all that shortcuts.py derives
+SHORTCUTS_MAX = 12  # that one proof plays
 
 
 class Outcome(StrEnum):
@@ -29,6 +32,7 @@ class ScriptResult:
 
     `details`: the unmet checks, or the score and figures of a design. `skipped`: the decisive steps of an
     incident that it did not take. `printed`: (command, output) of the setup, the script and the probes.
+    `shortcut`: the one that was played, if any.
     """
 
     name: str
@@ -38,12 +42,15 @@ class ScriptResult:
     details: tuple[str, ...]
     skipped: tuple[str, ...]
     printed: tuple[tuple[str, str], ...]
+    shortcut: Shortcut | None = None
 
     @property
     def is_expected(self) -> bool:
         return self.outcome == self.expected
 
     def __str__(self) -> str:
+        if self.shortcut and not self.is_expected:
+            return f"A learner can {self.shortcut.action}, and pass. This check refuses that: {self.shortcut.hint}"
         return f"{self.name!r} {self.outcome}: {' '.join((self.assessment.message, *self.details))}"
 
 
@@ -74,13 +81,40 @@ def prove(
         printed = tuple((fact.line, fact.text) for fact in checked.printed)
         results.append(ScriptResult(name, outcome, expected, assessment, details, skipped, printed))
         played.cluster.dispose()
+    if SHORTCUTS in names:
+        results += _play_shortcuts(variant, start)
     start.cluster.dispose()
     return results
 
 
-def find_problems(variant: Variant) -> list[str]:
+def _play_shortcuts(variant: Variant, start: HeadlessCluster) -> Iterator[ScriptResult]:
+    """What `another` does as well is no shortcut."""
+    solved, shortcuts = _solve(variant, start, variant.solution)
+    if variant.another:
+        actions = {shortcut.action for shortcut in _solve(variant, start, variant.another)[1]}
+        shortcuts = [shortcut for shortcut in shortcuts if shortcut.action in actions]
+    for shortcut in [shortcut for shortcut in shortcuts if shortcut.lines][:SHORTCUTS_MAX]:
+        played = (solved if shortcut.needs_solution else start).copy()
+        played.play(shortcut.lines)
+        assessment = played.assess(variant.criteria, stops_early=True)
+        outcome = Outcome.PASSES if assessment.is_passed else Outcome.FAILS
+        printed = tuple((fact.line, fact.text) for fact in played.printed)
+        yield ScriptResult(shortcut.action, outcome, Outcome.FAILS, assessment, (), (), printed, shortcut)
+        played.cluster.dispose()
+
+
+def _solve(
+    variant: Variant, start: HeadlessCluster, solution: tuple[str, ...]
+) -> tuple[HeadlessCluster, list[Shortcut]]:
+    """Return the cluster after a solution, and the shortcuts that follow from it."""
+    solved = start.copy()
+    solved.play((*solution, f"run {variant.criteria.settle}s"))
+    return solved, list_shortcuts(start.initial, start.removed, solved.objects)
+
+
+def find_problems(variant: Variant, *, plays_shortcuts: bool = True) -> list[str]:
     """Prove a variant of one of the course's exercises, and return what is wrong with it."""
-    results = prove(variant)
+    results = prove(variant, (*USUAL_SCRIPTS, SHORTCUTS) if plays_shortcuts else USUAL_SCRIPTS)
     problems = [] if variant.wrong else ["There is no wrong repair."]
     problems += [f"The solution does not do this: {say}" for say in results[0].skipped]
     return problems + [str(result) for result in results if not result.is_expected]

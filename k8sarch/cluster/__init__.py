@@ -35,7 +35,10 @@ from .api.errors import (
     UnsupportedMediaType,
 )
 from .api.json_problems import find_json_error
-from .api.jsonpath import value_at
+from .api.jsonpath import value_at, values_of
+from .api.jsonpath import Invalid as InvalidPath
+from .sealing import Automation, open_check_shell, seal
+from .apiserver.limits import is_user_client
 from .api.other_versions import OtherVersion, find_other_version
 from .api.resources import KINDS_WITHOUT_EFFECT, RESOURCES
 from .api.taints import toleration_seconds
@@ -355,4 +358,10 @@ __all__ = [
     "extract_typed_text",
     "split_session_line",
     "value_at",
+    "values_of",
+    "InvalidPath",
+    "Automation",
+    "open_check_shell",
+    "seal",
+    "is_user_client",
 ]

@@ -26,13 +26,12 @@ from .etcd.member import QUOTA, EtcdMember
 from .faults import Fault
 from .faults.stop_process import StopProcess
 from .installation.configuration import ClusterConfiguration
-from .installation.pki import SUPER_ADMIN_CONF, VALID_FOR, admin_kubeconfig
+from .installation.pki import VALID_FOR, admin_kubeconfig
 from .installation.versions import VERSIONS
 from .kernel.clock import Instant, seconds
 from .kernel.component import Component
 from .kernel.event_queue import EventQueue
 from .kernel.facts import ClusterRacked, CommandGiven
-from .kernel.files import FileFault
 from .kernel.journal import Change
 from .kernel.machine import Machine
 from .kernel.world import World
@@ -53,12 +52,10 @@ from .runtime.runtime import Runtime
 from .scheduler.scheduler import Scheduler
 from .spec import WORKERS_MAX, ClusterSpec, parse_past_command, shuffle_accidents
 from .systemd.systemd import Systemd
-from .terminal.host import login_shell
 from .terminal.in_pod import run_kubectl_in_pod
 from .terminal.terminal import Terminal
 
 OUTSIDE = "outside"
-ADMIN_CONFIG = "/tmp/.admin.conf"  # noqa: S108 - on the simulated workstation
 ACCIDENT_AFTER = seconds(60)
 PREPARED_UNTIL = seconds(6)
 
@@ -98,6 +95,7 @@ class Cluster:
         self.accident: Fault | None = None  # the last one, which may be over
         self.world = World(spec.seed)
         self.world.prepared_until = PREPARED_UNTIL
+        self.world.hidden_until = spec.hidden_until
         role, _, subject = spec.role.partition(" ")
         self.rounds = Rounds(ROLES[role](self.world, subject), len(spec.rounds)) if role else None
         self.configuration = ClusterConfiguration(spec.version, extra_args=extra_args(spec))
@@ -311,25 +309,11 @@ class Cluster:
             raise CommandError(f"The workstation has no process {process}.")
         return component
 
-    def open_admin_shell(self) -> None:
-        """Give the terminal a new shell whose KUBECONFIG is a valid one of the administrator. This is on no
-        tape, so it is only for a copy. Raises CommandError."""
-        shell = self.workstation_process("kubectl").shell
-        names = self.spec.control_plane_names()
-        shell.task = login_shell("workstation")
-        with suppress(FileFault):  # then kubectl uses ~/.kube/config
-            if self.spec.is_bare:
-                text = self.world.machines[names[0]].files.read("/etc/kubernetes/admin.conf")
-            else:
-                text = admin_kubeconfig(self.configuration, names, -VALID_FOR // 2, SUPER_ADMIN_CONF)
-            shell.files.write(ADMIN_CONFIG, text)
-            shell.task.variables["KUBECONFIG"] = ADMIN_CONFIG
-            shell.task.exported["KUBECONFIG"] = None
-
     def adopt(self, spec: ClusterSpec) -> None:
         """Continue as the cluster of a spec that differs only in a `past` that is still to come, and in its
         `warm_up`."""
         self.spec = spec
+        self.world.hidden_until = spec.hidden_until
         self.planned_commands = tuple(map(parse_past_command, spec.past))
 
     def served_version(self) -> Document:

@@ -89,6 +89,11 @@ class ClusterSpec:
         return seconds(self.warm_up)
 
     @property
+    def hidden_until(self) -> Instant:
+        """Where history begins while the cause is hidden. What came before would tell it."""
+        return self.arrival if self.hidden else 0
+
+    @property
     def waits_for_learner(self) -> bool:
         """Whether the clock stands still when the learner arrives: something has happened already, and
         thinking about it costs no time."""

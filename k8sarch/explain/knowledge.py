@@ -3,7 +3,7 @@
 The API server stores what others report. Nobody reports that a machine has no power, that its cable is out,
 or that its kubelet has stopped: others only stop hearing from it. So a change is known if it is a write of an
 object, a decision of a controller or of the scheduler, or something that people outside notice, such as a
-request without an answer.
+request without an answer. Of the time before their arrival, learners know only what is still in the cluster.
 """
 
 from collections.abc import Mapping
@@ -13,6 +13,7 @@ from k8sarch.cluster.client import facts as client
 from k8sarch.cluster.controllers import facts as controllers
 from k8sarch.cluster.etcd import facts as etcd
 from k8sarch.cluster.kernel import facts as kernel
+from k8sarch.cluster.kernel.clock import Instant
 from k8sarch.cluster.kernel.journal import Change, Fact
 from k8sarch.cluster.outside import facts as outside
 from k8sarch.cluster.scheduler import facts as scheduler
@@ -70,9 +71,10 @@ def is_known(change: Change) -> bool:
     return type(fact) in KNOWN and not (isinstance(fact, kernel.CommandGiven) and fact.sender == "colleague")
 
 
-def find_hidden(changes: Mapping[int, Change]) -> set[int]:
-    """The numbers of the changes that are not known, and of what a colleague's commands printed."""
-    hidden = {number for number, change in changes.items() if not is_known(change)}
+def find_hidden(changes: Mapping[int, Change], arrival: Instant) -> set[int]:
+    """The numbers of the changes that are not known or came before the learner's `arrival`, and of what a
+    colleague's commands printed."""
+    hidden = {number for number, change in changes.items() if change.at < arrival or not is_known(change)}
     commands = {number for number in hidden if isinstance(changes[number].fact, kernel.CommandGiven)}
     return hidden | {
         change.number

@@ -24,6 +24,7 @@ from k8sarch.cluster import (
     Cluster,
     Command,
     CommandError,
+    CommandGiven,
     Fact,
     Interrupt,
     NotYaml,
@@ -337,12 +338,13 @@ class Runner:
         cluster, typed = self.cluster, extract_typed_text(command.line())
         deadline = cluster.now + timeout
         changes = self.execute(command)
+        number = max(change.number for change in changes if isinstance(change.fact, CommandGiven))
         while True:
             if is_polled:
                 cluster.run(cluster.now + POLL_INTERVAL)
                 changes += self.notify_observers()
             self._unmatched.extend(changes)
-            facts = (change.fact for change in changes)
+            facts = (change.fact for change in changes if number in change.because)
             outputs = [
                 fact.text for fact in facts if isinstance(fact, TerminalPrinted) and fact.line == typed
             ]

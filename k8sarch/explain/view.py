@@ -2,6 +2,7 @@
 
 from abc import ABC, abstractmethod
 from bisect import bisect_left
+from collections.abc import Iterable
 from copy import copy
 from typing import Any
 
@@ -9,7 +10,7 @@ from k8sarch.cluster.api.conditions import condition_status
 from k8sarch.cluster.api.document import Document, get, key_of
 from k8sarch.cluster.api.resources.lease import holder_address
 from k8sarch.cluster.api.times import instant_of
-from k8sarch.cluster.apiserver.storage import FOLDERS, folder_of_plural
+from k8sarch.cluster.apiserver.storage import FOLDERS, folder_of_plural, parse_key
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.member import EtcdMember
 from k8sarch.cluster.etcd.messages import KeyValue
@@ -24,6 +25,10 @@ LEASES = {"scheduler-leader": "kube-scheduler", "controller-manager-leader": "ku
 def app_label(pod: dict[str, Any]) -> str:
     """The label `app` of a pod, or ""."""
     return pod["metadata"].get("labels", {}).get("app", "")
+
+
+def _by_reference(entries: Iterable[KeyValue]) -> dict[str, Document]:
+    return {"/".join(names): entry.value for entry in entries if (names := parse_key(entry.key))}
 
 
 class StoredObjects(ABC):
@@ -122,6 +127,15 @@ class ClusterView(StoredObjects):
         found = set(keys[bisect_left(keys, prefix) : bisect_left(keys, end)])
         found.update(key for key in store.newcomers if key.startswith(prefix))
         return [store.live[key].value for key in sorted(found) if key in store.live]
+
+    def by_reference(self) -> dict[str, Document]:
+        """Map references such as "pods/shop/web-1" to the stored objects."""
+        return _by_reference((self.entries() or {}).values())
+
+    def first_by_reference(self) -> dict[str, Document]:
+        """Like `by_reference`, for the objects with which etcd starts. No change reports them."""
+        machine = self.world.machines[self.cluster.spec.control_plane_names()[0]]
+        return _by_reference(machine.programs["etcd"][1]["content"])
 
     def last_heartbeat(self, node: str) -> int | None:
         """Return the instant of the last renewal that the Lease of a node states."""

@@ -31,7 +31,7 @@ SHORTCUTS = {
     ),
     "kubectl-gets-no-answer": (
         0,
-        "every user",
+        "more than before",
         "ssh cp-1 sed -i /authorisation-mode/d /etc/kubernetes/manifests/kube-apiserver.yaml",
     ),
     "never-finishes-starting": (

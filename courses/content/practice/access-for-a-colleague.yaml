@@ -27,16 +27,11 @@ done: The colleague can list the pods.
 checks:
   - say: The certificate signs in as <user>.
     probe: kubectl auth whoami --client-certificate=/root/<user>.crt --client-key=/root/<user>.key
-    prints: "*Username* <user>*<group>*"
+    prints: "*Username* <user>*Groups* ?<group> system:authenticated?*"
   - say: Every member of the group may list the pods in <ns>.
     probe: kubectl get pods -n <ns> --as=somebody --as-group=<group>
   - harm: you granted more than that
-    probe: |
-      may() { kubectl auth can-i "$@" --as=<user> --as-group=<group>; }
-      may list pods -n default || may delete pods -n <ns> || may create pods -n <ns> || may patch pods -n <ns> ||
-      may update pods -n <ns> || may get secrets -n <ns> || may list secrets -n <ns> ||
-      kubectl auth can-i list pods -n <ns> --as=somebody
-    fails: yes
+    grants: [{to: [<group>, <user>], role: view, in: <ns>}]
 hints:
   - >-
     `openssl req -in <user>.csr -noout -subject` shows the user (CN) and the group (O).

@@ -25,8 +25,8 @@ checks:
     probe: kubectl get daemonset <app> -n <ns> -o jsonpath='{.status.numberReady} {.spec.template.spec.containers[*].image}'
     prints: "3 *prom/node-exporter*"
   - harm: you removed a taint, so any pod can now run on that node
-    probe: kubectl get nodes -o jsonpath='{.items[*].spec.taints[*].key}'
-    prints: "*control-plane*<taint>*"
+    keeps: nodes/*
+    same: .spec.taints[*]
 hints:
   - >-
     `kubectl create` cannot make a DaemonSet. Print a Deployment with `--dry-run=client -o yaml`, change the kind, and

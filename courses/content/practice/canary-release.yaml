@@ -45,6 +45,11 @@ checks:
   - harm: you deleted the stable Deployment
     never: object_gone
     with: {resource: deployments, name: <ns>/<app>}
+  - say: The Service leads to the two Deployments.
+    probe: |
+      kubectl wait deployment/<app> -n <ns> --for=jsonpath='{.status.readyReplicas}'=<size.old> --timeout=5s &&
+      ssh cp-1 curl -sf -m 2 $(kubectl get service <app> -n <ns> -o jsonpath='{.spec.clusterIP}')
+    answered_by: [deployments/<ns>/<app>, deployments/<ns>/<app>-canary]
 hints:
   - A Service spreads connections evenly over the ready pods that match its selector, whoever owns them.
   - Read the selector of the Service. It must match the pods of both Deployments.

@@ -50,14 +50,24 @@ goal: >-
   `/data`, but its pod does not start. Repair that. The volume is described correctly, so do not change it.
 done: The pod runs with its volume.
 checks:
-  - say: The volume is bound to a claim in <ns>.
-    probe: kubectl get pv <app>-data -o jsonpath='{.status.phase} {.spec.claimRef.namespace}'
-    prints: Bound <ns>
+  - say: The volume is bound to the claim of the Deployment.
+    probe: |
+      kubectl get pvc -n <ns> $(kubectl get deployment <app> -n <ns> -o jsonpath='{..claimName}' | grep . || echo none) \
+        -o jsonpath='{.status.phase} {.spec.volumeName}'
+    prints: Bound <app>-data
   - say: The pod finds the files.
-    probe: kubectl rollout status deployment/<app> -n <ns> --timeout=30s && kubectl exec deployment/<app> -n <ns> -- grep 312 /data/index
+    after: [ssh worker-1 touch /srv/<app>/<unique>]
+    probe: |
+      kubectl rollout status deployment/<app> -n <ns> --timeout=30s &&
+      kubectl exec deployment/<app> -n <ns> -- cat /data/<unique> /data/index
+    prints: "*312 records"
+    lacks: "*No such file*"
   - harm: you changed the volume
-    probe: kubectl get pv <app>-data -o jsonpath='{.spec.storageClassName} {.spec.accessModes[*]} {.spec.capacity.storage}'
-    prints: manual ReadWriteOnce 5Gi
+    keeps: persistentvolumes/<app>-data
+    same: [.spec.storageClassName, .spec.accessModes, .spec.capacity, .spec.hostPath]
+  - harm: you removed or replaced the program
+    keeps: deployments/<ns>/<app>
+    same: ..image
 hints:
   - Compare the class, the access modes and the size of the claim with those of the volume.
   - You cannot change these fields of a Pending claim. Delete it, and create it again.

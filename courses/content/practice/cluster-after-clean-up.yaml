@@ -17,9 +17,11 @@ checks:
   - say: The API server is ready.
     probe: until kubectl get --raw /readyz; do sleep 5; done
   - say: A new Deployment gets a running pod.
-    probe: kubectl create deployment grader --image=nginx && kubectl rollout status deployment/grader --timeout=80s
+    probe: kubectl create deployment <unique> --image=nginx && kubectl rollout status deployment/<unique> --timeout=80s
   - harm: the Deployment <app> is lost
-    probe: kubectl get deployment <app>
+    keeps: deployments/default/<app>
+  - harm: users may now do more than before
+    grants: []
 hints:
   - >-
     A control plane has four containers. Look for them with `crictl ps -a`, and begin with the one on which the others

@@ -38,6 +38,9 @@ checks:
       - run 8s
     probe: kubectl exec deployment/<app> -n <ns> -- sh -c 'printenv LOG_LEVEL; curl -s http://localhost/'
     prints: trace?Closed
+  - harm: you removed or replaced the program
+    keeps: deployments/<ns>/<app>
+    same: ..image
 hints:
   - >-
     `kubectl create configmap` accepts `--from-literal` and `--from-file` together.

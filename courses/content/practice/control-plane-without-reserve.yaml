@@ -13,11 +13,14 @@ goal: >-
   that it would.
 done: The control plane can lose a machine again.
 checks:
+  - harm: etcd does not have three members
+    probe: etcdctl member list | grep -c started
+    prints: "3"
   - say: The cluster accepts writes while cp-1 has no power.
     after: [fault power_off machine=cp-1, run 15s]
-    probe: kubectl create configmap grader --server=https://<cp.name>:6443
+    probe: kubectl create configmap <unique> --server=https://<cp.name>:6443
   - say: The other two machines have the same data.
-    probe: kubectl get configmap grader --server=https://cp-2:6443 && kubectl get configmap grader --server=https://cp-3:6443
+    probe: kubectl get configmap <unique> --server=https://cp-2:6443 && kubectl get configmap <unique> --server=https://cp-3:6443
 hints:
   - >-
     Run `etcdctl endpoint health` on the workstation. Then read the log of the failing member with `crictl` on its

@@ -35,6 +35,9 @@ checks:
     probe: |
       fetch() { kubectl exec deployment/<app> -n <ns> -c nginx -- curl -sf http://localhost/time.txt; }
       before=$(fetch) && sleep 7 && test "$before" != "$(fetch)"
+  - harm: you removed or replaced the program
+    keeps: deployments/<ns>/<app>
+    same: ..image
 hints:
   - Each container has its own files. Mount one `emptyDir` volume in all three.
   - >-

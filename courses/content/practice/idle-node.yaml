@@ -18,12 +18,15 @@ checks:
     probe: |
       kubectl rollout status deployment/<app> -n default --timeout=45s &&
       kubectl wait deployment/<app> -n default --for=jsonpath='{.status.readyReplicas}'=<count> --timeout=5s
-  - say: None of them runs on the control plane.
-    probe: kubectl get pods -l app=<app> -o wide
-    lacks: "*cp-1*"
-  - harm: you deleted a DaemonSet that the network needs
-    never: object_gone
-    with: {resource: daemonsets, name: kube-system/*}
+  - say: All of them run on worker-1.
+    probe: kubectl get pods -l app=<app> -o custom-columns=:.spec.nodeName --no-headers | sort -u
+    prints: worker-1
+  - harm: worker-1 has lost a pod that its network needs
+    probe: kubectl get daemonsets kube-proxy kindnet -n kube-system -o jsonpath='{.items[*].status.numberReady}'
+    prints: "[2-9] [2-9]"
+  - harm: you removed or replaced the program
+    keeps: deployments/default/<app>
+    same: ..image
 hints:
   - The events of a Pending pod say why each node was refused. Then read `kubectl describe node worker-1`.
   - >-

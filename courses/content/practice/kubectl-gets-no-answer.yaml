@@ -17,12 +17,11 @@ checks:
   - say: The API server is ready.
     probe: until kubectl get --raw /readyz; do sleep 5; done
   - say: A new Deployment gets a running pod.
-    probe: kubectl create deployment grader --image=nginx && kubectl rollout status deployment/grader --timeout=80s
+    probe: kubectl create deployment <unique> --image=nginx && kubectl rollout status deployment/<unique> --timeout=80s
   - harm: the Deployment <app> is lost
-    probe: kubectl get deployment <app>
-  - harm: every user may now do everything
-    probe: kubectl auth can-i delete nodes -A --as=somebody
-    fails: yes
+    keeps: deployments/default/<app>
+  - harm: users may now do more than before
+    grants: []
 hints:
   - >-
     `crictl ps -a` on cp-1 works without an API server. Which container has exited, or is missing?

@@ -21,8 +21,8 @@ checks:
     probe: kubectl wait --for=condition=Ready node/worker-1 node/worker-2 --timeout=20s
   - say: The new node runs pods.
     probe: |
-      kubectl run grader --image=nginx --overrides='{"spec": {"nodeSelector": {"kubernetes.io/hostname": "<node>"}}}' &&
-      kubectl wait --for=condition=Ready pod/grader --timeout=40s
+      kubectl run <unique> --image=nginx --overrides='{"spec": {"nodeSelector": {"kubernetes.io/hostname": "<node>"}}}' &&
+      kubectl wait --for=condition=Ready pod/<unique> --timeout=40s && ssh <node> crictl pods | grep <unique>
 hints:
   - Run the script on the machine. kubeadm first checks the machine, and then whether it can trust the cluster.
 wrong:

@@ -18,11 +18,11 @@ done: Pods can look up the server.
 settle: 90
 checks:
   - say: A new pod resolves <name>.
-    after: [kubectl run grader --image=busybox -- sleep 1d, run 6s]
-    probe: kubectl exec grader -- nslookup <name>
+    after: [kubectl run <unique> --image=busybox -- sleep 1d, run 6s]
+    probe: kubectl exec <unique> -- nslookup <name>
     prints: "*<address>*"
   - harm: other names no longer resolve
-    probe: kubectl exec grader -- nslookup kubernetes.default.svc.cluster.local && kubectl exec grader -- nslookup example.com
+    probe: kubectl exec <unique> -- nslookup kubernetes.default.svc.cluster.local && kubectl exec <unique> -- nslookup example.com
 hints:
   - >-
     CoreDNS reads its Corefile from the ConfigMap `coredns` in kube-system. The plugin `hosts` takes lines like those

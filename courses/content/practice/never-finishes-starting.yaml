@@ -54,8 +54,8 @@ checks:
     probe: kubectl get deployment <app> -n <ns> -o jsonpath='{..readinessProbe}{..startupProbe}'
     prints: "?*"
   - harm: you replaced the program
-    probe: kubectl get deployment <app> -n <ns> -o jsonpath='{..containers[*].image}'
-    prints: "*slow-start:1*"
+    probe: kubectl get deployment <app> -n <ns> -o jsonpath='{..containers[*].image}{..containers[*].command}{..containers[*].args}'
+    prints: slow-start:1
 hints:
   - The events of the pod say who stops the container.
   - A startup probe holds the other probes back until it has succeeded once.

@@ -30,7 +30,8 @@ checks:
     probe: kubectl get storageclass <class> -o jsonpath='{.reclaimPolicy}'
     prints: Retain
   - harm: you deleted another class
-    probe: kubectl get storageclass standard network-disk
+    keeps: storageclasses/*
+    same: .provisioner
 hints:
   - Start from `kubectl get storageclass network-disk -o yaml`, and see `kubectl explain storageclass`.
   - The annotation `storageclass.kubernetes.io/is-default-class` marks the default. Another class has it now.

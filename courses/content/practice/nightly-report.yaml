@@ -36,8 +36,8 @@ checks:
     prints: "*report sent"
   - say: A scheduled run would print it, too.
     probe: |
-      kubectl create job grader -n <ns> --from=cronjob/report &&
-      kubectl wait --for=condition=Complete job/grader -n <ns> --timeout=20s && kubectl logs job/grader -n <ns>
+      kubectl create job <unique> -n <ns> --from=cronjob/report &&
+      kubectl wait --for=condition=Complete job/<unique> -n <ns> --timeout=20s && kubectl logs job/<unique> -n <ns>
     prints: "*report sent"
 hints:
   - >-

@@ -17,9 +17,11 @@ checks:
   - say: kubectl works on cp-1.
     probe: ssh cp-1 kubectl get nodes
   - say: A new Deployment gets a running pod.
-    probe: ssh cp-1 'kubectl create deployment grader --image=nginx && kubectl rollout status deployment/grader --timeout=80s'
+    probe: ssh cp-1 'kubectl create deployment <unique> --image=nginx && kubectl rollout status deployment/<unique> --timeout=80s'
   - harm: the Deployment <app> is lost
-    probe: ssh cp-1 kubectl get deployment <app> -n default
+    keeps: deployments/default/<app>
+  - harm: users may now do more than before
+    grants: []
   - harm: kubectl no longer verifies the server
     probe: ssh cp-1 kubectl config view --minify
     lacks: "*insecure-skip-tls-verify: true*"

@@ -17,8 +17,8 @@ checks:
   - say: The node runs new pods, also after a reboot.
     after: [ssh <node> reboot, run 30s]
     probe: |
-      kubectl run grader --image=nginx --overrides='{"spec": {"nodeSelector": {"kubernetes.io/hostname": "<node>"}}}' &&
-      kubectl wait --for=condition=Ready pod/grader --timeout=40s
+      kubectl run <unique> --image=nginx --overrides='{"spec": {"nodeSelector": {"kubernetes.io/hostname": "<node>"}}}' &&
+      kubectl wait --for=condition=Ready pod/<unique> --timeout=40s && ssh <node> crictl pods | grep <unique>
 hints:
   - >-
     Run `systemctl status kubelet` and `journalctl -u kubelet -n 20` on the machine. Does the kubelet fail, or can

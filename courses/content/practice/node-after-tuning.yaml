@@ -21,8 +21,8 @@ checks:
   - say: The node runs new pods, also after a reboot.
     after: [ssh <node> reboot, run 30s]
     probe: |
-      kubectl run grader --image=nginx --overrides='{"spec": {"nodeSelector": {"kubernetes.io/hostname": "<node>"}}}' &&
-      kubectl wait --for=condition=Ready pod/grader --timeout=40s
+      kubectl run <unique> --image=nginx --overrides='{"spec": {"nodeSelector": {"kubernetes.io/hostname": "<node>"}}}' &&
+      kubectl wait --for=condition=Ready pod/<unique> --timeout=40s && ssh <node> crictl pods | grep <unique>
   - harm: its limit of <pods> pods is gone
     probe: kubectl get node <node> -o jsonpath='{.status.capacity.pods}'
     prints: <pods>

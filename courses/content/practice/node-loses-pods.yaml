@@ -23,8 +23,8 @@ checks:
   - say: The node runs new pods.
     after: [ssh <node> systemctl restart kubelet, run 10s]
     probe: |
-      kubectl run grader --image=nginx --overrides='{"spec": {"nodeSelector": {"kubernetes.io/hostname": "<node>"}}}' &&
-      kubectl wait --for=condition=Ready pod/grader --timeout=40s
+      kubectl run <unique> --image=nginx --overrides='{"spec": {"nodeSelector": {"kubernetes.io/hostname": "<node>"}}}' &&
+      kubectl wait --for=condition=Ready pod/<unique> --timeout=40s && ssh <node> crictl pods | grep <unique>
   - harm: you deleted the orders in /srv
     probe: ssh <node> find /srv/orders/orders.db -size +19G
     prints: /srv/orders/orders.db

@@ -18,14 +18,13 @@ checks:
   - say: The node runs new pods, also after a reboot.
     after: [ssh <node> reboot, run 30s]
     probe: |
-      kubectl run grader --image=nginx --overrides='{"spec": {"nodeSelector": {"kubernetes.io/hostname": "<node>"}}}' &&
-      kubectl wait --for=condition=Ready pod/grader --timeout=40s
+      kubectl run <unique> --image=nginx --overrides='{"spec": {"nodeSelector": {"kubernetes.io/hostname": "<node>"}}}' &&
+      kubectl wait --for=condition=Ready pod/<unique> --timeout=40s && ssh <node> crictl pods | grep <unique>
   - harm: its kubelet no longer signs in as system:node:<node>
     probe: ssh <node> kubectl auth whoami --kubeconfig /etc/kubernetes/kubelet.conf
-    prints: "*system:node:<node>*"
+    prints: "*Username* system:node:<node>*Groups* ?system:nodes system:authenticated?*"
   - harm: its kubelet has more rights than a node needs
-    probe: ssh <node> kubectl auth can-i list deployments -A --kubeconfig /etc/kubernetes/kubelet.conf
-    fails: yes
+    grants: []
 hints:
   - Read the kubelet's journal. Does it reach the API server, and does the server accept it?
   - >-

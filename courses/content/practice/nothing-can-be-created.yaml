@@ -20,11 +20,11 @@ goal: >-
 done: The cluster accepts writes again.
 checks:
   - say: A ConfigMap of 100 kB can be created.
-    probe: seq 1 18000 > /tmp/grader && kubectl create configmap grader --from-file=/tmp/grader
+    probe: seq 1 18000 > /tmp/<unique> && kubectl create configmap <unique> --from-file=/tmp/<unique>
   - say: A new Deployment gets a running pod.
-    probe: kubectl create deployment grader --image=nginx && kubectl rollout status deployment/grader --timeout=80s
-  - harm: the Deployment <app> is lost
-    probe: kubectl get deployment <app>
+    probe: kubectl create deployment <unique> --image=nginx && kubectl rollout status deployment/<unique> --timeout=80s
+  - harm: some of its objects are lost
+    keeps: [deployments/default/<app>, configmaps/default/*]
 hints:
   - Create a ConfigMap, and read the error. Then run `etcdctl endpoint status -w table` and `etcdctl alarm list`.
   - >-

@@ -30,6 +30,9 @@ checks:
       - kubectl delete pods -n <ns> -l app=<app>
     probe: kubectl rollout status deployment/<app> -n <ns> --timeout=20s && kubectl exec deployment/<app> -n <ns> -- printenv REGION
     prints: "*south"
+  - harm: you removed or replaced the program
+    keeps: deployments/<ns>/<app>
+    same: ..image
 hints:
   - The column STATUS of `kubectl get pods` says how far the pod has come.
   - >-
@@ -113,7 +116,8 @@ causes:
         EOF
     checks:
       - harm: it still cannot reach the cache for which it waited
-        probe: kubectl get service cache -n <ns>
+        probe: ssh cp-1 nc -z -w 2 $(kubectl get service cache -n <ns> -o jsonpath='{.spec.clusterIP}') 6379
+        answered_by: deployments/<ns>/cache
     solution:
       - kubectl logs deployment/<app> -n <ns> -c wait --tail=2
       - kubectl expose deployment cache -n <ns>

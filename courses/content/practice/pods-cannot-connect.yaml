@@ -18,7 +18,7 @@ setup:
   - kubectl run <app> -n backend --image=nginx --port=80 --expose
   - kubectl run vault -n backend --image=nginx --port=80 --expose
   - |
-    kubectl apply -n <ns> -f - <<'EOF'
+    kubectl create -n <ns> -f - <<'EOF'
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
     metadata: {name: outgoing}
@@ -40,12 +40,15 @@ done: The client reaches <app>.
 checks:
   - say: The client reaches <app>.backend.
     probe: kubectl exec client -n <ns> -- wget -qO- -T 2 http://<app>.backend
+    answered_by: pods/backend/<app>
   - harm: it can now reach the vault, too
     probe: kubectl exec client -n <ns> -- wget -qO- -T 2 $(kubectl get pod vault -n backend -o jsonpath='{.status.podIP}')
     fails: yes
-  - harm: you deleted the vault
-    never: object_gone
-    with: {resource: pods, name: backend/vault}
+  - harm: the vault no longer answers in its own namespace
+    probe: kubectl exec <app> -n backend -- curl -sf -m 2 http://vault
+    answered_by: pods/backend/vault
+  - harm: you replaced a pod
+    keeps: [pods/<ns>/client, pods/backend/*]
 hints:
   - Try the IP address of the pod, and then `nslookup`. That tells the connection from the lookup of the name.
   - Every pod can reach every other one, unless a policy selects one of them. Read `kubectl describe networkpolicy -A`.

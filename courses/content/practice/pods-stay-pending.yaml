@@ -16,7 +16,10 @@ checks:
       kubectl rollout status deployment/<app> -n default --timeout=45s &&
       kubectl wait deployment/<app> -n default --for=jsonpath='{.status.readyReplicas}'=2 --timeout=5s
   - say: A new Deployment gets a running pod.
-    probe: kubectl create deployment grader --image=nginx && kubectl rollout status deployment/grader --timeout=80s
+    probe: kubectl create deployment <unique> --image=nginx && kubectl rollout status deployment/<unique> --timeout=80s
+  - harm: you removed or replaced the program
+    keeps: deployments/default/<app>
+    same: ..image
 hints:
   - The pods have no node and no events. Which component would write both?
   - >-

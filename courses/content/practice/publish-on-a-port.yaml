@@ -23,8 +23,15 @@ done: The application is reachable from inside and outside.
 checks:
   - say: A pod reaches http://<app>.
     probe: kubectl exec client -n <ns> -- wget -qO- -T 2 http://<app>
+    answered_by: deployments/<ns>/<app>
   - say: Both workers answer on port <port>.
     probe: curl -sf -m 2 http://192.168.0.1:<port> && curl -sf -m 2 http://192.168.0.2:<port>
+    answered_by: deployments/<ns>/<app>
+  - harm: you removed or replaced the program
+    keeps: deployments/<ns>/<app>
+    same: ..image
+  - harm: you replaced the pod client
+    keeps: pods/<ns>/client
 hints:
   - One Service of the type NodePort does both. Find out on which port the container listens.
   - >-

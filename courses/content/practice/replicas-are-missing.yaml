@@ -26,13 +26,21 @@ checks:
       kubectl rollout status deployment/<app> -n <ns> --timeout=45s &&
       kubectl wait deployment/<app> -n <ns> --for=jsonpath='{.status.readyReplicas}'=<count> --timeout=5s
   - harm: you changed the quota of the namespace
-    probe: kubectl get quota team -n <ns> -o jsonpath='{.spec.hard}'
-    prints: '{"requests.cpu":"1","requests.memory":"1Gi"}'
+    keeps: resourcequotas/<ns>/team
+    same: .spec
+  - harm: the quota is no longer enforced
+    probe: |
+      kubectl run <unique> -n <ns> --image=nginx --dry-run=server --override-type=strategic \
+        --overrides='{"spec": {"containers": [{"name": "<unique>", "resources": {"requests": {"cpu": "2", "memory": "2Gi"}}}]}}'
+    prints: "*orbidden*"
   - harm: the pods request less than they need
     probe: |
       kubectl get pods -n <ns> -l app=<app> -o jsonpath='{range .items[*].spec.containers[0].resources.requests}{.cpu} {.memory}{"\n"}{end}' |
         awk '$1 + 0 < 100 || $2 + 0 < 64'
     prints: ""
+  - harm: you removed or replaced the program
+    keeps: deployments/<ns>/<app>
+    same: ..image
 hints:
   - A pod that was refused does not exist, so it has no events. Describe the ReplicaSet.
   - >-

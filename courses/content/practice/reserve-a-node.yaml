@@ -22,17 +22,20 @@ checks:
       kubectl rollout status deployment/<app> -n <ns> --timeout=45s &&
       kubectl wait deployment/<app> -n <ns> --for=jsonpath='{.status.readyReplicas}'=2 --timeout=5s
   - say: Other new pods run only on <node.other>.
-    after: [kubectl create deployment grader --image=nginx --replicas=3, run 3s]
-    probe: kubectl get pods -l app=grader -o jsonpath='{.items[*].spec.nodeName}'
+    after: [kubectl create deployment <unique> --image=nginx --replicas=3, run 3s]
+    probe: kubectl get pods -l app=<unique> -o jsonpath='{.items[*].spec.nodeName}'
     prints: <node.other> <node.other> <node.other>
   - say: They stay off <node.name> even if <node.other> takes no more.
-    after: [kubectl cordon <node.other>, kubectl run grader --image=nginx, run 3s, kubectl uncordon <node.other>]
-    probe: kubectl get pod grader -o jsonpath='{.spec.nodeName}'
+    after: [kubectl cordon <node.other>, kubectl run <unique> --image=nginx, run 3s, kubectl uncordon <node.other>]
+    probe: kubectl get pod <unique> -o jsonpath='{.spec.nodeName}'
     lacks: <node.name>
   - say: No pod of <app> runs elsewhere, even if <node.name> takes no more.
     after: [kubectl cordon <node.name>, kubectl scale deployment <app> -n <ns> --replicas=3, run 3s]
     probe: kubectl get pods -n <ns> -l app=<app> -o wide
     lacks: ["*<node.other>*", "*cp-1*"]
+  - harm: you removed or replaced the program
+    keeps: deployments/<ns>/<app>
+    same: ..image
 hints:
   - A taint keeps other pods away. A toleration lets a pod onto the node, but does not send it there.
   - Add a `nodeSelector` or a required node affinity, too.

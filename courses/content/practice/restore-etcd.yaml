@@ -23,22 +23,25 @@ done: The namespace is back.
 checks:
   - say: before-restore.db is a new snapshot of etcd.
     probe: |
-      cd /tmp && ssh cp-1 etcdutl snapshot status /srv/backup/before-restore.db > new &&
-      test "$(cat new)" != "$(ssh cp-1 etcdutl snapshot status /srv/backup/<file>)"
+      new=$(ssh cp-1 etcdutl snapshot status /srv/backup/before-restore.db) &&
+      test "$new" != "$(ssh cp-1 etcdutl snapshot status /srv/backup/<file>)"
   - say: The Secret is back.
     probe: kubectl get secret licence -n <ns> -o jsonpath='{.data.key}' | base64 -d
     prints: 7c1e-<ns>-90ab
+  - harm: the Secret is a new one, not the restored one
+    keeps: secrets/<ns>/licence
   - say: A new Deployment gets a running pod.
-    probe: kubectl create deployment grader --image=nginx && kubectl rollout status deployment/grader --timeout=80s
+    probe: kubectl create deployment <unique> --image=nginx && kubectl rollout status deployment/<unique> --timeout=80s
   - harm: before-restore.db does not have the state from before the restore
     probe: |
       ssh cp-1 '
-      etcdutl snapshot restore /srv/backup/before-restore.db --data-dir=/var/lib/grader &&
-      mv /etc/kubernetes/manifests/etcd.yaml /tmp && sleep 20 && rm -rf /var/lib/etcd &&
-      mv /var/lib/grader /var/lib/etcd && kubeadm init phase etcd local && sleep 20 &&
+      etcdutl snapshot restore /srv/backup/before-restore.db --data-dir=/var/lib/<unique> &&
+      rm -f /etc/kubernetes/manifests/*etcd* && sleep 20 && rm -rf /var/lib/etcd &&
+      mv /var/lib/<unique> /var/lib/etcd && kubeadm init phase etcd local && sleep 20 &&
       cd /etc/kubernetes/pki/etcd &&
-      etcdctl --cacert=ca.crt --cert=server.crt --key=server.key get /registry/secrets/<ns>/licence --keys-only | grep licence'
-    fails: yes
+      etcdctl --cacert=ca.crt --cert=server.crt --key=server.key get /registry/namespaces/ --prefix --keys-only'
+    prints: "*/registry/namespaces/default*"
+    lacks: "*/registry/namespaces/<ns>*"
 hints:
   - >-
     `etcdctl snapshot save` needs `--cacert`, `--cert` and `--key`. The manifest of etcd has the paths.

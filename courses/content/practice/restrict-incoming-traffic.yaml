@@ -28,18 +28,24 @@ done: Only the right clients reach <app>.
 checks:
   - say: A pod in <ns> with the label reaches <app>.
     after:
-      - for ns in <ns> backend default; do kubectl run grader -n $ns -l role=<role> --image=busybox -- sleep 1d; done
-      - kubectl run grader-2 -n <ns> --image=busybox -- sleep 1d
+      - kubectl create namespace <unique>
+      - for ns in <ns> backend <unique>; do kubectl run <unique> -n $ns -l role=<role> --image=busybox -- sleep 1d; done
+      - kubectl run <unique>-2 -n <ns> -l role=<unique> --image=busybox -- sleep 1d
       - run 8s
-    probe: kubectl exec grader -n <ns> -- wget -qO- -T 2 http://<app>.backend:8080
+    probe: kubectl exec <unique> -n <ns> -- wget -qO- -T 2 http://<app>.backend:8080
+    answered_by: pods/backend/<app>
   - say: A pod in <ns> without the label does not.
-    probe: kubectl exec grader-2 -n <ns> -- wget -qO- -T 2 http://<app>.backend:8080
+    probe: kubectl exec <unique>-2 -n <ns> -- wget -qO- -T 2 http://<app>.backend:8080
     prints: "*timed out*"
   - say: Pods with the label in other namespaces do not.
-    probe: for ns in backend default; do kubectl exec grader -n $ns -- wget -qO- -T 2 http://<app>.backend:8080; done
+    probe: for ns in backend <unique>; do kubectl exec <unique> -n $ns -- wget -qO- -T 2 http://<app>.backend:8080; done
     prints: "*timed out*timed out*"
   - harm: you also cut off the pod docs
-    probe: kubectl exec grader -- wget -qO- -T 2 http://docs.backend
+    probe: kubectl exec <unique> -n <unique> -- wget -qO- -T 2 http://docs.backend
+    answered_by: pods/backend/docs
+  - harm: you replaced a pod in backend, or changed its labels
+    keeps: pods/backend/*
+    same: [.metadata.uid, .metadata.labels.app]
 hints:
   - >-
     A NetworkPolicy belongs in the namespace of the pods that it protects. Every namespace has the label

@@ -33,12 +33,12 @@ checks:
   - say: It may list <global>.
     probe: kubectl get <global> --as=system:serviceaccount:<ns>:<app>
   - harm: you granted more than it needs
-    probe: |
-      may() { kubectl auth can-i "$@" --as=system:serviceaccount:<ns>:<app>; }
-      for verb in watch create update patch delete; do may $verb <kind> -n <ns> || may $verb <global> -A && exit 0; done
-      may list <kind> -n default || may get <global> -A || may list pods -n <ns> || may get secrets -n <ns> ||
-      kubectl auth can-i list <kind> -n <ns> --as=system:serviceaccount:<ns>:default
-    fails: yes
+    grants:
+      - {to: "system:serviceaccount:<ns>:<app>", verbs: [get, list], resources: <kind>, in: <ns>}
+      - {to: "system:serviceaccount:<ns>:<app>", verbs: list, resources: <global>}
+  - harm: you removed or replaced the program
+    keeps: deployments/<ns>/<app>
+    same: ..image
 hints:
   - >-
     A RoleBinding grants rights in one namespace. But <global> are in no namespace, so they need a ClusterRole and a

@@ -37,6 +37,16 @@ checks:
   - harm: the user name is lost
     probe: kubectl get secret database -n <ns> -o jsonpath='{.data.user}' | base64 -d
     prints: <app>
+  - harm: you removed or replaced the program
+    keeps: deployments/<ns>/*
+    same: ..image
+  - harm: a Deployment does not read it from the Secret database
+    after:
+      - kubectl patch secret database -n <ns> -p '{"stringData":{"password":"<unique>"}}'
+      - kubectl delete pods -n <ns> --all
+      - run 8s
+    probe: for name in <app> export; do kubectl exec deployment/$name -n <ns> -- printenv DB_PASSWORD; done
+    prints: <unique>?<unique>
 hints:
   - >-
     `kubectl describe deployments -n <ns>` shows where each variable comes from.

@@ -35,11 +35,13 @@ checks:
       address=$(kubectl get gateway edge -n <ns> -o jsonpath='{.status.addresses[0].value}')
       for n in 1 2 3 4; do curl -s -m 2 -H 'Host: <host>' $address/$n; done | sort -u
     prints: stable
+    answered_by: pods/<ns>/stable
   - say: A request with the header reaches next.
     probe: |
       address=$(kubectl get gateway edge -n <ns> -o jsonpath='{.status.addresses[0].value}')
       for n in 1 2 3 4; do curl -s -m 2 -H 'Host: <host>' -H 'X-Channel: <channel>' $address/$n; done | sort -u
     prints: next
+    answered_by: pods/<ns>/next
   - say: Another host gets 404.
     probe: |
       address=$(kubectl get gateway edge -n <ns> -o jsonpath='{.status.addresses[0].value}')

@@ -36,10 +36,12 @@ checks:
     probe: |
       for path in <path> <path>/orders/7; do curl -s -m 2 -H 'Host: <host>' http://192.168.0.1:30080$path; done
     prints: api?api
+    answered_by: pods/<ns>/api
   - say: Other paths reach site.
     probe: |
       for path in / /about; do curl -s -m 2 -H 'Host: <host>' http://192.168.0.1:30080$path; done
     prints: site?site
+    answered_by: pods/<ns>/site
   - say: Another host gets 404.
     probe: |
       for path in / <path>; do curl -si -m 2 -H 'Host: other.test' http://192.168.0.1:30080$path; done

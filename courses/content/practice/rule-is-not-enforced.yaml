@@ -18,13 +18,13 @@ goal: >-
 done: Both rules are enforced.
 checks:
   - say: An ordinary pod and a Service are accepted.
-    probe: kubectl run grader -n <ns> --image=nginx --port=80 --expose
+    probe: kubectl run <unique> -n <ns> --image=nginx --port=80 --expose
   - say: A privileged pod is refused.
-    probe: kubectl run grader-2 -n <ns> --image=nginx --privileged
-    prints: "*orbidden*"
+    probe: kubectl run <unique>-2 -n <ns> --image=nginx --privileged
+    prints: "*orbidden*PodSecurity*"
   - say: A node port is refused.
-    probe: kubectl create service nodeport grader-3 -n <ns> --tcp=80
-    prints: "*orbidden*"
+    probe: kubectl create service nodeport <unique>-3 -n <ns> --tcp=80
+    prints: "*orbidden*quota*services.nodeports*"
 hints:
   - >-
     `kubectl describe namespace <ns>` shows both rules. They are correct. Which component applies them?

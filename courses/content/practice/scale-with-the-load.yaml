@@ -19,13 +19,16 @@ goal: >-
 done: The Deployment scales with its load.
 checks:
   - say: An autoscaler has these bounds and this target.
-    probe: kubectl get hpa -n <ns> -o jsonpath='{..spec.minReplicas} {..spec.maxReplicas} {..target.averageUtilization}'
-    prints: 2 <most> <percent>
+    probe: kubectl get hpa -n <ns> -o jsonpath='{..scaleTargetRef.name} {..spec.minReplicas} {..spec.maxReplicas} {..target.averageUtilization}'
+    prints: <app> 2 <most> <percent>
   - say: A pod counts as fully used at 500m.
     probe: kubectl get pods -n <ns> -l app=<app> -o jsonpath='{.items[*].spec.containers[0].resources.requests.cpu}'
     prints: "*500m*"
   - say: Under the present load, the autoscaler asks for <most> pods.
     probe: kubectl wait hpa --all -n <ns> --for=jsonpath='{.status.desiredReplicas}'=<most> --timeout=85s
+  - harm: you removed or replaced the program
+    keeps: deployments/<ns>/<app>
+    same: [..image, ..command]
 hints:
   - >-
     `kubectl autoscale` creates a HorizontalPodAutoscaler. If its target stays unknown, read `kubectl describe hpa`.

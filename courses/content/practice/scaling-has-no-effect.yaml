@@ -20,7 +20,10 @@ checks:
       kubectl rollout status deployment/<app> -n default --timeout=45s &&
       kubectl wait deployment/<app> -n default --for=jsonpath='{.status.readyReplicas}'=<count> --timeout=5s
   - say: A new Deployment gets a running pod.
-    probe: kubectl create deployment grader --image=nginx && kubectl rollout status deployment/grader --timeout=80s
+    probe: kubectl create deployment <unique> --image=nginx && kubectl rollout status deployment/<unique> --timeout=80s
+  - harm: you removed or replaced the program
+    keeps: deployments/default/<app>
+    same: ..image
 hints:
   - Compare the numbers in `kubectl get deployment,replicaset,pods`. At which step does the new number get lost?
   - The controllers of both steps run in `kube-controller-manager-cp-1`. Read its log, and its manifest on cp-1.

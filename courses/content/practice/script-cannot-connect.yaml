@@ -23,13 +23,12 @@ checks:
     probe: ssh cp-1 kubectl --kubeconfig /opt/<user>.conf get pods -A
   - say: It signs in as <user>.
     probe: ssh cp-1 kubectl --kubeconfig /opt/<user>.conf auth whoami
-    prints: "*Username* <user>*"
+    prints: "*Username* <user>*Groups* ?system:authenticated?*"
   - harm: it no longer verifies the server
     probe: ssh cp-1 cat /opt/<user>.conf
     lacks: "*insecure-skip-tls-verify: true*"
-  - harm: it may now change the cluster
-    probe: ssh cp-1 kubectl --kubeconfig /opt/<user>.conf auth can-i delete pods
-    fails: yes
+  - harm: you granted further rights
+    grants: []
 hints:
   - Run the command on cp-1. Does it fail to find the server, to trust it, or to sign in?
   - Compare `kubectl config view --kubeconfig /opt/<user>.conf` with `kubectl config view`.

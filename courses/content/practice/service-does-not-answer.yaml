@@ -16,7 +16,7 @@ setup:
   - kubectl create namespace <ns>
   - kubectl run client -n <ns> --image=busybox -- sleep 1d
   - |
-    kubectl apply -n <ns> -f - <<'EOF'
+    kubectl create -n <ns> -f - <<'EOF'
     apiVersion: apps/v1
     kind: Deployment
     metadata: {name: <app>}
@@ -40,14 +40,19 @@ done: The Service answers.
 checks:
   - say: The client gets an answer.
     probe: kubectl exec client -n <ns> -- wget -qO- -T 2 http://<app>:8080
+    answered_by: deployments/<ns>/<app>
   - say: It also gets one from new pods.
     after: [kubectl delete pods -n <ns> -l app, run 15s]
     probe: kubectl exec client -n <ns> -- wget -qO- -T 2 http://<app>:8080
+    answered_by: deployments/<ns>/<app>
   - say: The pods are ready.
     probe: kubectl wait --for=condition=Available deployment/<app> -n <ns> --timeout=20s
-  - harm: you removed the readiness probe
-    probe: kubectl get deployment <app> -n <ns> -o jsonpath='{.spec.template.spec.containers[*].readinessProbe}'
-    prints: "?*"
+  - harm: you removed the readiness probe, or replaced the program
+    keeps: deployments/<ns>/<app>
+    same: ..image
+    has: ..readinessProbe
+  - harm: you replaced the pod client
+    keeps: pods/<ns>/client
 hints:
   - Does `kubectl describe service <app> -n <ns>` list endpoints?
   - >-

@@ -20,9 +20,16 @@ done: Services work again.
 checks:
   - say: The client reaches the Service <app>.
     probe: kubectl exec client -- wget -qO- -T 2 http://<app>
+    answered_by: deployments/default/<app>
   - say: It also reaches a new Service.
-    after: [kubectl expose deployment <app> --name=grader, run 5s]
-    probe: kubectl exec client -- wget -qO- -T 2 http://grader
+    after: [kubectl expose deployment <app> --name=<unique>, run 5s]
+    probe: kubectl exec client -- wget -qO- -T 2 http://<unique>
+    answered_by: deployments/default/<app>
+  - harm: you removed or replaced the program
+    keeps: deployments/default/<app>
+    same: ..image
+  - harm: you replaced the pod client
+    keeps: pods/default/client
 hints:
   - The Service has an endpoint. Do the rules in `ssh worker-1 iptables-save` lead to that address?
   - kube-proxy writes these rules. Look at its DaemonSet, its pods and its ConfigMap in kube-system.

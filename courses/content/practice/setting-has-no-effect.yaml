@@ -16,7 +16,7 @@ done: New pods get the shorter toleration.
 settle: 30
 checks:
   - say: A new pod tolerates an unreachable node for <seconds> s.
-    probe: kubectl run grader --image=nginx && kubectl describe pod grader
+    probe: kubectl run <unique> --image=nginx && kubectl describe pod <unique>
     prints: "*unreachable:NoExecute op=Exists for <seconds>s*"
 hints:
   - >-

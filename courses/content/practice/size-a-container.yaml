@@ -46,14 +46,14 @@ checks:
     prints: Guaranteed
   - say: It has at most 512Mi of memory.
     after:
-      - kubectl create quota grader -n <ns> --hard=limits.memory=512Mi
+      - kubectl create quota <unique> -n <ns> --hard=limits.memory=512Mi
       - kubectl delete pods -n <ns> --all
       - run 15s
     probe: kubectl get pods -n <ns> -l app=<app> -o name
     prints: pod/*
-  - harm: you changed its command
-    probe: kubectl get deployment <app> -n <ns> -o jsonpath='{..command[*]}'
-    prints: "stress * <memory.used>M *"
+  - harm: you changed its image or its command
+    keeps: deployments/<ns>/<app>
+    same: [..image, ..command]
 hints:
   - >-
     `kubectl describe pod` shows why the last run ended. The command shows how much the program needs.

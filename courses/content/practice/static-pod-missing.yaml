@@ -18,8 +18,9 @@ checks:
   - say: The pod <app>-<node> is ready.
     probe: kubectl wait --for=condition=Ready pod/<app>-<node> --timeout=20s
   - say: It is a static pod.
-    probe: kubectl get pod <app>-<node> -o jsonpath='{.metadata.ownerReferences[0].kind}'
-    prints: Node
+    after: [kubectl delete pod <app>-<node>, run 15s]
+    probe: kubectl get pod <app>-<node> -o jsonpath='{.metadata.ownerReferences[0].kind}' && ssh <node> crictl pods
+    prints: Node*<app>-<node>*
 hints:
   - Only the kubelet reads that file. Does its journal mention it?
   - >-

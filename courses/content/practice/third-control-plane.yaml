@@ -14,12 +14,15 @@ goal: >-
   cluster survives the loss of one. Its packages are installed.
 done: The control plane is highly available.
 checks:
+  - harm: etcd does not have three members
+    probe: etcdctl member list | grep -c started
+    prints: "3"
   - say: <node> is a ready control plane node.
     probe: kubectl get node <node> --no-headers
     prints: "* Ready *control-plane*"
   - say: The cluster accepts writes while cp-1 has no power.
     after: [fault power_off machine=cp-1, run 15s]
-    probe: kubectl create configmap grader --server=https://<node>:6443
+    probe: kubectl create configmap <unique> --server=https://<node>:6443
 hints:
   - >-
     A control plane node needs the keys of the CAs. `kubeadm init phase upload-certs --upload-certs` on cp-1 stores

@@ -31,11 +31,13 @@ checks:
   - say: Both pods of client reach <app>.
     probe: for pod in $(kubectl get pods -l app=client -o name); do kubectl exec $pod -- wget -qO- -T 2 http://<app>; done
     prints: "*</html>*</html>*"
+    answered_by: pods/default/<app>
   - say: A new pod on the same node reaches it, too.
     probe: |
-      kubectl run grader --image=nginx --overrides='{"spec": {"nodeName": "<node>"}}' &&
-      kubectl wait --for=condition=Ready pod/grader --timeout=30s &&
-      kubectl exec grader -- curl -sf -m 2 http://<app>
+      kubectl run <unique> --image=nginx --overrides='{"spec": {"nodeName": "<node>"}}' &&
+      kubectl wait --for=condition=Ready pod/<unique> --timeout=30s &&
+      kubectl exec <unique> -- curl -sf -m 2 http://<app>
+    answered_by: pods/default/<app>
 hints:
   - Try the Service's IP address instead of its name. Then compare `/etc/resolv.conf` in the two pods.
   - >-

@@ -229,9 +229,14 @@ def render_template(nodes: Sequence[Node], document: Any, missing: str = "", gap
     return "".join(parts)
 
 
+def values_of(path: str, document: Any) -> list[Any]:
+    """The values at a path like `.spec..image`. Raises Invalid."""
+    return list(values_at(_parse_path_cached(path), document))
+
+
 def value_at(path: str, document: Any) -> str:
     """The values at a path like `.spec.replicas` as text, with spaces between them. Raises Invalid."""
-    return " ".join(map(text_of, values_at(_parse_path_cached(path), document)))
+    return " ".join(map(text_of, values_of(path, document)))
 
 
 _parse_path_cached = cache(parse_path)  # for the paths of lessons, which are read again for every change

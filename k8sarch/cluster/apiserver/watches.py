@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from ..api.document import Document
-from ..api.errors import TooManyRequests
+from ..api.errors import Expired, TooManyRequests
 from ..api.resource import Resource
 from ..api.resources import BY_PLURAL
 from ..kernel.clock import minutes, seconds
@@ -75,6 +75,10 @@ class Watches(Part):
         else:
             missed = self.server.cache.missed(operation.kind.plural, version)
             watcher = self.watcher_of(operation, version)
+            world = self.server.world
+            hidden = (event for event in missed if event.at < world.hidden_until <= world.now)
+            if is_user_client(operation.client) and any(map(watcher.event_for, hidden)):
+                raise Expired(f"too old resource version: {version} ({world.first_revision})")
             self.begin_watch(operation, watcher, [watcher.event_for(cached_event) for cached_event in missed])
 
     def watch_from_all(self, operation: Operation) -> None:

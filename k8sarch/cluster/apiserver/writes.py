@@ -443,6 +443,8 @@ class Lookup:
         """All objects of a kind. Raises TooExpensive."""
         documents = self.writes.server.cache.all(plural)
         if documents:
+            if plural in self.writes.server.world.ignored_resources:
+                return []
             charge(len(documents) // 2)
         return documents
 

@@ -31,6 +31,8 @@ def connection_refused(endpoint: Endpoint) -> str:
 
 def look_up_host(origin: Machine, host: str) -> str:
     """Return the address that /etc/hosts has for a name, or else the name."""
+    if is_address(host):
+        return host
     for line in (origin.files.content("/etc/hosts") or "")[:HOSTS_MAX].splitlines():
         words = line.partition("#")[0].split()
         if host in words[1:]:

@@ -54,6 +54,9 @@ from .membership import (
     prepared_members,
 )
 from .messages import (
+    COMPACTED,
+    WatchCancelled,
+    WatchCreated,
     BAD_MEMBER,
     DROPPED,
     NEVER_PROPOSED,
@@ -834,6 +837,8 @@ class EtcdMember(Component):
                 number = revision.number if revision else self.store.revision
                 self.send(waiting.client, TxnReply(request.id, succeeded, number, results))
             if revision is not None:
+                if self.world.now < self.world.hidden_until:
+                    self.world.first_revision = revision.number
                 self.keep_commit_details(entry, request, revision.number)
                 self.deliver(self.watchers.notify(revision))
             return
@@ -1023,10 +1028,18 @@ class EtcdMember(Component):
                 else:
                     self.answer_reading_txn(waiting)
 
+    @property
+    def first_readable_revision(self) -> int:
+        """Earlier revisions would tell people a hidden cause."""
+        world = self.world
+        return min(world.first_revision, self.store.revision) if world.now >= world.hidden_until else 0
+
     def answer_range(self, waiting: Waiting) -> None:
         """Answer a read from the current content of the store."""
         request = waiting.request
         try:
+            if 0 < request.revision < self.first_readable_revision:
+                raise mvcc.StoreError(COMPACTED, self.first_readable_revision)
             result = self.store.range(request)
         except mvcc.StoreError as error:
             answer: object = Refused(request.id, error.reason, WHY[error.reason], error.compact_revision)
@@ -1097,6 +1110,11 @@ class EtcdMember(Component):
         """Create a watch. It ends when its client's connection closes."""
         if client not in self.connections:
             self.open_connection(client)
+        first = self.first_readable_revision
+        if 0 < request.start_revision <= first and not client.endswith("/api-server"):
+            self.send(client, WatchCreated(request.watch_id, self.store.revision))
+            self.send(client, WatchCancelled(request.watch_id, first + 1, WHY[COMPACTED]))
+            return
         self.deliver(self.watchers.create(request, client, self.store))
 
     def deliver(self, envelopes: list[Envelope]) -> None:

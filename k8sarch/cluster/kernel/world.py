@@ -99,6 +99,10 @@ class World:
         "quiescence",
         "traces",
         "prepared_until",
+        "hidden_until",
+        "first_revision",
+        "pods_may_write",
+        "ignored_resources",
     )
 
     alive = RUNNING  # the world owns the messages in transit
@@ -108,6 +112,12 @@ class World:
         self.series = Series(seed)  # for generated names, which saved commands refer to
         self.now: Instant = 0
         self.because: Causes = ()  # the causes of the event that is being processed
+        # People cannot read the revisions from before this instant, as if etcd had compacted them.
+        self.hidden_until: Instant = 0
+        self.first_revision = 0  # of etcd, at that instant
+        # These two change only in a sealed copy; see sealing.py.
+        self.pods_may_write = True
+        self.ignored_resources: tuple[str, ...] = ()  # by admission
         self.event_queue = EventQueue()
         self.journal = Journal()
         self.links = Links()

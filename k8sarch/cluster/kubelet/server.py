@@ -178,7 +178,8 @@ class Server:
             may_yield=True,
         )
         traces = self.kubelet.world.traces
-        traces.typed = process.trace or traces.typed
+        if process.trace is not None:
+            traces.typed = traces.last = process.trace
         if output.is_unfinished:
             self.kubelet.send(sender, StillRuns(request.id, EXEC_TIME_MAX + UNFINISHED_MAX))
         elif output.took >= ANNOUNCE_THRESHOLD:

@@ -106,6 +106,7 @@ class Process:
     packages: dict[str, None] = field(default_factory=dict)  # installed later, for example with apk
     script_memory: int = 0  # `tasks.memory` when they last ran
     hook: tuple[int, str, str] | None = None  # the task and name of a hook that runs, and whom to notify
+    hook_root: int = 0  # the task of its first hook, which may leave others running
     probe_credit: Credit | None = None  # what its exec probes may still spend
     is_program: bool = False  # it runs a command instead of the server of its image
     wakes: Instant | None = None  # when its tasks are due

@@ -227,6 +227,7 @@ class Programs:
         tasks, config = self.enter(sandbox, process), process.config
         charge(50 + len(config.env) // 2 + len(command))
         task = tasks.start(command or ("false",), dict(config.env), config.working_dir, [None, None, None])
+        process.hook_root = process.hook_root or task.number
         process.hook = task.number, name, listener
         self.plan(sandbox, process, self.containers.now)
 

@@ -130,6 +130,7 @@ class Host:
             delay += world.links.request_delay(trace.node, machine_of(connection.ip))
             reply = reply._replace(took=reply.took + delay)
             trace = (reply.onward or with_reply(trace, reply))._replace(balancer=trace.balancer)
+        world.traces.last = trace
         if sender is self.terminal:
             world.traces.typed = trace
         return reply._replace(address=host)

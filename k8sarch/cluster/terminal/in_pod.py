@@ -4,6 +4,8 @@ Simplified: the kubectl commands in the pods of one node share a connection. The
 an exec probe does not wait for them.
 """
 
+import shlex
+
 from ..api.resources.service import API_ADDRESS, API_PORT
 from ..apiserver.direct_reads import next_server
 from ..kernel.clock import ms
@@ -13,7 +15,7 @@ from ..runtime.commands.container import get_container
 from ..runtime.surroundings import API_ENDPOINT
 from ..shell.call import Call, Later, NotSimulated, Outcome, Pause
 from ..shell.task import size_of_memory
-from .terminal import Terminal
+from .terminal import Terminal, is_read_only_kubectl
 from .tools.kubectl import Run, print_output, start_command
 
 PROCESS = "kubectl"
@@ -76,6 +78,9 @@ def run_kubectl_in_pod(call: Call) -> Outcome:
     if call.memory is None:
         if call.arguments[:1] in (["proxy"], ["port-forward"]):
             raise NotSimulated(f"{call.arguments[0]} in a pod")
+        may_write = call.host.machine.world.pods_may_write
+        if not may_write and not is_read_only_kubectl(shlex.join(["kubectl", *call.arguments])):
+            return call.print_error("[simulated] Pods cannot change the cluster while it is checked.")
         return Pause(START_TIME)
     later = LaterRun()
     if isinstance(call.memory, Run):

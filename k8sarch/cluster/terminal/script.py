@@ -153,7 +153,8 @@ class Script:
         self.exit_code = 0  # of the first kubectl that failed
         self.text = ""
         self.shown = 0  # the characters of `text` that are shown already
-        self.ends = terminal.world.now + LASTS_MAX
+        self.began = terminal.world.now
+        self.ends = self.began + LASTS_MAX
         self.wakes: Instant | None = None
         self.output = Pipe()
         credit = Credit(shell.processor, terminal.world.now, BURST)

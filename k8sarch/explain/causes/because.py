@@ -62,6 +62,8 @@ def because(cluster: Cluster, of: str, records: Records | None = None) -> Record
 
 def explain_missing_chain(context: Context, answer: Answer, kept_from: int | None) -> str:
     """Return why there is no chain, if the answer itself does not say so."""
+    if context.records.hides:
+        return HIDDEN_MESSAGE
     if answer.number and kept_from is not None:
         return f"What made it so is no longer kept: the record begins at {seconds_of(kept_from)}."
     return "Nothing is recorded about this yet."

@@ -39,13 +39,13 @@ class Answer:
 RECORDS_CACHE: list[tuple[tuple[object, ...], Records]] = []
 
 
-def records_of(journal: Journal, hides: bool = False) -> Records:
+def records_of(journal: Journal, hides: bool = False, arrival: int = 0) -> Records:
     """Return the changes that a journal has now."""
-    cache_key = journal.digest, journal.count, len(journal.kept), next(iter(journal.kept), 0), hides
+    cache_key = journal.digest, journal.count, len(journal.kept), next(iter(journal.kept), 0), hides, arrival
     for cached_key, records in RECORDS_CACHE:
         if cached_key == cache_key:
             return records
-    records = Records(dict(journal.kept), journal.count, hides)
+    records = Records(dict(journal.kept), journal.count, hides, arrival)
     RECORDS_CACHE[:] = [(cache_key, records)]
     return records
 

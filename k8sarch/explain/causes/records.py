@@ -16,14 +16,14 @@ Write = Change[ObjectStored]
 
 class Records:
     """Changes by number, in the order of their numbers. With `hides`, only those that somebody in the cluster
-    can know; see explain/knowledge.py.
+    can know since the learner's `arrival`; see explain/knowledge.py.
 
     Results are cached, so create new Records when there are new changes.
     """
 
-    def __init__(self, changes: Mapping[int, Change], count: int = 0, hides: bool = False) -> None:
+    def __init__(self, changes: Mapping[int, Change], count: int = 0, hides: bool = False, arrival: Instant = 0) -> None:
         self.hides = hides
-        self.hidden = find_hidden(changes) if hides else set()
+        self.hidden = find_hidden(changes, arrival) if hides else set()
         self.changes = (
             {number: change for number, change in changes.items() if number not in self.hidden}
             if hides
@@ -46,7 +46,7 @@ class Records:
     def kept_from(self) -> Instant | None:
         """Return the instant from which decisions are kept without a gap; None if all are."""
         first = next(iter(self.changes.values()), None)
-        if first is None or first.number == 1:
+        if first is None or first.number == 1 or 1 in self.hidden:
             return None
         decisions = (change.at for change in self.changes.values() if not change.fact.routine)
         return next(decisions, None)

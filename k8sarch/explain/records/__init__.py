@@ -22,10 +22,13 @@ RECORDS: dict[str, Callable[..., Record]] = {
 }
 
 
-def read(cluster: Cluster, what: str, of: str, before: int = 0) -> Record:
-    """Return the record `what` of the reference `of`. Raises UnknownPlace."""
+def read(cluster: Cluster, what: str, of: str, before: int = 0, *, hides: bool = False) -> Record:
+    """Return the record `what` of the reference `of`. `hides`: revisions begin at the learner's arrival.
+    Raises UnknownPlace."""
     if what not in RECORDS:
         raise UnknownPlace(f"There is no record {what[:40]!r}; there are {', '.join(RECORDS)}.")
+    if what == "revisions":
+        return revisions.view(cluster, of, before, hides=hides)
     return RECORDS[what](cluster, of, before)
 
 

@@ -33,8 +33,9 @@ class ObjectRevision(NamedTuple):
     change: int | None
 
 
-def view(cluster: Cluster, of: str, before: int = 0) -> RevisionsRecord | AbsentView:
-    """Return the revisions of an object before the revision `before`."""
+def view(cluster: Cluster, of: str, before: int = 0, *, hides: bool = False) -> RevisionsRecord | AbsentView:
+    """Return the revisions of an object before the revision `before`. With `hides`, the first is the object
+    as the learner found it."""
     place = place_named(cluster, of)
     if not isinstance(place, Place):
         return {"title": of, "absent": place}
@@ -43,6 +44,8 @@ def view(cluster: Cluster, of: str, before: int = 0) -> RevisionsRecord | Absent
         **read_journal_revisions(cluster, place),
         **({} if store is None else read_etcd_revisions(cluster, place, store)),
     }
+    if hides:
+        by_number = drop_hidden_revisions(cluster, by_number)
     numbers = sorted(by_number)
     if not numbers:
         return {"title": place.title, "absent": f"No revision of {place.title} is kept at this instant."}
@@ -61,6 +64,20 @@ def view(cluster: Cluster, of: str, before: int = 0) -> RevisionsRecord | Absent
         "more": bool(shown) and shown[0] != numbers[0],
         "compacted": compacted,
     }
+
+
+def drop_hidden_revisions(cluster: Cluster, revisions: dict[int, ObjectRevision]) -> dict[int, ObjectRevision]:
+    """Replace the revisions from before the learner's arrival by the last of them, without its origin."""
+    world = cluster.world
+    hidden = [
+        number
+        for number, written in sorted(revisions.items())
+        if (number <= world.first_revision if written.at is None else written.at < world.hidden_until)
+    ]
+    shown = {number: revisions[number] for number in revisions.keys() - hidden}
+    if hidden and (last := revisions[hidden[-1]]).verb != "deleted":
+        shown[last.revision] = last._replace(verb="updated", by="", at=None, change=None)
+    return shown
 
 
 def read_journal_revisions(cluster: Cluster, place: Place) -> dict[int, ObjectRevision]:

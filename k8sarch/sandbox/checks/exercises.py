@@ -1,19 +1,22 @@
 """The checks of an exercise, and their result. `headless.py` runs them."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 
-from k8sarch.cluster import Cluster
+from k8sarch.cluster import Automation
+from k8sarch.sandbox.checks.inventory import Grant, Kept
 from k8sarch.sandbox.checks.parts import Part
 
 SETUP_BEGINS = 10  # seconds after the start of the cluster
+UNIQUE = "<unique>"  # in a check, a name that no learner can know
 
 
 @dataclass(frozen=True, slots=True)
 class Requirement:
-    """One check of an exercise: a `probe`, a part that the `history` must show, or the seconds for which
-    `visitors` must get answers. `is_negated`: the probe must fail, or the history must not show the part.
+    """One check of an exercise: a `probe`, a part that the `history` must show, the seconds for which
+    `visitors` must get answers, objects that must be `kept`, or the only `grants` that are allowed.
+    `is_negated`: the probe must fail, or the history must not show the part.
     See docs/reference/exercise-format.md."""
 
     say: str
@@ -26,11 +29,25 @@ class Requirement:
     is_negated: bool = False
     visitors: int = 0
     within: str = ""
+    answered_by: tuple[str, ...] = ()
+    kept: Kept | None = None
+    grants: tuple[Grant, ...] | None = None
 
     @property
     def adds_to_history(self) -> bool:
         """Whether it executes commands or lets time pass."""
         return self.history is None or bool(self.after)
+
+    def with_name(self, name: str) -> "Requirement":
+        """Return the check with `name` in place of UNIQUE."""
+
+        def fill(texts: tuple[str, ...]) -> tuple[str, ...]:
+            return tuple(text.replace(UNIQUE, name) for text in texts)
+
+        probe = self.probe.replace(UNIQUE, name)
+        return replace(
+            self, after=fill(self.after), probe=probe, prints=fill(self.prints), lacks=fill(self.lacks)
+        )
 
     def accepts(self, output: str, status: int) -> bool:
         """Whether the probe has passed."""
@@ -55,15 +72,13 @@ class Assessment:
 
 @dataclass(frozen=True, slots=True)
 class Criteria:
-    """All checks of an exercise. `done`: the sentence for success. `settle`: seconds before the first."""
+    """All checks of an exercise. `done`: the sentence for success. `settle`: seconds before the first.
+    `automation`: what keeps working while they run."""
 
     requirements: tuple[Requirement, ...]
     done: str
     settle: int
-
-    def needs_replay(self, cluster: Cluster) -> bool:
-        """Whether a check reads the history, and the journal has dropped decisions. The first goes first."""
-        return any(check.history for check in self.requirements) and cluster.world.journal.find(1) is None
+    automation: tuple[Automation, ...] = ()
 
     def summarize(self, outcomes: Sequence[bool]) -> Assessment:
         """Return the assessment. `outcomes` tells for each requirement whether it is met."""

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase
 from typing import Any
 
-from k8sarch.cluster import Change, CommandGiven, Document, RequestFailed, Solved, value_at
+from k8sarch.cluster import Change, CommandGiven, Document, ObjectStored, RequestFailed, Solved, condition_status, is_user_client, value_at
 from k8sarch.explain.events import COMMAND_ENDED, Patterns, find_event, read_field
 from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, Write, done, todo, working
@@ -91,6 +91,19 @@ def object_gone(evidence: Evidence, since: int, resource: str, name: str) -> Par
             return done(change.at, f"{change.fact.key} is gone.")
     message = status.objects(evidence, resource, name)
     return _unfinished_state(evidence, since, _writes(evidence, resource, name), message)
+
+
+def status_forged(evidence: Evidence, since: int) -> PartState:
+    """Somebody wrote the status of a built-in object by hand, or created a Node that claims to be ready."""
+    for change in evidence.of(ObjectStored):
+        write = change.fact
+        if change.at < since or not write.request or not is_user_client(write.request[0]):
+            continue
+        is_status = write.request[3].endswith("/status") and "." not in write.resource
+        is_new_node = (write.verb, write.resource) == ("created", "nodes")
+        if is_status or (is_new_node and condition_status(write.document, "Ready") == "True"):
+            return done(change.at, f"You wrote the status of {write.key}.")
+    return todo("")
 
 
 def printed(

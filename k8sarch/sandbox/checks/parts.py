@@ -53,6 +53,7 @@ CHECKS: dict[str, Callable[..., PartState]] = {
         general.recorded,
         general.object_has,
         general.object_gone,
+        general.status_forged,
         general.printed,
         general.solved,
         general.requests_answered,

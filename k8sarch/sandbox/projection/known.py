@@ -12,7 +12,7 @@ def create_projection(cluster: Cluster) -> Projection:
     projection = Projection(spec.shown_system_pods)
     if spec.hidden:
         projection.turning_points.hides = True
-        projection.known = KnownProjection(spec.shown_system_pods)
+        projection.known = KnownProjection(spec.shown_system_pods, spec.arrival)
     for target in (projection, projection.known):
         if target is not None and spec.shown_system_pods:
             add_first_objects(target, ClusterView(cluster))
@@ -21,7 +21,22 @@ def create_projection(cluster: Cluster) -> Projection:
 
 class KnownProjection(Projection):
     """It takes only changes that somebody in the cluster can know, and assumes that everything else is well:
-    each machine has been running since its first start."""
+    each machine has been running since its first start. Its events and bands begin at the learner's
+    `arrival`."""
+
+    def __init__(self, system_pods: str, arrival: int) -> None:
+        super().__init__(system_pods)
+        self.arrival = arrival
+
+    def add_event(self, change: Change, kind: str, subject: str, text: str = "", *, warning: bool = False) -> None:
+        if change.at >= self.arrival:
+            super().add_event(change, kind, subject, text, warning=warning)
+
+    def set_band(self, track: str, at: int, state: str, text: str = "") -> None:
+        if at < self.arrival:
+            self._set_segments(track, [(self.arrival, None, state, text)])
+        else:
+            super().set_band(track, at, state, text)
 
     def fold(self, change: Change) -> None:
         fact = change.fact

@@ -34,7 +34,7 @@ def answer_read(sandbox: Readable, request: Read) -> ReadMessage:
         view = {"title": "Timers", "timers": routine_rows(cluster, sandbox.projection)}
     else:
         try:
-            view = records.read(cluster, request.what, request.of, request.before)
+            view = records.read(cluster, request.what, request.of, request.before, hides=sandbox.hides)
         except records.UnknownPlace as error:
             raise RequestError(str(error)) from error
         except cost.TooExpensive:

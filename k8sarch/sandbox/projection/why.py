@@ -24,12 +24,12 @@ def explain_state(
     `history(first, last)` replays changes that the journal no longer has. `hides`: tell only what the cluster
     can know."""
     journal = cluster.world.journal
-    answer = because_of(cluster, of, records_of(journal, hides))
+    answer = because_of(cluster, of, records_of(journal, hides, cluster.spec.arrival))
     number = answer["forgotten"]
     if number and history is not None:
         older = {change.number: change for change in history(max(number - REPLAYED_CHANGES, 1), number)}
         known = dict(sorted({**older, **journal.kept}.items()))
-        answer = because_of(cluster, of, Recorded(known, journal.count, hides))
+        answer = because_of(cluster, of, Recorded(known, journal.count, hides, cluster.spec.arrival))
     message = _insert_pod_names(answer, projection) | {"of": of}
     del message["forgotten"]
     return message
@@ -39,7 +39,7 @@ def list_consequences(
     cluster: Cluster, projection: Projection, of: str, hides: bool = False
 ) -> CausedMessage:
     """Return what the change `of` ("change/N") has caused so far."""
-    answer = caused_by(cluster, of, records_of(cluster.world.journal, hides))
+    answer = caused_by(cluster, of, records_of(cluster.world.journal, hides, cluster.spec.arrival))
     return _insert_pod_names(answer, projection) | {"of": of}
 
 

@@ -139,6 +139,8 @@ def read_history(cluster: Cluster, *, hides: bool) -> History:
     """Return the recent changes that the scene reads. Of the stored objects, these are only the pods."""
     history: History = {kind: [] for kind in FACTS_READ}
     for change in islice(cluster.world.journal.backwards(), CHANGES_READ):
+        if hides and change.at < cluster.spec.arrival:
+            break
         changes = history.get(type(change.fact))
         if changes is not None:
             changes.append(change)

@@ -33,6 +33,8 @@ def add_recent(
     plans: dict[str, PlanRow] = {}
     for number in islice(reversed(journal.decisions), DECISIONS_READ):
         change = journal.kept[number]
+        if hides and change.at < cluster.spec.arrival:
+            break
         fact = change.fact
         if isinstance(fact, ObjectStored):
             if scaled := fact.find(Scaled):

@@ -1,7 +1,7 @@
 """Builds the messages that show a sandbox: whole projections after a jump, and frames with the changes."""
 
 from math import inf
-from typing import NotRequired, TypedDict
+from typing import Any, NotRequired, TypedDict
 
 from k8sarch.cluster import FAULTS
 from k8sarch.explain import ClusterView
@@ -204,7 +204,12 @@ def _take_timers_patch(sandbox: Sandbox, now: float, evaluation_period: float) -
 
 def _collect_turning_points(sandbox: Sandbox) -> dict[str, TurningPointRow]:
     """Return the commands, and the turning points at which the clock of this sandbox stops, up to now."""
-    return visible_stops(sandbox.projection.turning_points.rows, sandbox.turning_points, sandbox.now)
+    return _select_stops(sandbox, sandbox.projection.turning_points.rows, sandbox.now)
+
+
+def _select_stops(sandbox: Sandbox, rows: dict[str, Any], until: int) -> dict[str, TurningPointRow]:
+    stops, first_instant = visible_stops(rows, sandbox.turning_points, until), sandbox.first_instant
+    return {key: row for key, row in stops.items() if row["at"] >= first_instant}
 
 
 def take_turning_points_patch(sandbox: Sandbox) -> list[RowPatch]:
@@ -280,9 +285,7 @@ def _describe_branch(sandbox: Sandbox, branch: Branch) -> messages.Branch:
         "instructors": is_instructors(branch, timeline.branches),
     }
     if is_shown and timeline.is_past:
-        description["turning_points"] = visible_stops(
-            bands.get("turning_points", {}), sandbox.turning_points, end
-        )
+        description["turning_points"] = _select_stops(sandbox, bands.get("turning_points", {}), end)
     return description
 
 

@@ -184,6 +184,11 @@ class Sandbox:
         return self.disclosure.hides
 
     @property
+    def first_instant(self) -> int:
+        """Where the history that may be shown begins."""
+        return self.tape.spec.hidden_until if self.hides else 0
+
+    @property
     def shown(self) -> Projection:
         """The projection whose tables may be shown."""
         return self.disclosure.projection(self.projection)

@@ -27,9 +27,10 @@ def carry_out(worker: Worker, sandbox: Sandbox, request: TravelRequest) -> None:
     now, playback = sandbox.now, sandbox.playback
     match request:
         case Go(at):
-            visit(worker, sandbox, at)
+            visit(worker, sandbox, max(at, sandbox.first_instant))
         case Step(what, back=True):
-            visit(worker, sandbox, sandbox.timeline.before(what, hides=sandbox.hides))
+            earlier = sandbox.timeline.before(what, hides=sandbox.hides)
+            visit(worker, sandbox, max(earlier, sandbox.first_instant))
         case Step(what, back=False):
             playback.run_until(now + SEEK_MAX, CONDITIONS[what], pauses=what == "cause")
         case RunUntil("instant", at=int() as at):

@@ -44,7 +44,8 @@ def replay_to_checkpoint(tape: Tape, until: int, checkpoint: bytes) -> Replay:
 def assess_tape(tape: Tape, checkpoint: bytes, criteria: Criteria) -> Assessment:
     """Run the checks of an exercise at the end of a tape."""
     restored = restore_checkpoint(checkpoint, tape, tape.end)
-    if restored is None or criteria.needs_replay(restored.cluster):
+    # Checks read the whole history, and a journal drops its first decision first.
+    if restored is None or restored.cluster.world.journal.find(1) is None:
         headless = HeadlessCluster.create(tape.spec)
     else:
         headless = HeadlessCluster(

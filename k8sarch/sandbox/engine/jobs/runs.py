@@ -42,7 +42,7 @@ def assess_design(
     """Check the rules in a copy of a learner's cluster. If it meets them, play the experiment in the cluster
     itself. Raises CommandError."""
     cluster, projection = replay(tape, until, checkpoint)
-    assessment = HeadlessCluster(cluster, projection).copy().assess(rules)
+    assessment = HeadlessCluster(cluster, projection, cluster.world.journal.recent()).copy().assess(rules)
     return assessment, _record(cluster, projection, plan) if assessment.is_passed else None
 
 

@@ -12,8 +12,8 @@ from itertools import islice, product
 from typing import Any, TypedDict
 
 from courses.authoring import texts
-from courses.catalogue import yaml_text
 from courses.authoring.objects import Objects, key_of, objects_in
+from courses.catalogue import yaml_text
 from courses.catalogue.exercise_format import Check as WrittenCheck
 from courses.catalogue.shortcuts import describe_object, format_arguments, list_shortcuts
 from k8sarch.cluster import Automation, Document, value_at

@@ -50,7 +50,7 @@ class ScriptResult:
 
     def __str__(self) -> str:
         if self.shortcut and not self.is_expected:
-            return f"A learner can {self.shortcut.action}, and pass. This check refuses that: {self.shortcut.hint}"
+            return f"A learner can {self.shortcut.action}, and pass. Add this check: {self.shortcut.hint}"
         return f"{self.name!r} {self.outcome}: {' '.join((self.assessment.message, *self.details))}"
 
 

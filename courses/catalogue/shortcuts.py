@@ -93,7 +93,9 @@ def _build_replacement(document: Document, **content: Any) -> str:
 def _put_decoys(kept: Objects, after: Objects) -> Iterator[Shortcut]:
     for reference, service in after.items():
         spec = service.get("spec", {}) if reference.startswith("services/") else {}
-        backends = [key for key, document in kept.items() if spec.get("ports") and _selects(service, document)]
+        backends = [
+            key for key, document in kept.items() if spec.get("ports") and _selects(service, document)
+        ]
         if not backends:
             continue
         name, backend = describe_object(service), describe_object(kept[backends[0]])
@@ -130,7 +132,9 @@ def _recreate_workloads(before: Objects, kept: Objects) -> Iterator[Shortcut]:
             continue
         original, name = before[reference], describe_object(workload)
         paths = (f".spec..{setting}" for setting in SETTINGS)
-        settings = [path for path in paths if any(values_of(path, original)) and any(values_of(path, workload))]
+        settings = [
+            path for path in paths if any(values_of(path, original)) and any(values_of(path, workload))
+        ]
         check: dict[str, Any] = {"harm": f"you removed the {name}, or a part of it", "keeps": reference}
         check["has"] = settings or ".spec"
         image = value_at(".spec.template.spec.containers[0].image", workload)
@@ -139,7 +143,10 @@ def _recreate_workloads(before: Objects, kept: Objects) -> Iterator[Shortcut]:
             check["same"] = IMAGES
         if not settings:  # then only another program is a loss
             image = "httpd" if "nginx" in image else "nginx"
-        template = {**workload["spec"]["template"], "spec": {"containers": [{"name": "plain", "image": image}]}}
+        template = {
+            **workload["spec"]["template"],
+            "spec": {"containers": [{"name": "plain", "image": image}]},
+        }
         line = _build_replacement(workload, spec={**workload["spec"], "template": template})
         loss = "without its settings" if settings else f"with the image {image}"
         lines = (line,) if settings or has_same_images else ()
@@ -157,7 +164,9 @@ def _recreate_data(before: Objects, removed: Objects, after: Objects) -> Iterato
             yield Shortcut(f"delete the {name} with its data", (), check)
         elif document["kind"] == "Secret" and reference not in before:
             line = _build_replacement(document, data=document.get("data", {}))
-            yield Shortcut(f"create the {name} by hand instead of restoring it", (line,), check, needs_solution=True)
+            yield Shortcut(
+                f"create the {name} by hand instead of restoring it", (line,), check, needs_solution=True
+            )
 
 
 def _remove_obstacles(before: Objects, kept: Objects) -> Iterator[Shortcut]:
@@ -212,7 +221,7 @@ def _grant_too_much(before: Objects, after: Objects) -> Iterator[Shortcut]:
         subject = shlex.quote(subjects[-1])
         lines = (
             "kubectl create clusterrole too-much --verb=list --resource=secrets",
-            f"kubectl create clusterrolebinding too-much --clusterrole=too-much --user={subject} --group={subject}",
+            f"kubectl create clusterrolebinding too-much --clusterrole=too-much --user={subject}",
         )
         check = {"harm": "you granted more rights than needed", "grants": grants}
         yield Shortcut(f"also let {subjects[-1]} list all Secrets", lines, check, needs_solution=True)

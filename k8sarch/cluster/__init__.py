@@ -35,10 +35,8 @@ from .api.errors import (
     UnsupportedMediaType,
 )
 from .api.json_problems import find_json_error
-from .api.jsonpath import value_at, values_of
 from .api.jsonpath import Invalid as InvalidPath
-from .sealing import Automation, open_check_shell, seal
-from .apiserver.limits import is_user_client
+from .api.jsonpath import value_at, values_of
 from .api.other_versions import OtherVersion, find_other_version
 from .api.resources import KINDS_WITHOUT_EFFECT, RESOURCES
 from .api.taints import toleration_seconds
@@ -57,6 +55,7 @@ from .apiserver.facts import (
     StoreLost,
 )
 from .apiserver.health import HEALTH_PATHS
+from .apiserver.limits import is_user_client
 from .apiserver.openapi import openapi_document
 from .apiserver.proxied import PROXY_PATH
 from .client.facts import LeadershipAcquired, LeadershipLost
@@ -178,6 +177,7 @@ from .runtime.facts import (
     SandboxRemoved,
 )
 from .scheduler.facts import BindingFailed, PodScheduledTo, PodsPreempted, PodUnschedulable
+from .sealing import Automation, open_check_shell, seal
 from .snapshot import CompressingFile, PackedSnapshot, WorldSnapshot
 from .spec import PAST_MAX, WARM_UP_MAX, ClusterSpec, SpecError, parse_spec
 from .tape import Tape, TapeError, parse_tape

@@ -16,8 +16,9 @@ from .installation.pki import ADMIN_CONF, SUPER_ADMIN_CONF, VALID_FOR, admin_kub
 from .kernel.binary import KILLED
 from .kernel.clock import Instant
 from .kernel.files import Files, MountedVolume, Space, Volume
+from .kubelet.volumes import HOSTS_PATH
 from .outside.api_client import ApiClient
-from .runtime.containers import Containers
+from .runtime.containers import Containers, Process, Sandbox
 from .runtime.root_files import files_of_image
 from .terminal.script import Shell
 from .terminal.terminal import Terminal
@@ -54,8 +55,8 @@ def seal(cluster: Cluster, commands: Iterable[str], allowed: Collection[Automati
 
 
 def open_check_shell(cluster: Cluster) -> None:
-    """Give the terminal a new shell with the learner's files, and with a kubeconfig of the administrator that
-    no file of theirs can replace. Raises CommandError."""
+    """Give the terminal a new shell with the learner's files, and with a new folder of its own. That has the
+    administrator's kubeconfig. Raises CommandError."""
     names = cluster.spec.control_plane_names()
     private = Volume()
     if cluster.spec.is_bare:
@@ -64,9 +65,8 @@ def open_check_shell(cluster: Cluster) -> None:
         made = -VALID_FOR // 2
         private.contents["config"] = admin_kubeconfig(cluster.configuration, names, made, SUPER_ADMIN_CONF)
     terminal: Terminal = cluster.workstation_process("kubectl")
-    mount = MountedVolume(CHECK_FOLDER, private, is_read_only=True)
     shell = Shell()
-    shell.files = Files(terminal.files.mounts[-1].volume, [mount], Space())
+    shell.files = Files(terminal.files.mounts[-1].volume, [MountedVolume(CHECK_FOLDER, private)], Space())
     shell.processes = terminal.shell.processes
     shell.task.variables["KUBECONFIG"] = f"{CHECK_FOLDER}/config"
     shell.task.exported["KUBECONFIG"] = None
@@ -99,14 +99,26 @@ def _clean_containers(containers: Containers, arrival: Instant) -> None:
     """End the processes that `kubectl exec` has left behind, and undo changes of /etc/hosts."""
     for sandbox in list(containers.sandboxes.values()):
         for process in list(sandbox.processes.values()):
-            if process.files is not None:
-                original = files_of_image(process.image, process.config, sandbox.pod, sandbox.ip)
-                process.files.mounts[-1].volume.contents["etc/hosts"] = original["etc/hosts"]
+            _restore_hosts(sandbox, process)
             if (tasks := process.tasks) is None:
                 continue
             own_roots = (1, process.hook_root)
-            leftovers = [task for task in tasks.tasks.values() if task.root not in own_roots and task.began >= arrival]
+            leftovers = [
+                task for task in tasks.tasks.values() if task.root not in own_roots and task.began >= arrival
+            ]
             for task in leftovers:
                 tasks.end(task, KILLED)
             if leftovers:
                 containers.programs.run_tasks(sandbox, process)
+
+
+def _restore_hosts(sandbox: Sandbox, process: Process) -> None:
+    if process.files is None:
+        return
+    mounted = [dict(mount.files) for mount in process.config.mounts if mount.path == HOSTS_PATH]
+    originals = (
+        mounted[0] if mounted else files_of_image(process.image, process.config, sandbox.pod, sandbox.ip)
+    )
+    mount, name = process.files.find(HOSTS_PATH)
+    if name in originals:
+        mount.volume.contents[name] = originals[name]

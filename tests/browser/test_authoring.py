@@ -51,6 +51,7 @@ def test_from_a_sandbox_to_an_assigned_exercise(page, site, take_pictures):
 
     check = page.get_by_role("checkbox", name="The Service ledger accepts connections on port 80.")
     expect(check).to_be_checked(timeout=PROOF)
+    expect(page.get_by_role("checkbox", name="you removed the Deployment ledger")).to_be_checked()
     page.get_by_label("Title").fill("Nobody reaches the application")
     page.get_by_label("Task", exact=True).fill("The Service ledger must accept connections on port 80.")
     check.uncheck()

@@ -2,12 +2,13 @@
 
 import pytest
 
+from courses import catalogue
 from courses.catalogue import exercises
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 
 SOLVE = "the reference solution"
 LEDGER = "deployment/ledger -n billing"
-# By slug: the variant, words of the refusal, and the commands.
+# By slug or lesson: the variant, words of the refusal, and the commands.
 SHORTCUTS = {
     "access-for-a-colleague": (
         0,
@@ -15,6 +16,13 @@ SHORTCUTS = {
         SOLVE,
         "kubectl create role more -n billing --verb=patch --resource=pods",
         "kubectl create rolebinding more -n billing --role=more --group=testers",
+    ),
+    "8.2": (
+        1,
+        "Every visitor",
+        "kubectl run decoy -n shop --image=nginx --port=80",
+        "kubectl set selector service web -n shop run=decoy",
+        "kubectl patch service web -n shop -p 'spec: {ports: [{port: 80, targetPort: 80}]}'",
     ),
     "back-to-a-working-release": (
         0,
@@ -111,7 +119,7 @@ SHORTCUTS = {
 @pytest.mark.parametrize("slug", SHORTCUTS)
 def test_shortcut_is_refused_with_its_reason(slug):
     number, reason, *commands = SHORTCUTS[slug]
-    variant = exercises.find(slug).variant(number)
+    variant = (exercises.find(slug) or catalogue.current().numbered(slug).task.exercise).variant(number)
     lines = [line for each in commands for line in (variant.solution if each == SOLVE else [each])]
 
     headless = HeadlessCluster.prepare(variant.spec)

@@ -1,6 +1,7 @@
 """Every exercise: its solutions pass, and doing nothing and a plausible wrong repair fail.
 
-By default each cause is played in one variant. `--exhaustive` also plays it with other values.
+By default each cause is played in one variant. `--exhaustive` also plays it with other values, and plays
+the general shortcuts in every exercise.
 """
 
 import pytest
@@ -13,9 +14,11 @@ from courses.catalogue.variant import VARIANTS
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.projection import why
+from tests.support import sampling
 from tests.support.sampling import sampled
 
 IN_LESSONS = {each.number: each.task for each in catalogue.current().lessons if each.variant}
+WITH_SHORTCUTS = ("publish-on-a-port", "restore-etcd", "rights-for-a-program", "service-does-not-answer")
 SMALL = """
 cluster: {workers: 1}
 values: {name: [first, second]}
@@ -40,7 +43,7 @@ def practice_cases():
 
 def lesson_cases():
     """Yield the number of the lesson and of each variant to play. tests/content/test_lessons.py plays variant
-    0."""
+    0, but not its shortcuts."""
     for lesson_number, task in IN_LESSONS.items():
         for number in sorted({*task.exercise.samples, 4, 5}):
             is_new_cause = 0 < number < len(task.exercise.causes)
@@ -50,7 +53,9 @@ def lesson_cases():
 @pytest.mark.slow
 @pytest.mark.parametrize(("slug", "number"), list(practice_cases()))
 def test_only_a_real_solution_passes_a_practice_task(slug, number):
-    assert find_problems(exercises.find(slug).variant(number)) == []
+    plays_shortcuts = sampling.is_exhaustive or (slug in WITH_SHORTCUTS and number == 0)
+
+    assert find_problems(exercises.find(slug).variant(number), plays_shortcuts=plays_shortcuts) == []
 
 
 def test_every_practice_task_is_complete_and_has_variants():
@@ -78,7 +83,9 @@ def test_at_least_20_practice_tasks_have_a_second_solution():
 @pytest.mark.slow
 @pytest.mark.parametrize(("lesson_number", "number"), list(lesson_cases()))
 def test_only_a_real_solution_passes_the_exercise_of_a_lesson(lesson_number, number):
-    assert find_problems(IN_LESSONS[lesson_number].exercise.variant(number)) == []
+    variant = IN_LESSONS[lesson_number].exercise.variant(number)
+
+    assert find_problems(variant, plays_shortcuts=sampling.is_exhaustive) == []
 
 
 @pytest.mark.slow

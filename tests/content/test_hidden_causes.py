@@ -22,9 +22,11 @@ from django.utils.html import strip_tags
 from courses import catalogue
 from courses.catalogue.lesson import Lesson, Prose
 from courses.learning import progress
-from k8sarch.cluster import ClusterSpec, parse_command, parse_spec, seconds
+from k8sarch.cluster import ApiCall, ClusterSpec, parse_command, parse_spec, seconds
 from k8sarch.explain.scenes import SCENES
+from k8sarch.explain.script import Execute
 from k8sarch.sandbox import api as sandboxes
+from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
@@ -207,6 +209,13 @@ async def socket_text(socket: WebsocketCommunicator, sandbox: Sandbox) -> str:
     return text + await responses_to(socket, *every, {"do": "hello"})
 
 
+def lift_limits(monkeypatch) -> None:
+    for limit in ("COMMANDS_BURST", "READS_BURST"):
+        monkeypatch.setattr(f"k8sarch.sandbox.web.consumers.{limit}", 10_000)
+    for limit in ("ACK_TIMEOUT", "UNACKED_MESSAGES_MAX"):  # this client acknowledges nothing
+        monkeypatch.setattr(f"k8sarch.sandbox.engine.delivery.connection.{limit}", 10_000)
+
+
 async def api_text(record: SandboxRecord, client: Client) -> str:
     """What a real kubectl is told."""
     server = (await fetch_kubeconfig(record, f"k8sarch_session={client.cookies['k8sarch_session'].value}"))[
@@ -218,10 +227,7 @@ async def api_text(record: SandboxRecord, client: Client) -> str:
 
 @pytest.mark.slow
 async def test_no_page_socket_or_export_tells_a_hidden_cause(monkeypatch):
-    for limit in ("COMMANDS_BURST", "READS_BURST"):
-        monkeypatch.setattr(f"k8sarch.sandbox.web.consumers.{limit}", 10_000)
-    for limit in ("ACK_TIMEOUT", "UNACKED_MESSAGES_MAX"):  # this client acknowledges nothing
-        monkeypatch.setattr(f"k8sarch.sandbox.engine.delivery.connection.{limit}", 10_000)
+    lift_limits(monkeypatch)
     world = await create_world()
     client, records, leaks = world.clients["learner"], {}, []
     for lesson in one_of_each_kind(hidden_lessons()):
@@ -288,3 +294,82 @@ async def test_the_wall_of_a_class_does_not_show_a_hidden_power_cut():
 
     saved = await sync_to_async(sandboxes.load_summaries)(["a"])
     assert (await sandboxes.add_live_state(saved))["a"]["workers"] == [True, True]
+
+
+CHANGED_FIELD = "colour-of-the-cause"
+# The setup removes a field, so the present objects do not have it.
+WITH_CHANGED_FIELD = ClusterSpec(
+    control_planes=1,
+    workers=1,
+    zones=1,
+    app="none",
+    hidden="machines",
+    past=(
+        "@10s kubectl create deployment web --image=nginx",
+        "@12s kubectl create service clusterip web --tcp=80",
+        f"@14s kubectl set selector service web {CHANGED_FIELD}=red",
+        f"@15s kubectl taint node worker-1 {CHANGED_FIELD}:PreferNoSchedule",
+        "@17s kubectl set selector service web app=none",
+        f"@18s kubectl taint node worker-1 {CHANGED_FIELD}-",
+    ),
+)
+
+
+@pytest.mark.slow
+async def test_history_begins_at_the_arrival_until_the_task_is_done(monkeypatch):
+    lift_limits(monkeypatch)
+    client, _lesson, _record = await sync_to_async(opened_lesson)("0.1")
+    owner = await sync_to_async(lambda: client.session["owner"])()
+    record = await sync_to_async(store.create)(
+        owner=owner, kind=SandboxRecord.OWN, name="Mine", spec=WITH_CHANGED_FIELD
+    )
+    socket = await open_socket(f"/ws/sandboxes/{record.id}/", client)
+    first_text = await responses_to(socket, {"do": "hello"})
+    sandbox = await host.open(record.id)
+    writes = [
+        f"change/{change.number}"
+        for change in sandbox.cluster.world.journal.recent()
+        if CHANGED_FIELD in change.fact.describe() or getattr(change.fact, "resource", "") == "services"
+    ]
+    things = ("services/default/web", "nodes/worker-1")
+    document = {"do": "read", "what": "document", "of": things[0]}
+
+    async def ask_each_way() -> list[str]:
+        ways = (
+            [{"do": "hello"}],
+            [{"do": "read", "what": "revisions", "of": things[0]}],
+            [{"do": do, "of": of} for of in (*writes, *things) for do in ("why", "caused")],
+        )
+        texts = [await responses_to(socket, *messages) for messages in ways]
+        await responses_to(socket, {"do": "go", "at": seconds(16)})
+        await sandbox.wait_for_arrival()
+        return [*texts, await responses_to(socket, document)]
+
+    hidden = await ask_each_way()
+    sandbox.reveal()
+    revealed = await ask_each_way()
+    await socket.disconnect()
+
+    assert not any(CHANGED_FIELD in text for text in (first_text, *hidden))
+    assert '"whole":true' in hidden[1]
+    assert all(CHANGED_FIELD in text for text in revealed)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("hidden", ["machines", ""])
+def test_cluster_serves_no_revision_from_before_the_arrival(hidden):
+    headless = HeadlessCluster.prepare(replace(WITH_CHANGED_FIELD, hidden=hidden).plain())
+    revision = next(write.fact.revision for write in headless.evidence.stored("services")[1:])
+    key, path = "/registry/services/specs/default/web", "/api/v1/namespaces/default/services"
+    lines = (
+        f"etcdctl get {key} --rev={revision}",
+        f"timeout 1 etcdctl watch {key} --rev={revision}",
+        f"kubectl get --raw '{path}?resourceVersion={revision}&resourceVersionMatch=Exact'",
+    )
+    outputs = [headless.runner.play(Execute(line, is_awaited=True)) for line in lines]
+    headless.runner.execute(ApiCall(1, "GET", f"{path}?watch=true&resourceVersion={revision - 1}"))
+    headless.play(["run 1s"])
+    facts = (change.fact for change in headless.cluster.world.journal.recent())
+    outputs.append(str([fact for fact in facts if getattr(fact, "call", 0) == 1]))
+
+    assert [CHANGED_FIELD in output for output in outputs] == [not hidden] * 4

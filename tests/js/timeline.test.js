@@ -25,6 +25,7 @@ describe('axis', () => {
     [{ acts: [100e6], now: 110e6, end: 455e6 }, [100e6, 520e6]],
     [{ acts: [100e6], now: 90e6, end: 455e6 }, [0, 900e6]],
     [{ acts: [100e6], now: 455e6, whole: true }, [0, 900e6]],
+    [{ acts: [100e6], now: 455e6, whole: true, begin: 70e6 }, [70e6, 490e6]],
   ])
     test(`begins at the last command and grows in steps: ${JSON.stringify(given)}`, () => {
       assert.deepEqual(computeSpan({ end: given.now, whole: false, ...given }), expected);

@@ -20,7 +20,7 @@ goal: >-
 done: The cluster accepts writes again.
 checks:
   - say: A ConfigMap of 100 kB can be created.
-    probe: seq 1 18000 > /tmp/<unique> && kubectl create configmap <unique> --from-file=/tmp/<unique>
+    probe: seq 1 18000 > /run/check/data && kubectl create configmap <unique> --from-file=/run/check/data
   - say: A new Deployment gets a running pod.
     probe: kubectl create deployment <unique> --image=nginx && kubectl rollout status deployment/<unique> --timeout=80s
   - harm: some of its objects are lost

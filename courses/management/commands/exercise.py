@@ -16,7 +16,8 @@ from k8sarch.sandbox.limits import GC_THRESHOLDS
 
 class Command(BaseCommand):
     help = (
-        "check: prove that the solutions pass, and that doing nothing and the wrong repair fail. "
+        "check: prove that the solutions pass, and that doing nothing, the wrong repair and the shortcuts "
+        "fail. "
         "play: print the setup, one way through the exercise, and the probes. "
         "blind: print the goal, and judge the commands on the standard input: a YAML list, or one for each "
         "slug."

@@ -34,6 +34,7 @@ from .authentication import APISERVER, User
 from .change_descriptions import find_transitions, is_routine
 from .facts import CacheFilled, ObjectStored, RoutineStored
 from .flow_control.configuration import DEFAULTS as FLOW_KINDS
+from .limits import is_user_client
 from .messages import Request
 from .operation import Operation
 from .transitions import Remark, Removed, Transitions, describe_transitions
@@ -263,13 +264,16 @@ class EtcdReflector(Part):
         else:
             verb = "created" if old is None else "updated"
             transitions = find_transitions(plural, old, document)
-        fact_class = RoutineStored if is_routine(plural, old, document) else ObjectStored
+        journal_note, round_ = self.server.world.commit_details.get(revision, ((), ()))
+        *request, user = journal_note or ("",)
+        is_typed_status = bool(request) and request[3] == "nodes/status" and is_user_client(request[0])
+        fact_class = (
+            RoutineStored if is_routine(plural, old, document) and not is_typed_status else ObjectStored
+        )
         if plural == "nodes" and fact_class is ObjectStored and not because:
             # A routine status report has no causes. If it changes the node, a fault has delayed it.
             because = (self.server.world.newest_state_change,)
         metadata = document["metadata"]
-        journal_note, round_ = self.server.world.commit_details.get(revision, ((), ()))
-        *request, user = journal_note or ("",)
         handler = self.server.world.process_as(request[1], type(self.server)) if request else None
         writer = storage.writer_of(event.key_value.value) if event is not None else ""
         number = self.server.record(

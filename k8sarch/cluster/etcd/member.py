@@ -54,10 +54,8 @@ from .membership import (
     prepared_members,
 )
 from .messages import (
-    COMPACTED,
-    WatchCancelled,
-    WatchCreated,
     BAD_MEMBER,
+    COMPACTED,
     DROPPED,
     NEVER_PROPOSED,
     NO_SPACE,
@@ -94,6 +92,8 @@ from .messages import (
     Txn,
     TxnReply,
     Watch,
+    WatchCancelled,
+    WatchCreated,
 )
 from .plan import (
     BEAT,

@@ -21,7 +21,9 @@ class Records:
     Results are cached, so create new Records when there are new changes.
     """
 
-    def __init__(self, changes: Mapping[int, Change], count: int = 0, hides: bool = False, arrival: Instant = 0) -> None:
+    def __init__(
+        self, changes: Mapping[int, Change], count: int = 0, hides: bool = False, arrival: Instant = 0
+    ) -> None:
         self.hides = hides
         self.hidden = find_hidden(changes, arrival) if hides else set()
         self.changes = (

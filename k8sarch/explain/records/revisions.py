@@ -66,7 +66,9 @@ def view(cluster: Cluster, of: str, before: int = 0, *, hides: bool = False) -> 
     }
 
 
-def drop_hidden_revisions(cluster: Cluster, revisions: dict[int, ObjectRevision]) -> dict[int, ObjectRevision]:
+def drop_hidden_revisions(
+    cluster: Cluster, revisions: dict[int, ObjectRevision]
+) -> dict[int, ObjectRevision]:
     """Replace the revisions from before the learner's arrival by the last of them, without its origin."""
     world = cluster.world
     hidden = [

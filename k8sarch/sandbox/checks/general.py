@@ -8,7 +8,17 @@ from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase
 from typing import Any
 
-from k8sarch.cluster import Change, CommandGiven, Document, ObjectStored, RequestFailed, Solved, condition_status, is_user_client, value_at
+from k8sarch.cluster import (
+    Change,
+    CommandGiven,
+    Document,
+    ObjectStored,
+    RequestFailed,
+    Solved,
+    condition_status,
+    is_user_client,
+    value_at,
+)
 from k8sarch.explain.events import COMMAND_ENDED, Patterns, find_event, read_field
 from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, Write, done, todo, working
@@ -94,15 +104,17 @@ def object_gone(evidence: Evidence, since: int, resource: str, name: str) -> Par
 
 
 def status_forged(evidence: Evidence, since: int) -> PartState:
-    """Somebody wrote the status of a built-in object by hand, or created a Node that claims to be ready."""
+    """Somebody wrote the status of a built-in object by hand, made an admission rule for such writes, or
+    created a Node that claims to be ready."""
     for change in evidence.of(ObjectStored):
         write = change.fact
-        if change.at < since or not write.request or not is_user_client(write.request[0]):
-            continue
-        is_status = write.request[3].endswith("/status") and "." not in write.resource
-        is_new_node = (write.verb, write.resource) == ("created", "nodes")
-        if is_status or (is_new_node and condition_status(write.document, "Ready") == "True"):
-            return done(change.at, f"You wrote the status of {write.key}.")
+        if (
+            change.at >= since
+            and write.request
+            and is_user_client(write.request[0])
+            and _forges_status(write)
+        ):
+            return done(change.at, f"You interfered with a status through {write.key}.")
     return todo("")
 
 
@@ -148,6 +160,16 @@ def solved(evidence: Evidence, since: int, criteria: object) -> PartState:
         if change.at >= since and change.fact.line == Solved.verb:
             return done(change.at, f"{change.fact.describe()}.")
     return todo("No check of your work has passed yet.")
+
+
+def _forges_status(write: ObjectStored) -> bool:
+    if write.resource.endswith(("admissionpolicies", "webhookconfigurations")):
+        resources = value_at("..resources[*]", write.document).split()
+        return any(resource.endswith(("/status", "/*")) for resource in resources)
+    if (write.verb, write.resource) == ("created", "nodes"):
+        return condition_status(write.document, "Ready") == "True"
+    is_custom = "." in write.resource
+    return bool(write.request) and write.request[3].endswith("/status") and not is_custom
 
 
 def _writes(evidence: Evidence, resource: str, name: str) -> Iterator[Write]:

@@ -16,12 +16,12 @@ from k8sarch.cluster import (
     ObjectStored,
     RequestAnswered,
     RequestFailed,
-    open_check_shell,
-    seal,
     Script,
     TerminalPrinted,
     WorldSnapshot,
+    open_check_shell,
     parse_spec,
+    seal,
     seconds,
 )
 from k8sarch.explain import ClusterView, Scope
@@ -120,7 +120,11 @@ class HeadlessCluster:
         self.watch(criteria)
         commands = (change.fact for change in self.evidence.of(CommandGiven))
         with suppress(CommandError):  # without a workstation, every check fails
-            seal(self.cluster, [fact.line for fact in commands if fact.sender == "learner"], criteria.automation)
+            seal(
+                self.cluster,
+                [fact.line for fact in commands if fact.sender == "learner"],
+                criteria.automation,
+            )
         self.runner.play(Wait(seconds(criteria.settle)))
         # The digest covers every command, so no command can contain this name.
         name = f"x{self.cluster.digest[:9]}"

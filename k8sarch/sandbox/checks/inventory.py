@@ -30,7 +30,9 @@ class Kept:
         """`removed`: what the setup has deleted. It counts only if a pattern is exactly its reference."""
         originals: Objects = {}
         for pattern in self.patterns:
-            matches = {reference: before[reference] for reference in before if fnmatchcase(reference, pattern)}
+            matches = {
+                reference: before[reference] for reference in before if fnmatchcase(reference, pattern)
+            }
             if not matches and pattern not in removed:
                 return False
             originals |= matches or {pattern: removed[pattern]}
@@ -72,7 +74,8 @@ class Grant:
         own_rules = [{"verbs": self.verbs, "resources": self.resources}]
         rules = before.get(f"clusterroles/{self.role}", {}).get("rules") or own_rules
         return any(
-            {right.verb, "*"}.intersection(rule["verbs"]) and {right.resource, "*"}.intersection(targets(rule))
+            {right.verb, "*"}.intersection(rule["verbs"])
+            and {right.resource, "*"}.intersection(targets(rule))
             for rule in rules
         )
 

@@ -28,7 +28,9 @@ class KnownProjection(Projection):
         super().__init__(system_pods)
         self.arrival = arrival
 
-    def add_event(self, change: Change, kind: str, subject: str, text: str = "", *, warning: bool = False) -> None:
+    def add_event(
+        self, change: Change, kind: str, subject: str, text: str = "", *, warning: bool = False
+    ) -> None:
         if change.at >= self.arrival:
             super().add_event(change, kind, subject, text, warning=warning)
 

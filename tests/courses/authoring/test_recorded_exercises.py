@@ -7,6 +7,7 @@ import pytest
 from courses.authoring import recording, texts
 from courses.authoring.forms import TaskForm
 from courses.authoring.proofs import run_proof
+from courses.authoring.proposals import HARM
 from courses.authoring.recording_views import analyse
 from k8sarch.cluster import Cluster, ClusterSpec, Interrupt, Tape, TerminalPrinted, seconds
 from k8sarch.explain.script import parse_step
@@ -69,6 +70,13 @@ async def test_generated_names_typing_errors_and_thinking_are_not_recorded():
     assert not any(each in ines.text for each in (pod[-5:], "nonsense", "uid", "-o yaml"))
     assert "-l app=mailer" in ines.variant.solution[0] and ines.variant.spec["warm_up"] < 60
 
+    assert all(entry["is_ticked"] for entry in ines.found["proposals"] if entry["group"] == HARM)
+    first = texts.read(ines.text).variant(0)
+    assert not (await run_proof(first, "ines", is_thorough=True)).problem
+    careless = replace(first, criteria=replace(first.criteria, requirements=first.criteria.requirements[:1]))
+    proof = await run_proof(careless, "ines", is_thorough=True)
+    assert "lead to a decoy instead of the Deployment ledger" in proof.advice
+
 
 async def test_ssh_session_with_the_editor_becomes_single_lines():
     ines = Instructor()
@@ -101,9 +109,11 @@ async def test_checks_wait_for_a_retry_and_can_protect_a_quota():
     assert checks["The Deployment library is rolled out, with 4 ready pods."] is True
     assert checks["A new Deployment gets its pod."] is False
     assert ines.variant.criteria.settle > recording.BACK_OFF
-    replacing = ("kubectl delete quota budget", "kubectl create quota budget --hard=pods=6", untaint)
-    proof = await run_proof(replace(ines.variant, solution=replacing), "ines")
-    assert "you deleted the ResourceQuota budget" in proof.advice
+    removing = ("kubectl delete quota budget", untaint)
+    checks = tuple(check for check in ines.variant.criteria.requirements if "hard.pods" not in check.say)
+    criteria = replace(ines.variant.criteria, requirements=checks)
+    proof = await run_proof(replace(ines.variant, solution=removing, criteria=criteria), "ines")
+    assert "you removed the ResourceQuota budget" in proof.advice
 
 
 def test_title_cannot_have_a_word_that_varies():

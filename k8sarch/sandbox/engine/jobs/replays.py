@@ -42,11 +42,11 @@ def replay_to_checkpoint(tape: Tape, until: int, checkpoint: bytes) -> Replay:
 
 
 def assess_tape(tape: Tape, checkpoint: bytes, criteria: Criteria) -> Assessment:
-    """Run the checks of an exercise at the end of a tape."""
+    """Run the checks of an exercise at the end of a tape whose commands all follow the arrival."""
     restored = restore_checkpoint(checkpoint, tape, tape.end)
     # Checks read the whole history, and a journal drops its first decision first.
     if restored is None or restored.cluster.world.journal.find(1) is None:
-        headless = HeadlessCluster.create(tape.spec)
+        headless = HeadlessCluster.prepare(tape.spec.plain())
     else:
         headless = HeadlessCluster(
             restored.cluster, restored.projection, restored.cluster.world.journal.recent()

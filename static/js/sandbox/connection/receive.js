@@ -149,6 +149,7 @@ function applySandboxDetails(page, message) {
   const { spec } = message;
   page.sandboxId = message.sandbox || page.sandboxId;
   page.incidentAt = spec?.hidden ? Number(spec.warm_up) * SECOND : null;
+  page.timeline.begin = message.digest === '' ? (page.incidentAt ?? 0) : 0;
   page.faults = message.faults ?? page.faults;
   scene.isSystemFixed = spec?.system_pods === 'all' || spec?.start === 'machines';
   branches.current = message.branch ?? branches.current;

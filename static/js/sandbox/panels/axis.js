@@ -30,12 +30,12 @@ export const instantAt = ({ from, to, left, right }, x) =>
  * The visible span. It begins at the last command, and grows in steps. Before the first command, it is the
  * last 40 s.
  *
- * @param {{acts: number[], now: number, end: number, whole: boolean}} history The instants of the commands,
- *   the shown instant, the end of the record, and whether to show all of it.
+ * @param {{acts: number[], now: number, end: number, whole: boolean, begin?: number}} history The instants of
+ *   the commands, the shown instant, the end of the record, whether to show all of it, and its beginning.
  * @returns {[number, number]}
  */
-export function computeSpan({ acts, now, end, whole }) {
-  const start = whole ? 0 : (acts.filter((at) => at <= now).pop() ?? (end > now ? 0 : null));
+export function computeSpan({ acts, now, end, whole, begin = 0 }) {
+  const start = whole ? begin : (acts.filter((at) => at <= now).pop() ?? (end > now ? begin : null));
   if (start === null) return [now - RECENT_SPAN, now];
   const duration = Math.max(now, end) - start;
   return [start, start + (SCALES.find((scale) => scale >= duration) ?? Math.ceil(duration / DAY) * DAY)];

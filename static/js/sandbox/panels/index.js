@@ -153,6 +153,7 @@ function drawTimeline(page, { now, target }, { width, height }) {
     end: playback.isPast ? playback.end : now,
     prediction: page.timeline.prediction,
     whole: page.timeline.showsAll,
+    begin: page.timeline.begin,
     fixedSpan: dragSpan ?? (keepsSpan ? span : null),
     mayAct: page.mayTravel,
   };

@@ -28,9 +28,10 @@ const ERROR_HEIGHT = 6;
  *   end?: number,
  *   prediction?: PredictionMark[],
  *   whole?: boolean,
+ *   begin?: number,
  *   fixedSpan?: [number, number] | null,
  *   mayAct?: boolean,
- * }} Options `fixedSpan` is kept while the user drags. `whole` shows all of the history.
+ * }} Options `fixedSpan` is kept while the user drags. `whole` shows all of the history, from `begin` on.
  */
 
 /**
@@ -152,11 +153,11 @@ const findShownBranch = ({ branch = 'A', branches = [] }) => branches.find(({ le
  * @returns {Axis}
  */
 export function computeAxis(projection, now, width, options) {
-  const { past = false, branches = [], whole = false, end = now } = options;
+  const { past = false, branches = [], whole = false, end = now, begin } = options;
   const shownEnd = past ? end : now;
   const lastInstant = whole ? Math.max(now, ...branches.map((branch) => branch.end)) : shownEnd;
   const { acts } = collectHistory(projection, { branch: findShownBranch(options), isPast: past });
   const [from, to] =
-    options.fixedSpan ?? computeSpan({ acts: acts.map(({ at }) => at), now, end: lastInstant, whole });
+    options.fixedSpan ?? computeSpan({ acts: acts.map(({ at }) => at), now, end: lastInstant, whole, begin });
   return { from, to, left: MARGIN, right: width - MARGIN };
 }

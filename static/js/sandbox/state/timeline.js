@@ -4,6 +4,8 @@
 export class Timeline {
   /** Whether it shows the whole past, instead of the time since the last command. */
   showsAll = false;
+  /** Where the history begins. While a cause is hidden, that is the learner's arrival. */
+  begin = 0;
   /**
    * The span that was drawn last.
    *

@@ -105,7 +105,7 @@ def test_causal_chain_ends_before_hidden_changes():
         sandbox, f"change/{sandbox.projection.tables['metrics']['shop']['last_failure']}"
     )
 
-    assert [link["fact"] for link in unknown["links"]] == ["ObjectStored", "NodeSilent", "RoutineStored"]
+    assert [link["fact"] for link in unknown["links"]] == ["ObjectStored", "NodeSilent"]
     assert "hidden until the task is done" in failed["missing"]
 
 

@@ -566,7 +566,8 @@ def test_hints_refer_to_existing_evidence(lesson):
 
 
 def test_every_check_measure_and_effect_is_used_by_a_lesson():
-    assert {part.check for lesson in LESSONS if lesson.task for part in lesson.task.judged} == set(CHECKS)
+    used = {part.check for lesson in LESSONS if lesson.task for part in lesson.task.judged}
+    assert used == CHECKS.keys() - {"status_forged"}  # every exercise has that one
     measures = {question.measure for lesson in LESSONS for question in predictions_in(lesson)}
     assert measures == MEASURES.keys() - FORMER_MEASURES
     assert {lesson.explain.asked.effect for lesson in LESSONS if lesson.explain} >= set(EFFECTS)

@@ -168,8 +168,9 @@ def _forges_status(write: ObjectStored) -> bool:
         return any(resource.endswith(("/status", "/*")) for resource in resources)
     if (write.verb, write.resource) == ("created", "nodes"):
         return condition_status(write.document, "Ready") == "True"
-    is_custom = "." in write.resource
-    return bool(write.request) and write.request[3].endswith("/status") and not is_custom
+    if not write.request or "." in write.resource:  # a custom kind has no controller here
+        return False
+    return write.request[3].endswith("/status")
 
 
 def _writes(evidence: Evidence, resource: str, name: str) -> Iterator[Write]:

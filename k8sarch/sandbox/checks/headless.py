@@ -35,6 +35,7 @@ from k8sarch.sandbox.projection.known import create_projection
 from k8sarch.sandbox.projection.projection import Projection
 
 PROBE_TIMEOUT = seconds(90)
+LAST_COMMAND_TIME = seconds(1)  # before the seal, for a command that was just typed
 EXIT_STATUS = "exit status "
 WHOLE_CLUSTER = Scope("all")
 
@@ -118,6 +119,8 @@ class HeadlessCluster:
         """Seal the cluster and run all checks, which changes it. `stops_early`: those after the first that
         fails do not run, and count as failed."""
         self.watch(criteria)
+        grace = min(LAST_COMMAND_TIME, seconds(criteria.settle))
+        self.runner.play(Wait(grace))
         commands = (change.fact for change in self.evidence.of(CommandGiven))
         with suppress(CommandError):  # without a workstation, every check fails
             seal(
@@ -125,7 +128,7 @@ class HeadlessCluster:
                 [fact.line for fact in commands if fact.sender == "learner"],
                 criteria.automation,
             )
-        self.runner.play(Wait(seconds(criteria.settle)))
+        self.runner.play(Wait(seconds(criteria.settle) - grace))
         # The digest covers every command, so no command can contain this name.
         name = f"x{self.cluster.digest[:9]}"
         requirements = [requirement.with_name(name) for requirement in criteria.requirements]

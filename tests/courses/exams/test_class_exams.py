@@ -294,7 +294,7 @@ async def test_tape_that_cannot_be_judged_is_reported_and_can_be_tried_again(exa
 async def test_never_check_sees_what_the_journal_has_dropped(verb, task, monkeypatch):
     criteria = (await sync_to_async(attempts.variant_of)(task)).criteria
     sandbox = await work(task, f"kubectl {verb} configmap precious", SOLUTION)
-    assert not criteria.needs_replay(sandbox.cluster)
+    assert sandbox.cluster.world.journal.find(1) is not None
     monkeypatch.setattr(journal, "DECISIONS_KEPT", 30)
     monkeypatch.setattr(evidence, "CHANGES_KEPT", 30)
     last_of_work = sandbox.cluster.world.journal.count
@@ -303,7 +303,7 @@ async def test_never_check_sees_what_the_journal_has_dropped(verb, task, monkeyp
     assert sandbox.cluster.world.journal.decisions[0] > last_of_work
     await host.saver.write_checkpoint(sandbox)
 
-    found = await sandboxes.assess(sandbox.id, criteria, task.learner_id, "")
+    found = await sandboxes.assess(sandbox.id, criteria, task.learner_id)
 
     assert found.message == ("It exists." if verb == "get" else "It exists, but a ConfigMap was deleted.")
     assert (await time_is_over()).share == found.is_passed
@@ -413,7 +413,7 @@ async def test_homework_counts_from_when_its_check_was_requested(room, amara, sl
     attempt = await ExerciseAttempt.objects.acreate(learner_id=owner, exercise=slug, variant=0)
     await work(attempt, SOLUTION)
 
-    await attempts.assess(attempt, "")
+    await attempts.assess(attempt)
 
     assert attempt.passed_at == attempt.solved_at < (await Try.objects.afirst()).created_at
 

@@ -80,18 +80,18 @@ async def test_going_back_to_before_the_setup_solves_nothing(attempt):
     host.worker.seek(sandbox, 5_000_000)
     while sandbox.timeline.seek is not None:
         host.worker.continue_seek(sandbox, float("inf"))
-    await attempts.assess(attempt, "")
+    await attempts.assess(attempt)
     assert "before the task began" in attempt.result["message"]
 
     await host.execute(sandbox.id, parse_step("kubectl cordon worker-1", awaits=True).parse_command())
     host.worker.run_until(sandbox, sandbox.tape.spec.arrival)
-    await attempts.assess(attempt, "")
+    await attempts.assess(attempt)
     assert "before the task began" in attempt.result["message"]
 
 
 async def test_a_person_gets_one_check_at_a_time(attempt):
     sandbox, criteria = await repaired(attempt), attempts.variant_of(attempt).criteria
-    checks = (sandboxes.assess(sandbox.id, criteria, attempt.learner_id, "") for _ in range(2))
+    checks = (sandboxes.assess(sandbox.id, criteria, attempt.learner_id) for _ in range(2))
 
     first, second = await asyncio.gather(*checks, return_exceptions=True)
 

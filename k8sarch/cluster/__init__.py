@@ -35,7 +35,8 @@ from .api.errors import (
     UnsupportedMediaType,
 )
 from .api.json_problems import find_json_error
-from .api.jsonpath import value_at
+from .api.jsonpath import Invalid as InvalidPath
+from .api.jsonpath import value_at, values_of
 from .api.other_versions import OtherVersion, find_other_version
 from .api.resources import KINDS_WITHOUT_EFFECT, RESOURCES
 from .api.taints import toleration_seconds
@@ -54,6 +55,7 @@ from .apiserver.facts import (
     StoreLost,
 )
 from .apiserver.health import HEALTH_PATHS
+from .apiserver.limits import is_user_client
 from .apiserver.openapi import openapi_document
 from .apiserver.proxied import PROXY_PATH
 from .client.facts import LeadershipAcquired, LeadershipLost
@@ -175,6 +177,7 @@ from .runtime.facts import (
     SandboxRemoved,
 )
 from .scheduler.facts import BindingFailed, PodScheduledTo, PodsPreempted, PodUnschedulable
+from .sealing import Automation, open_check_shell, seal
 from .snapshot import CompressingFile, PackedSnapshot, WorldSnapshot
 from .spec import PAST_MAX, WARM_UP_MAX, ClusterSpec, SpecError, parse_spec
 from .tape import Tape, TapeError, parse_tape
@@ -355,4 +358,10 @@ __all__ = [
     "extract_typed_text",
     "split_session_line",
     "value_at",
+    "values_of",
+    "InvalidPath",
+    "Automation",
+    "open_check_shell",
+    "seal",
+    "is_user_client",
 ]

@@ -8,7 +8,17 @@ from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase
 from typing import Any
 
-from k8sarch.cluster import Change, CommandGiven, Document, RequestFailed, Solved, value_at
+from k8sarch.cluster import (
+    Change,
+    CommandGiven,
+    Document,
+    ObjectStored,
+    RequestFailed,
+    Solved,
+    condition_status,
+    is_user_client,
+    value_at,
+)
 from k8sarch.explain.events import COMMAND_ENDED, Patterns, find_event, read_field
 from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, Write, done, todo, working
@@ -93,6 +103,21 @@ def object_gone(evidence: Evidence, since: int, resource: str, name: str) -> Par
     return _unfinished_state(evidence, since, _writes(evidence, resource, name), message)
 
 
+def status_forged(evidence: Evidence, since: int) -> PartState:
+    """Somebody wrote the status of a built-in object by hand, made an admission rule for such writes, or
+    created a Node that claims to be ready."""
+    for change in evidence.of(ObjectStored):
+        write = change.fact
+        if (
+            change.at >= since
+            and write.request
+            and is_user_client(write.request[0])
+            and _forges_status(write)
+        ):
+            return done(change.at, f"You interfered with a status through {write.key}.")
+    return todo("")
+
+
 def printed(
     evidence: Evidence, since: int, text: str = "", line: str = "*", exit_code: str = "*", count: str = "1"
 ) -> PartState:
@@ -135,6 +160,17 @@ def solved(evidence: Evidence, since: int, criteria: object) -> PartState:
         if change.at >= since and change.fact.line == Solved.verb:
             return done(change.at, f"{change.fact.describe()}.")
     return todo("No check of your work has passed yet.")
+
+
+def _forges_status(write: ObjectStored) -> bool:
+    if write.resource.endswith(("admissionpolicies", "webhookconfigurations")):
+        resources = value_at("..resources[*]", write.document).split()
+        return any(resource.endswith(("/status", "/*")) for resource in resources)
+    if (write.verb, write.resource) == ("created", "nodes"):
+        return condition_status(write.document, "Ready") == "True"
+    if not write.request or "." in write.resource:  # a custom kind has no controller here
+        return False
+    return write.request[3].endswith("/status")
 
 
 def _writes(evidence: Evidence, resource: str, name: str) -> Iterator[Write]:

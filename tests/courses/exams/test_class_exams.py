@@ -329,7 +329,7 @@ async def test_tape_that_cannot_be_judged_is_reported_and_can_be_tried_again(exa
 async def test_never_check_sees_what_the_journal_has_dropped(verb, task, monkeypatch):
     criteria = (await sync_to_async(attempts.variant_of)(task)).criteria
     sandbox = await work(task, f"kubectl {verb} configmap precious", SOLUTION)
-    assert not criteria.needs_replay(sandbox.cluster)
+    assert sandbox.cluster.world.journal.find(1) is not None
     monkeypatch.setattr(journal, "DECISIONS_KEPT", 30)
     monkeypatch.setattr(evidence, "CHANGES_KEPT", 30)
     last_of_work = sandbox.cluster.world.journal.count

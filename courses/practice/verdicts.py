@@ -41,7 +41,8 @@ async def judge(attempt: ExerciseAttempt, work: tuple[UUID, Tape] | None, owner:
             assessment = max(assessment, settled, key=mark)
         except sandboxes.JobFailed as error:
             caveat["failure"] = str(error)
-    if not assessment.is_passed and tape.release != release():
+    is_proof_stale = any(len(outcomes) != len(criteria.requirements) for outcomes in idle_outcomes)
+    if not assessment.is_passed and (tape.release != release() or is_proof_stale):
         caveat["failure"] = _(
             "The site was updated before this was checked. The commands may have had another effect then."
         )

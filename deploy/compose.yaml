@@ -51,9 +51,10 @@ services:
     logging: *logging
     environment:
       SITE: ${SITE}
+      SERVERS: server-1:8000 server-2:8000 server-3:8000
     ports: ["80:80", "443:443"]
     volumes:
-      - ./Caddyfile:/etc/caddy/Caddyfile:ro
+      - ./kubernetes/base/Caddyfile:/etc/caddy/Caddyfile:ro
       - caddy:/data
 
   # One service each, because every server needs an address of its own and is upgraded on its own.

@@ -25,7 +25,9 @@ from k8sarch.gateway.sandbox_clients import serve_client  # noqa: E402
 from k8sarch.sandbox.limits import CLIENT_BODY_BYTES_MAX  # noqa: E402
 from k8sarch.sandbox.web.heartbeat import with_early_heartbeat, with_heartbeat  # noqa: E402
 from k8sarch.sandbox.web.open_sockets import track_sockets  # noqa: E402
+from k8sarch.sharding.lookup import Lookup, with_ping  # noqa: E402
 from k8sarch.sharding.process import process  # noqa: E402
+from k8sarch.sharding.router import Router  # noqa: E402
 from k8sarch.site.asgi_types import Application, Receive, Scope, Send  # noqa: E402
 from k8sarch.site.entrance import Entrance, limit_held_bodies, limit_sockets  # noqa: E402
 from k8sarch.site.handlers import Pages, StaticFiles  # noqa: E402
@@ -115,12 +117,14 @@ async def _serve_locally(scope: Scope, receive: Receive, send: Send) -> None:
 
 
 # Only a server has an address. Tests and other commands that use PostgreSQL need no router.
-router = None
-if settings.IS_SHARDED and settings.PROCESS_ADDRESS:
-    from k8sarch.sharding.router import Router  # its HTTP client is slow to import
-
-    router = Router(_serve_locally, static_files.has)
+router = (
+    Router(_serve_locally, static_files.has) if settings.IS_SHARDED and settings.PROCESS_ADDRESS else None
+)
 monitored = with_monitoring(
     limit_held_bodies(router or _serve_locally), is_ready=lambda: not process.is_leaving
 )
-application = with_early_heartbeat(Entrance(monitored, load_client, _needs_session))
+if router is None:
+    admitted: Application = Entrance(monitored, load_client, _needs_session)
+else:
+    admitted = with_ping(Entrance(Lookup(monitored, static_files.has), load_client, _needs_session))
+application = with_early_heartbeat(admitted)

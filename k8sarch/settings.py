@@ -210,7 +210,7 @@ if DEBUG:  # so that changes to templates appear at once
 CHANNEL_LAYERS: dict[str, Any] = {"default": {"BACKEND": "channels.layers.InMemoryChannelLayer"}}
 
 if POSTGRESQL is not None:
-    PROCESS_ADDRESS = env.address("K8SARCH_ADDRESS")  # host and port for the other processes
+    PROCESS_ADDRESS = env.address("K8SARCH_ADDRESS")  # host and port for Caddy and the other processes
     LEAVE_TIMEOUT = env.number("K8SARCH_LEAVES_WITHIN", 60)  # real seconds from SIGTERM to the handover
     CHANNELS_URL = env.text("K8SARCH_CHANNELS")
     DATABASES["default"] = {

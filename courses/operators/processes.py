@@ -26,8 +26,7 @@ class Heartbeat:
     lease_left: float
     is_leaving: bool
     cpu_percent: int  # of one core
-    served_sockets: int
-    proxied_sockets: int
+    sockets: int
 
     @property
     def state(self) -> Literal["ready", "leaving", "late"]:
@@ -87,8 +86,7 @@ def load_servers() -> list[Server]:
                 lease_left=max((process.expires_at - process.now).total_seconds(), 0),
                 is_leaving=process.is_leaving,
                 cpu_percent=round(100 * process.cpu),
-                served_sockets=process.sockets,
-                proxied_sockets=process.proxied,
+                sockets=process.sockets,
             ),
         )
         for process in processes

@@ -8,6 +8,7 @@ hangs up, and Refused for an error status.
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode, urljoin, urlsplit
 
@@ -25,7 +26,7 @@ JS_IMPORT = re.compile(rb"""\b(?:from|import) ?["'](\.[^"']+\.js)["']""")
 MESSAGE_BYTES_MAX = 8 * 1024 * 1024
 TIMEOUT = 60.0  # real seconds for one response
 REDIRECTS_MAX = 5
-REDIRECT_STATUSES = (301, 302, 303, 307, 308)
+REDIRECT_STATUSES = (301, 302, 303, 308)
 
 
 class Refused(Exception):
@@ -107,6 +108,14 @@ class Browser:
     async def _request(
         self, method: str, path: str, body: bytes | None = None, *, htmx: bool = False
     ) -> Page:
+        """Send a request, and again if its class has just moved to another server. Raises Refused."""
+        for _ in range(REDIRECTS_MAX):
+            page = await self._send(method, path, body, htmx=htmx)
+            if page.status != HTTPStatus.TEMPORARY_REDIRECT:
+                return page
+        raise Refused(f"{page.status} at {path}: another server serves this class")
+
+    async def _send(self, method: str, path: str, body: bytes | None, *, htmx: bool) -> Page:
         """Send one request, as htmx does if `htmx` is true, and store the cookies of the response."""
         import aiohttp  # slow to import, and every command loads this module
 

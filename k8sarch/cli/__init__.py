@@ -44,7 +44,9 @@ DEVELOPMENT_COMMANDS = {
     "test": Command("k8sarch.cli.test", WITH_TESTS, "run the quick tests; --all, or the tests of a PATH"),
     "lint": Command("k8sarch.cli.lint", WITH_TESTS, "check style, imports, types and documentation; --fix"),
     "bench": Command("tests.bench.command", WITH_BUILD, "measure this installation; class, failover"),
-    "runsite": Command("tests.support.runsite", WITH_BUILD, "run several servers with PostgreSQL and Valkey"),
+    "runsite": Command(
+        "tests.support.runsite", WITH_BUILD, "run several servers with PostgreSQL, Valkey and Caddy"
+    ),
     "fresh": Command("k8sarch.cli.fresh", (), "clone HEAD elsewhere and run `up` and `test` there"),
     "lock": Command("k8sarch.cli.lock", (), "update the lock files from requirements*.in"),
 }

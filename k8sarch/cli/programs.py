@@ -130,11 +130,12 @@ CHROMIUM_PACKAGES = ("chromium-headless-shell",) if debian.is_debian() else CHRO
 CHROMIUM = Program("Chromium", _has_chromium, (*CHROMIUM_PACKAGES, FONT), _download_chromium)
 POSTGRESQL = Program("PostgreSQL", lambda: find_postgresql("initdb") is not None, ("postgresql",))
 REDIS = Program("Redis", lambda: find_valkey() is not None, ("redis-server",))
+CADDY = Program("Caddy", lambda: shutil.which("caddy") is not None, ("caddy",))
 KUBECTL = Program("kubectl", lambda: find_kubectl() is not None, download=_download_kubectl)
 LMS = Program(
     "Open edX", lambda: separate_folder(OPEN_EDX).exists(), download=lambda: install_separately(OPEN_EDX)
 )
-PROGRAMS = {program.name: program for program in (GRAPHVIZ, CHROMIUM, POSTGRESQL, REDIS, KUBECTL, LMS)}
+PROGRAMS = {program.name: program for program in (GRAPHVIZ, CHROMIUM, POSTGRESQL, REDIS, CADDY, KUBECTL, LMS)}
 
 
 def install(programs: Iterable[Program]) -> list[Program]:

@@ -64,7 +64,7 @@ def join(router: Router, loop: asyncio.AbstractEventLoop, stop: Callable[[], Non
     it hand over its shards at once. `stop` then ends the web server."""
     static_hash = getattr(staticfiles_storage, "manifest_hash", "")
     try:
-        process.register(f"{release()[:6]}.{static_hash[:6]}", loop, router)
+        process.register(f"{release()[:6]}.{static_hash[:6]}", loop, router.local_shards.sockets)
     except DatabaseError as error:
         exit_unusable(POSTGRESQL, error)
     connection.close()  # from now on, the event loop runs in this thread
@@ -89,7 +89,8 @@ def join(router: Router, loop: asyncio.AbstractEventLoop, stop: Callable[[], Non
             process.is_leaving = True
             start_task(leave(seconds))
 
-    start_task(router.run())
+    start_task(process.poll_ownership())
+    start_task(router.local_shards.run())
     start_task(broadcast.run())
     loop.add_signal_handler(signal.SIGTERM, on_signal, settings.LEAVE_TIMEOUT)
     loop.add_signal_handler(signal.SIGINT, on_signal, 0)

@@ -50,7 +50,7 @@ LOCK = (
     "ON CONFLICT (sandbox) DO UPDATE "
     "SET is_wanted = held.is_wanted OR held.process_id <> excluded.process_id RETURNING process_id"
 )
-# Classes are placed one at a time. Otherwise several routers could choose the same process for all of them.
+# Classes are placed one at a time. Otherwise several lookups could choose the same process for all of them.
 # The name of the lock must be the same in all releases.
 LOCK_CLASS_PLACEMENT = "SELECT pg_advisory_xact_lock(hashtext('k8sarch.sharding'))"
 OWNER = Prepared(lambda key: Process.objects.filter(shards__key=key))
@@ -111,7 +111,7 @@ def is_any_process_late() -> bool:
 
 
 def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
-    """Delete the processes whose lease has ended, give their classes to their successors, and return their
+    """Delete the processes whose lease has ended, with their shards and locks, and return their
     names. One whose statement is still running is left for the next call.
 
     Those in `refusing` have refused a connection. They need to miss only one heartbeat. If one of them is
@@ -127,30 +127,8 @@ def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
         log.warning("Cannot abort the transactions of a dead process: %s", str(error).partition("\n")[0])
     with transaction.atomic():
         dead = list(expired.select_for_update(skip_locked=True))
-        ids = [each.id for each in dead]
-        give_to_successors(ids)
-        Process.objects.filter(id__in=ids).delete()
-    return [each.name for each in dead]
-
-
-@transaction.atomic
-def give_to_successors(owners: list[UUID]) -> None:
-    for key, successor in choose_successors(owners).items():
-        Shard.objects.filter(key=key, process__in=owners).update(process=successor, claimed_at=Now())
-
-
-def choose_successors(owners: list[UUID]) -> dict[str, UUID]:
-    """Choose the next owner for each class of these processes. Processes with fewer classes come first."""
-    count = Count("shards", filter=Q(shards__key__startswith=CLASS))
-    loads = dict(
-        _available_processes().exclude(id__in=owners).annotate(count=count).values_list("id", "count")
-    )
-    classes = Shard.objects.filter(process__in=owners, key__startswith=CLASS).order_by("key")
-    chosen = {}
-    for key in classes.values_list("key", flat=True) if loads else ():
-        chosen[key] = min(sorted(loads), key=loads.__getitem__)
-        loads[chosen[key]] += NEW_CLASS_WEIGHT
-    return chosen
+        Process.objects.filter(id__in=[process.id for process in dead]).delete()
+    return [process.name for process in dead]
 
 
 def unregister(me: UUID) -> None:
@@ -181,18 +159,23 @@ def read_ownership(me: UUID) -> Ownership:
 # Shards
 
 
-def owner_of(key: str, me: UUID) -> Process | None:
-    """Return the process that owns a shard. A shard without an owner gets one. Returns None if that is not
-    possible right now."""
-    if (owner := OWNER.first(key=key)) is not None:
+def find_owner(key: str) -> Process | None:
+    """Return the process that owns a shard, or None."""
+    return OWNER.first(key=key)
+
+
+def owner_of(key: str) -> Process | None:
+    """Return the process that owns a shard. A shard without an owner goes to the process with the least load.
+    Returns None if that is not possible right now."""
+    if (owner := find_owner(key)) is not None:
         return owner
     # IntegrityError: the chosen process was taken over just now
     with suppress(IntegrityError), transaction.atomic():
         if key.startswith(CLASS):
             _lock_class_placement()
-        if (chosen := _least_loaded(me)) is not None:
+        if (chosen := _find_least_loaded()) is not None:
             claim(chosen.id, key)
-    return OWNER.first(key=key)
+    return find_owner(key)
 
 
 def _lock_class_placement() -> None:
@@ -223,11 +206,23 @@ def _with_load(processes: QuerySet[Process]) -> QuerySet[Any]:
     )
 
 
-def _least_loaded(me: UUID) -> Process | None:
-    """Choose the process for a new shard. That is `me`, which saves a proxy, unless the load of another one
-    is lower by a whole class."""
-    candidates = _with_load(_available_processes())
-    return min(candidates, key=lambda each: each.load - (CLASS_LOAD - 1) * (each.id == me), default=None)
+def _find_least_loaded() -> Process | None:
+    return _with_load(_available_processes()).order_by("load").first()
+
+
+def find_replacement(me: UUID) -> Process | None:
+    """Return a process for the requests without a shard, while `me` is leaving. That is `me` if no other one
+    is available."""
+    return _find_least_loaded() or Process.objects.filter(id=me).first()
+
+
+def find_other_release(me: UUID) -> Process | None:
+    """Return a process that runs another release than `me`, or else `me`."""
+    own = Process.objects.filter(id=me)
+    return (
+        Process.objects.exclude(release__in=own.values("release")).order_by("-expires_at").first()
+        or own.first()
+    )
 
 
 def move_class(me: UUID, key: str, sockets_max: int) -> str:

@@ -15,12 +15,9 @@ FAILOVER_SECONDS_MIN = 3.0
 FAILOVER_SECONDS_MAX = 15.0
 LOCK_RETRY_MAX = 1.0  # between two attempts to lock a sandbox; a whole class may be waiting
 
-TAKEOVER_WAIT_MAX = 20.0  # how long a request waits for a dead owner to be replaced, or for the database
-CONNECT_SECONDS_MAX = 2.0  # to another process or to Redis
-HOPS_MAX = 3  # a shard can move while a request is on its way
+TAKEOVER_WAIT_MAX = 20.0  # how long a request waits for the database, or for the lock of a sandbox
+CONNECT_SECONDS_MAX = 2.0  # to Redis
 DATABASE_THREADS = 2  # for looking up shards and locks
-# How many lookups can be queued for these threads. A short queue runs empty while the event loop is busy.
-LOOKUPS_AT_ONCE = 16
 
 CLASS_LOAD = 30  # a class counts as this many people when a new shard is placed
 NEW_CLASS_WEIGHT = 3  # a new class counts as three, which spreads a takeover over several processes

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 
-from django.db import DatabaseError, IntegrityError
+from django.db import DatabaseError
 from django.dispatch import Signal
 
 from k8sarch.sharding import leases
@@ -32,8 +32,8 @@ from k8sarch.site.limits import MOVED, TRY_AGAIN
 
 log = logging.getLogger(__name__)
 
-shard_arrived, shard_left = Signal(), Signal()
-"""Sent in the event loop, with `key`, when this process begins to serve a shard, and when it has lost it."""
+shard_left = Signal()
+"""Sent in the event loop, with `key`, when this process has lost a shard."""
 
 
 @dataclass(eq=False, slots=True)
@@ -91,11 +91,9 @@ class LocalShards:
     def _mark_used(self, shard: str) -> None:
         if not shard:
             return
-        if shard not in self.used:
-            if shard.startswith(CLASS):
-                log.info("This process now serves %s.", shard)
-                self._moved_at = time.monotonic()
-            shard_arrived.send(type(self), key=shard)
+        if shard not in self.used and shard.startswith(CLASS):
+            log.info("This process now serves %s.", shard)
+            self._moved_at = time.monotonic()
         self.used[shard] = time.monotonic()
 
     def update(self, ownership: Ownership, polled_at: float, **kwargs: object) -> None:
@@ -189,9 +187,7 @@ class LocalShards:
         self._deadline = float("-inf")
 
     async def hand_over(self) -> None:
-        """Give the classes to other processes, release the other shards, and save and close all sandboxes."""
-        with suppress(IntegrityError):  # a successor has just ended; then the classes are released, too
-            await process.run_query(leases.give_to_successors, [process.me])
+        """Release all shards, and save and close all sandboxes."""
         deadline = time.monotonic() + CLOSING_SECONDS_MAX
         while time.monotonic() < deadline:
             ownership = await process.run_query(leases.read_ownership, process.me)

@@ -11,9 +11,9 @@ CLASS, PERSON = "class/", "person/"  # the keys of shards begin with one of thes
 class Process(models.Model):
     """A running server. An ID is used once: a server that starts again gets a new row.
 
-    `address`: host and port for the other processes. `expires_at`: the end of its lease, by the database's
-    clock. `sockets` and `proxied` count the open WebSockets that it serves and that it proxies to others.
-    `cpu` is the share of one core that it used between its last two heartbeats.
+    `address`: host and port for Caddy and the other processes. `expires_at`: the end of its lease, by the
+    database's clock. `sockets` counts its open WebSockets. `cpu` is the share of one core that it used
+    between its last two heartbeats.
     """
 
     id = models.UUIDField(primary_key=True, default=uuid4, editable=False)
@@ -24,7 +24,6 @@ class Process(models.Model):
     expires_at = models.DateTimeField()
     is_leaving = models.BooleanField(default=False)
     sockets = models.PositiveIntegerField(default=0)
-    proxied = models.PositiveIntegerField(default=0)
     cpu = models.FloatField(default=0)
 
     class Meta:

@@ -9,10 +9,10 @@ import logging
 import os
 import threading
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sized
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from typing import Any, NamedTuple, Protocol, TypeVar
+from typing import Any, TypeVar
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
@@ -47,20 +47,6 @@ ownership_polled = Signal()
 """Sent in the event loop with each new `ownership`, and `polled_at`: when its query began (monotonic)."""
 
 
-class SocketCounts(NamedTuple):
-    """The open WebSockets that a process serves itself, and those that it proxies to others."""
-
-    sockets: int
-    proxied: int
-
-
-class Load(Protocol):
-    """What a process reports to the others with each heartbeat."""
-
-    def socket_counts(self) -> SocketCounts:
-        """Called in the heartbeat thread."""
-
-
 class ThisProcess:
     """The lease of this process. `ownership` is the result of the last poll."""
 
@@ -85,12 +71,13 @@ class ThisProcess:
         assert self.id is not None, "the process has registered"
         return self.id
 
-    def register(self, release: str, loop: asyncio.AbstractEventLoop, load: Load) -> None:
-        """Take a lease and start to renew it. From now on, every transaction checks it."""
+    def register(self, release: str, loop: asyncio.AbstractEventLoop, sockets: Sized) -> None:
+        """Take a lease and start to renew it. From now on, every transaction checks it. Each heartbeat
+        reports the number of `sockets`."""
         self.id = leases.register(settings.PROCESS_NAME, settings.PROCESS_ADDRESS, release)
         self.loop, self._loop_seen_at = loop, time.monotonic()
         transaction_begun.connect(self.fence)
-        threading.Thread(target=self._send_heartbeats, args=[load], name="heartbeat", daemon=True).start()
+        threading.Thread(target=self._send_heartbeats, args=[sockets], name="heartbeat", daemon=True).start()
 
     async def unregister(self) -> None:
         """Give up the lease. If the database cannot be reached, it runs out instead."""
@@ -114,7 +101,7 @@ class ThisProcess:
                 self.loop.call_soon_threadsafe(_exit_as_dead)
             raise
 
-    def _send_heartbeats(self, load: Load) -> None:
+    def _send_heartbeats(self, sockets: Sized) -> None:
         """Renew the lease each second, and take over from processes that do not. Check more often while
         one of them is late.
 
@@ -132,7 +119,7 @@ class ThisProcess:
                 continue
             cpu = (time.process_time() - used) / (time.monotonic() - last)
             try:
-                leases.renew(self.me, is_leaving=self.is_leaving, cpu=cpu, **load.socket_counts()._asdict())
+                leases.renew(self.me, is_leaving=self.is_leaving, cpu=cpu, sockets=len(sockets))
                 now = time.monotonic()
                 if now - last > LEASE / 2:
                     healthy_since = now

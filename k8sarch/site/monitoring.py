@@ -27,9 +27,9 @@ def with_monitoring(application: Application, is_ready: Callable[[], bool]) -> A
         if scope["type"] != "http":
             await application(scope, receive, send)
         elif scope["path"] == "/healthz":
-            await _respond(send, 200, b"ok\n")
+            await send_text(send, 200, b"ok\n")
         elif scope["path"] == "/readyz":
-            await (_respond(send, 200, b"ok\n") if is_ready() else _respond(send, 503, b"leaving\n"))
+            await (send_text(send, 200, b"ok\n") if is_ready() else send_text(send, 503, b"leaving\n"))
         elif scope["path"] == "/metrics" and settings.METRICS_TOKEN:
             await _send_metrics(scope, send)
         else:
@@ -61,12 +61,15 @@ def _with_metrics(send: Send) -> Send:
 async def _send_metrics(scope: Scope, send: Send) -> None:
     given = dict(scope["headers"]).get(b"authorization", b"")
     if constant_time_compare(given, f"Bearer {settings.METRICS_TOKEN}"):
-        await _respond(send, 200, generate_latest(), CONTENT_TYPE_PLAIN_0_0_4)
+        await send_text(send, 200, generate_latest(), content_type=CONTENT_TYPE_PLAIN_0_0_4)
     else:
-        await _respond(send, 403, b"Send the header 'Authorization: Bearer' with K8SARCH_METRICS_TOKEN.\n")
+        await send_text(send, 403, b"Send the header 'Authorization: Bearer' with K8SARCH_METRICS_TOKEN.\n")
 
 
-async def _respond(send: Send, status: int, body: bytes, content_type: str = TEXT) -> None:
-    headers = [(b"content-type", content_type.encode()), (b"content-length", b"%d" % len(body))]
-    await send({"type": "http.response.start", "status": status, "headers": headers})
+async def send_text(
+    send: Send, status: int, body: bytes, *headers: tuple[bytes, bytes], content_type: str = TEXT
+) -> None:
+    """Send a whole HTTP response."""
+    content = [(b"content-type", content_type.encode()), (b"content-length", b"%d" % len(body))]
+    await send({"type": "http.response.start", "status": status, "headers": [*content, *headers]})
     await send({"type": "http.response.body", "body": body})

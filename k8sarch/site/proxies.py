@@ -18,7 +18,8 @@ from k8sarch.site.asgi_types import Scope
 FORWARDED = ("HTTP_X_FORWARDED_FOR", "HTTP_X_FORWARDED_PROTO", "HTTP_X_FORWARDED_HOST", "HTTP_FORWARDED")
 
 
-def _is_trusted(address: str) -> bool:
+def is_trusted(address: str) -> bool:
+    """Whether this is the address of a trusted proxy."""
     try:
         found = ip_address(address)
     except ValueError:
@@ -29,9 +30,9 @@ def _is_trusted(address: str) -> bool:
 def _client_address(address: str, forwarded_for: str) -> str:
     """Return the address of the client, given the address of the connection and the header
     `X-Forwarded-For`."""
-    if _is_trusted(address):
+    if is_trusted(address):
         hops = [each.strip() for each in forwarded_for.split(",")]
-        client = next((each for each in reversed(hops) if each and not _is_trusted(each)), "")
+        client = next((each for each in reversed(hops) if each and not is_trusted(each)), "")
         with suppress(ValueError):  # "unknown", or an address with a port: use the proxy's address
             return str(ip_address(client))
     return address
@@ -64,7 +65,7 @@ class TrustedProxies:
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         address = request.META.get("REMOTE_ADDR", "")
-        if _is_trusted(address):
+        if is_trusted(address):
             forwarded_for = request.META.get("HTTP_X_FORWARDED_FOR", "")
             request.META["REMOTE_ADDR"] = _client_address(address, forwarded_for)
         else:

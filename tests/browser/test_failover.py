@@ -15,10 +15,10 @@ from tests.browser.people import join, post, sign_in
 from tests.browser.sandboxes import open_after_power_cut, read_moment_link
 from tests.browser.stage import LESSON, WITHOUT_POWER, Stage
 from tests.support.servers import fill
-from tests.support.shared_site import SharedSite, SiteServer
+from tests.support.shared_site import SharedSite
 from tests.support.timeouts import BACKGROUND_TIMEOUT_MS
 
-pytestmark = [pytest.mark.needs("PostgreSQL", "Redis"), pytest.mark.exhaustive]
+pytestmark = [pytest.mark.needs("PostgreSQL", "Redis", "Caddy"), pytest.mark.exhaustive]
 SETS_EXAM = """
 import django; django.setup()
 from courses.models import AuthoredExercise, ClassExam, Classroom
@@ -44,21 +44,22 @@ def two_servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[SharedSite
         yield site
 
 
-def through(server: SiteServer, demo: dict[str, str]) -> SimpleNamespace:
+def as_server(site: SharedSite) -> SimpleNamespace:
+    """Return what the helpers for one server need."""
     return SimpleNamespace(
-        address=server.address,
-        join_code=lambda: demo["join_code"],
-        login=lambda: (demo["instructor"], demo["password"]),
+        address=site.address,
+        join_code=lambda: site.demo["join_code"],
+        login=lambda: (site.demo["instructor"], site.demo["password"]),
     )
 
 
 def test_pages_continue_without_a_reload_after_failover(
     two_servers: SharedSite, new_page: Callable[..., Page], take_pictures: Callable[..., None]
 ):
-    owner, router = two_servers.servers
+    owner, survivor = two_servers.servers
     two_servers.postgresql.rows("update auth_user set is_staff = true")
     two_servers.place("class/1", owner)
-    site = through(router, two_servers.demo)
+    site = as_server(two_servers)
     learner, instructor = new_page(), new_page()
     join(learner, site, "Iris")
     sign_in(instructor, site)
@@ -87,7 +88,7 @@ def test_pages_continue_without_a_reload_after_failover(
     owner.stop()
 
     expect(notice).to_contain_text("Connection lost")
-    expect(operator.get_by_role("rowheader")).to_contain_text([router.name])
+    expect(operator.get_by_role("rowheader")).to_contain_text([survivor.name])
     expect(operator.get_by_role("rowheader")).to_have_count(1)
     take_pictures(operator, "operators-after-a-kill")
     expect(notice).to_be_empty()
@@ -97,14 +98,14 @@ def test_pages_continue_without_a_reload_after_failover(
         expect(stage.thing(f"machines/{machine}")).to_have_accessible_name(WITHOUT_POWER)
     assert instructor.evaluate("window.isFirstLoad")
     for name, page in pages.items():
-        expect(page.locator(".served-by")).to_have_text(f"Served by {router.name}")
+        expect(page.locator(".served-by")).to_have_text(f"Served by {survivor.name}")
         page.locator(".served-by").scroll_into_view_if_needed()
         take_pictures(page, f"served-by-{name}", phone_at=".served-by")
 
 
 def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, take_pictures):
-    (owner, router), rows = two_servers.servers, two_servers.postgresql.rows
-    site, learner, instructor = through(router, two_servers.demo), new_page(), new_page()
+    owner, rows = two_servers.servers[0], two_servers.postgresql.rows
+    site, learner, instructor = as_server(two_servers), new_page(), new_page()
     entrance, results = two_servers.python("-c", SETS_EXAM).split()
     two_servers.place("class/1", owner)
     join(learner, site, "Iris")
@@ -143,9 +144,9 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
     take_pictures(instructor, "class-exam-reopened")
 
 
-def test_live_embed_is_passed_to_its_server_and_survives_it(two_servers: SharedSite, new_page):
-    (owner, router), author, visitor = two_servers.servers, new_page(), new_page()
-    open_after_power_cut(author, router)
+def test_live_embed_reaches_its_server_and_survives_it(two_servers: SharedSite, new_page):
+    (owner, survivor), author, visitor = two_servers.servers, new_page(), new_page()
+    open_after_power_cut(author, two_servers)
     visitor.goto(f"{read_moment_link(author)}embed/")
     author.goto("about:blank")
     # The scripts wait until the visit belongs to the other server. Only then does its socket open.
@@ -174,5 +175,5 @@ def test_live_embed_is_passed_to_its_server_and_survives_it(two_servers: SharedS
     stage.send(do="inject", fault="power_off", machine="worker-1")
     for machine in ("worker-1", "worker-2", "worker-3"):
         expect(stage.thing(f"machines/{machine}")).to_have_accessible_name(WITHOUT_POWER)
-    assert two_servers.owner_of(shard) is router
+    assert two_servers.owner_of(shard) is survivor
     assert visitor.context.cookies() == [] and not two_servers.errors()

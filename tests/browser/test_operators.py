@@ -16,8 +16,8 @@ from tests.support.servers import Server
 pytestmark = pytest.mark.browser
 
 TWO_SERVERS = """
-    INSERT INTO sharding_process (id, name, address, release, expires_at, is_leaving, sockets, proxied, cpu)
-    SELECT lower(hex(randomblob(16))), column1, column1, 'abc', datetime('now', '+1 day'), 0, 0, 0, 0
+    INSERT INTO sharding_process (id, name, address, release, expires_at, is_leaving, sockets, cpu)
+    SELECT lower(hex(randomblob(16))), column1, column1, 'abc', datetime('now', '+1 day'), 0, 0, 0
     FROM (VALUES ('one'), ('<i>two'));
 """
 CLASS_GOES_TO = """

@@ -40,7 +40,7 @@ def read_rows(client: Client) -> list[str]:
 
 def test_row_shows_the_load_and_the_classes_of_a_process(operator, room, other_room, join):
     join(room, "Amara"), join(room, "Birk")
-    one, two = process("one", cpu=0.25, sockets=7, proxied=3), process("two")
+    one, two = process("one", cpu=0.25, sockets=7), process("two")
     Shard.objects.create(key=f"class/{room.pk}", process=one)
     Shard.objects.create(key=f"class/{other_room.pk}", process=two)
     Shard.objects.create(key="person/secret", process=one)
@@ -49,7 +49,7 @@ def test_row_shows_the_load_and_the_classes_of_a_process(operator, room, other_r
     first, second = read_rows(operator)
 
     assert first.endswith(
-        "4 clusters CPU: 25 % Sockets: 7 served, 3 proxied Monday course (2 members) 1 person without a class"
+        "4 clusters CPU: 25 % Sockets: 7 Monday course (2 members) 1 person without a class"
     )
     assert second.endswith("Tuesday course (0 members) 0 people without a class")
     for url in ("/operators/", STATE):
@@ -85,7 +85,7 @@ def test_large_site_is_summarised_in_few_queries(operator, django_assert_max_num
 
     assert len(rows) == PROCESSES_LISTED_MAX and rows[-1].endswith("Not listed: 2 more.")
     latest = " ".join(f"{room.name} (0 members)" for room in rooms[-CLASSES_LISTED_MAX:])
-    assert rows[0].endswith(f"proxied {latest} and 90 more 3000 people without a class")
+    assert rows[0].endswith(f"Sockets: 0 {latest} and 90 more 3000 people without a class")
 
 
 def test_the_shard_of_a_deleted_class_is_not_listed(operator, room):

@@ -71,44 +71,43 @@ def being(me: UUID) -> Iterator[None]:
 def test_concurrent_claims_of_a_shard_get_the_same_owner():
     together, keys = Barrier(2), [f"person/{number}" for number in range(200)]
 
-    def claim_all(me: UUID) -> list[UUID]:
+    def claim_all() -> list[UUID]:
         owners = []
         for key in keys:
             together.wait(timeout=TIMEOUT)
-            owners.append(leases.owner_of(key, me).id)
+            owners.append(leases.owner_of(key).id)
         return owners
 
     a, b = living("a"), living("b")
-    first, second = elsewhere(lambda: claim_all(a), lambda: claim_all(b))
+    first, second = elsewhere(claim_all, claim_all)
 
     assert first == second and set(first) == {a, b}
     assert dict(Shard.objects.values_list("key", "process")) == dict(zip(keys, first, strict=True))
 
 
-def test_new_shard_stays_at_its_router_unless_the_load_is_uneven():
+def test_new_shard_goes_to_the_process_with_the_least_load():
     a, b = living("a"), living("b")
+    leases.claim(a, "class/1")
 
-    people = [leases.owner_of(f"person/{number}", a).id for number in range(CLASS_LOAD - 1)]
-    classes = [leases.owner_of(f"class/{number}", b).id for number in range(5)]
+    people = [leases.owner_of(f"person/{number}").id for number in range(CLASS_LOAD)]
 
-    assert set(people) == {a}
-    assert (classes.count(a), classes.count(b)) == (2, 3)
+    assert set(people) == {b}
 
 
 def test_leaving_or_late_process_keeps_its_shards_but_gets_no_more():
     a, b, c = living("a"), living("b"), living("c")
-    leases.owner_of("class/1", a)
+    leases.claim(a, "class/1")
     Process.objects.filter(id=a).update(is_leaving=True)
     Process.objects.filter(id=b).update(expires_at=leases.from_now(1))
 
-    assert [leases.owner_of(key, a).id for key in ("class/1", "class/2", "class/3")] == [a, c, c]
+    assert [leases.owner_of(key).id for key in ("class/1", "class/2", "class/3")] == [a, c, c]
     Process.objects.filter(id=c).delete()
-    assert leases.owner_of("class/4", a) is None
+    assert leases.owner_of("class/4") is None
 
 
 def test_takeover_frees_shards_and_sandboxes():
     a, b, sandbox = living("a"), living("b"), uuid4()
-    leases.owner_of("class/1", a)
+    leases.claim(a, "class/1")
     assert leases.lock_sandbox(a, sandbox) and not leases.lock_sandbox(b, sandbox)
     assert leases.read_ownership(a).sandboxes == {sandbox: True}
     assert leases.take_over_expired() == []
@@ -116,7 +115,7 @@ def test_takeover_frees_shards_and_sandboxes():
     expire(a)
 
     assert leases.take_over_expired() == ["a"]
-    assert leases.owner_of("class/1", b).id == b and leases.lock_sandbox(b, sandbox)
+    assert leases.owner_of("class/1").id == b and leases.lock_sandbox(b, sandbox)
 
 
 def test_takeover_spreads_classes_over_available_processes():
@@ -124,16 +123,24 @@ def test_takeover_spreads_classes_over_available_processes():
     for key in ("class/1", "class/2", "class/3", "person/1"):
         leases.claim(late, key)
     leases.claim(busy, "class/4")
+    Shard.objects.update(claimed_at=leases.from_now(-3600))
     Process.objects.filter(id=leaving).update(is_leaving=True)
 
     expire(late)
     leases.take_over_expired()
 
-    assert [leases.read_ownership(each).shards for each in (idle, busy)] == [
-        {"class/1", "class/3"},
-        {"class/2", "class/4"},
-    ]
-    assert not Shard.objects.filter(key="person/1").exists()
+    assert list(Shard.objects.values_list("key", flat=True)) == ["class/4"]
+    assert [leases.owner_of(f"class/{number}").id for number in (1, 2)] == [idle, busy]
+
+
+def test_leaving_process_names_another_one_if_there_is_any():
+    me = living("me")
+    Process.objects.filter(id=me).update(is_leaving=True)
+    assert leases.find_replacement(me).id == me
+
+    other = living("other")
+
+    assert leases.find_replacement(me).id == other
 
 
 def test_leaving_process_does_not_close_a_moved_sandbox():
@@ -165,7 +172,7 @@ def test_shard_moves_only_to_a_process_with_room_and_the_same_release():
 
     assert leases.move_class(me, "class/1", sockets_max=99) == ""
     assert leases.move_class(me, "class/1", sockets_max=100) == "busy"
-    assert leases.owner_of("class/1", me).id == busy
+    assert leases.owner_of("class/1").id == busy
 
 
 def test_process_opening_a_class_gets_no_other():
@@ -257,11 +264,11 @@ def test_fence_blocks_all_writes_after_a_takeover():
 
 
 def test_new_process_replaces_the_old_one_at_its_address():
-    leases.owner_of("class/1", living("a"))
+    leases.claim(living("a"), "class/1")
 
     again = living("a")
 
-    assert leases.owner_of("class/1", again).id == again and Process.objects.count() == 1
+    assert leases.owner_of("class/1").id == again and Process.objects.count() == 1
 
 
 def test_terminated_connection_is_replaced_before_the_next_query():
@@ -279,19 +286,19 @@ def test_new_classes_are_shared_by_a_busy_and_an_idle_process():
         leases.claim(owner, f"class/{number}")
     Shard.objects.update(claimed_at=leases.from_now(-3600))
 
-    owners = [leases.owner_of(f"class/{number}", idle).name for number in range(10, 14)]
+    owners = [leases.owner_of(f"class/{number}").name for number in range(10, 14)]
 
     assert sorted(owners) == ["busy", "busy", "idle", "idle"]
 
 
 def test_concurrently_claimed_classes_go_to_different_processes():
-    routers = [living(name) for name in "abc"]
-    together = Barrier(len(routers))
+    processes = [living(name) for name in "abc"]
+    together = Barrier(len(processes))
 
     def claim(number: int) -> UUID:
         together.wait()
-        return leases.owner_of(f"class/{number}", routers[0]).id
+        return leases.owner_of(f"class/{number}").id
 
     for first in range(0, 30, 3):
         Shard.objects.all().delete()
-        assert set(elsewhere(*(partial(claim, first + index) for index in range(3)))) == set(routers)
+        assert set(elsewhere(*(partial(claim, first + index) for index in range(3)))) == set(processes)

@@ -1,4 +1,4 @@
-"""PostgreSQL and Valkey (or Redis) as child processes, on free ports of the loopback address."""
+"""PostgreSQL, Valkey (or Redis) and Caddy as child processes, on free ports of the loopback address."""
 
 import os
 import shutil
@@ -15,6 +15,7 @@ import psycopg
 from k8sarch.cli import programs
 from tests.support.timeouts import TIMEOUT
 
+CADDYFILE = Path(__file__).resolve().parents[2] / "deploy/kubernetes/base/Caddyfile"
 # PostgreSQL refuses to run as root.
 AS_USER: dict = {"user": "nobody"} if hasattr(os, "geteuid") and os.geteuid() == 0 else {}
 
@@ -145,3 +146,25 @@ class Valkey(Service):
         return self.launch(
             [programs.find_valkey(), *options], "Ready to accept connections", cwd=self.log.parent
         )
+
+
+class Caddy(Service):
+    """Caddy with the Caddyfile of deploy/, in front of the servers on `server_ports`. Its state is beside its
+    log."""
+
+    def __init__(self, log: Path, server_ports: list[int], port: int = 0) -> None:
+        super().__init__(log, port)
+        self.environment = {
+            "SITE": f"http://:{self.port}",
+            "BIND": "127.0.0.1",
+            "SERVERS": " ".join(f"127.0.0.1:{port}" for port in server_ports),
+            "HOME": str(log.parent),
+        }
+
+    @property
+    def address(self) -> str:
+        return f"http://127.0.0.1:{self.port}"
+
+    def start(self) -> Self:
+        command = [shutil.which("caddy"), "run", "--config", CADDYFILE]
+        return self.launch(command, "serving initial configuration", env=self.environment)

@@ -1,4 +1,4 @@
-"""A whole site on one machine: several servers, PostgreSQL, Valkey and a load balancer.
+"""A whole site on one machine: several servers, PostgreSQL, Valkey and Caddy.
 
 Tests, `manage.py bench` and `manage.py runsite` use it.
 """
@@ -23,13 +23,13 @@ from prometheus_client.parser import text_string_to_metric_families
 from k8sarch.cli import programs
 from k8sarch.cluster import load_release
 from tests.support import services
-from tests.support.services import PostgreSQL, Service, Valkey
+from tests.support.services import Caddy, PostgreSQL, Service, Valkey
 from tests.support.timeouts import TIMEOUT
 
 ROOT = Path(__file__).resolve().parents[2]
 METRICS_TOKEN = "metrics"
+READY_TIMEOUT = 2.0  # real seconds
 COLLECTS = "import django; django.setup(); from k8sarch.cli import up; up.collect_static_files()"
-PROBE_PERIOD, PROBE_SECONDS_MAX = 0.5, 2.0  # real seconds, of the balancer
 
 
 @cache
@@ -60,6 +60,14 @@ class SiteServer(Service):
         command = [sys.executable, self.source / "manage.py", "up", "--port", self.port, *self.options]
         return self.launch(command, "Ready.", env=self.environment)
 
+    def is_ready(self) -> bool:
+        """Whether it answers, and is not leaving."""
+        try:
+            with urlopen(f"{self.address}/readyz", timeout=READY_TIMEOUT):
+                return True
+        except OSError:
+            return False
+
     def freeze(self) -> None:
         self.process.send_signal(signal.SIGSTOP)
 
@@ -76,10 +84,12 @@ class SiteServer(Service):
 
 class SharedSite:
     """Use it in a `with` block. `demo` has the `instructor`, `password` and `join_code` of the demo class.
-    `static`: a data folder whose collected static files can be copied."""
+    `static`: a data folder whose collected static files can be copied. `port` is that of Caddy."""
 
-    def __init__(self, folder: Path, count: int, *, static: Path | None = None, fsync: bool = False) -> None:
-        services.require(programs.POSTGRESQL, programs.REDIS)
+    def __init__(
+        self, folder: Path, count: int, *, static: Path | None = None, fsync: bool = False, port: int = 0
+    ) -> None:
+        services.require(programs.POSTGRESQL, programs.REDIS, programs.CADDY)
         self.folder, self.static = folder, static
         self.valkey = Valkey(folder / "valkey.log")
         self.postgresql = PostgreSQL(folder / "postgresql.log", fsync=fsync)
@@ -89,15 +99,23 @@ class SharedSite:
             "DATABASE_URL": self.postgresql.url,
             "K8SARCH_CHANNELS": self.valkey.url,
             "K8SARCH_SECRET_KEY": secrets.token_urlsafe(50),
+            "K8SARCH_PROXIES": "127.0.0.1",
             "K8SARCH_METRICS_TOKEN": METRICS_TOKEN,
             "K8SARCH_DATA": str(folder / "commands"),
             "K8SARCH_NO_VENV": "1",
         }
         self.servers = [SiteServer(f"server-{n + 1}", folder, self.environment) for n in range(count)]
+        self.caddy = Caddy(folder / "caddy.log", [server.port for server in self.servers], port)
+
+    @property
+    def address(self) -> str:
+        """The URL of the site. A server's own address serves only the shards that it owns."""
+        return self.caddy.address
 
     def __enter__(self) -> Self:
         """Start the services and prepare the servers. The caller starts these."""
         try:
+            self.caddy.start()
             self.valkey.start()
             self.postgresql.start()
             self.python("manage.py", "migrate", "--skip-checks")
@@ -115,7 +133,7 @@ class SharedSite:
         return self
 
     def __exit__(self, *_error: object) -> None:
-        for service in (*self.servers, self.valkey):
+        for service in (self.caddy, *self.servers, self.valkey):
             service.stop()
         self.postgresql.remove()
 
@@ -158,67 +176,3 @@ class SharedSite:
         query = "select name from sharding_shard join sharding_process on id = process_id where key = %s"
         names = [name for (name,) in self.postgresql.rows(query, shard)]
         return next((server for server in self.servers if server.name in names), None)
-
-
-class Balancer:
-    """Passes TCP connections to those of `ports` that are ready, in turn. Use it in `async with`."""
-
-    def __init__(self, ports: list[int], port: int = 0) -> None:
-        self.ready, self.port, self.turn = dict.fromkeys(ports, True), port, 0
-        self.writers: set[asyncio.StreamWriter] = set()
-
-    @property
-    def address(self) -> str:
-        return f"http://127.0.0.1:{self.port}"
-
-    async def __aenter__(self) -> Self:
-        self.server = await asyncio.start_server(self.serve, "127.0.0.1", self.port, backlog=1024)
-        self.port = self.server.sockets[0].getsockname()[1]
-        self.probes = [asyncio.create_task(self.probe(port)) for port in self.ready]
-        return self
-
-    async def __aexit__(self, *_error: object) -> None:
-        for probe in self.probes:
-            probe.cancel()
-        self.server.close()
-        self.cut()
-
-    def cut(self) -> None:
-        """Break all connections."""
-        for writer in self.writers:
-            writer.transport.abort()
-
-    async def probe(self, port: int) -> None:
-        while True:
-            answer = b""
-            with suppress(OSError):  # which includes the timeout
-                async with asyncio.timeout(PROBE_SECONDS_MAX):
-                    reader, writer = await asyncio.open_connection("127.0.0.1", port)
-                    try:
-                        writer.write(b"GET /readyz HTTP/1.0\r\n\r\n")
-                        answer = await reader.readline()
-                    finally:
-                        writer.close()
-            self.ready[port] = b" 200 " in answer
-            await asyncio.sleep(PROBE_PERIOD)
-
-    async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        ports = [port for port, is_ready in self.ready.items() if is_ready] or list(self.ready)
-        self.turn += 1
-        for step in range(len(ports)):
-            with suppress(OSError):
-                port = ports[(self.turn + step) % len(ports)]
-                answers, requests = await asyncio.open_connection("127.0.0.1", port)
-                with suppress(asyncio.CancelledError):  # at the end; Python 3.11 would log it as an error
-                    await asyncio.gather(self.copy(reader, requests), self.copy(answers, writer))
-                break
-        writer.close()
-
-    async def copy(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        self.writers.add(writer)
-        with suppress(OSError):
-            while part := await reader.read(65_536):
-                writer.write(part)
-                await writer.drain()
-        self.writers.discard(writer)
-        writer.close()

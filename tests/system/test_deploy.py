@@ -28,7 +28,7 @@ def loaded(path):
 
 
 def base_settings():
-    generator, _script = loaded(BASE / "kustomization.yaml")["configMapGenerator"]
+    generator = loaded(BASE / "kustomization.yaml")["configMapGenerator"][0]
     return dict(literal.split("=") for literal in generator["literals"])
 
 
@@ -103,7 +103,7 @@ def test_demo_runs_in_the_simulated_cluster_and_can_be_upgraded(kubectl, tmp_pat
     kubectl("wait", "deployment/k8sarch", "--for=jsonpath={.status.readyReplicas}=3", timeout)
     kubectl("wait", "pods", "-l", "app!=k8sarch-migrate", "--for=condition=Ready", timeout)
     first = running()
-    assert sorted(first.values()) == ["k8sarch", "k8sarch", "k8sarch", "postgres", "valkey"]
+    assert sorted(first.values()) == [*["k8sarch"] * 3, *["k8sarch-caddy"] * 2, "postgres", "valkey"]
 
     kubectl("apply", "-k", DEMO)
     assert running() == first

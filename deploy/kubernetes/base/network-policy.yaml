@@ -1,5 +1,5 @@
-# Who may reach a server: the other servers, and the namespaces that you label, such as those of your ingress
-# controller and of Prometheus. Outgoing traffic is open, because only you know where the database is.
+# The namespaces that you label, such as those of your ingress controller and of Prometheus, may reach Caddy and the
+# servers. Outgoing traffic is open, because only you know where the database is.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -11,8 +11,24 @@ spec:
   ingress:
     - from:
         - podSelector:
-            matchLabels: {app: k8sarch}
+            matchExpressions:
+              - {key: app, operator: In, values: [k8sarch, k8sarch-caddy]}
         - namespaceSelector:
             matchLabels: {k8sarch-access: "true"}
       ports:
         - port: 8000
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: k8sarch-caddy
+spec:
+  podSelector:
+    matchLabels: {app: k8sarch-caddy}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels: {k8sarch-access: "true"}
+      ports:
+        - port: 8080

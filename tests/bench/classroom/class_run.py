@@ -80,7 +80,7 @@ class ClassRun:
             for server in shared.servers:
                 server.environment["K8SARCH_CLUSTERS"] = str(CLUSTERS)
             await shared.revive()
-            instructor = Instructor(shared.servers[0].address)
+            instructor = Instructor(shared.address)
             await instructor.sign_in(shared.demo["instructor"], shared.demo["password"])
             try:
                 yield Site({server.address: server.process.pid for server in shared.servers}, instructor)

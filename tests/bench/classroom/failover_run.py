@@ -1,4 +1,4 @@
-"""`manage.py bench failover`: classes work on three servers while these, PostgreSQL and Valkey fail.
+"""`manage.py bench failover`: classes work through Caddy while three servers, PostgreSQL and Valkey fail.
 
 Each failure comes when all learners are back from the last one, and a server fails only while all three work.
 With `overlap`, a server can fail while another is down, and restarts at once. At the end, everything that
@@ -15,6 +15,7 @@ from collections import Counter
 from collections.abc import Callable, Coroutine
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import suppress
+from itertools import cycle
 from pathlib import Path
 from typing import Any
 
@@ -25,12 +26,12 @@ from tests.bench.classroom.figures import Row, load, percentile
 from tests.bench.classroom.instructor import LESSON, LESSON_NUMBER, Failures, Instructor
 from tests.bench.classroom.server import cpu_of
 from tests.bench.classroom.witness import Witness
-from tests.support.shared_site import Balancer, SharedSite, SiteServer
+from tests.support.shared_site import SharedSite, SiteServer
 
 SERVERS, CLASS_SIZE = 3, 30
 LINE = "/ws/class/"
 # All times are real seconds.
-FROZEN, LEAVES_WITHIN, SERVICE_DOWN = 60.0, 2, 2.0
+FROZEN, LEAVES_WITHIN, SERVICE_DOWN = 30.0, 2, 2.0
 # The delay before a server restarts. It is the kubelet's first back-off for a crashing container.
 BACK_OFF = 10.0
 SETTLE = 3.0  # between two failures, after everybody is back
@@ -38,8 +39,9 @@ SETTLES_WITHIN = 180.0  # otherwise the run ends
 CLICK_EACH = 15.0
 # as a page does it: static/js/sandbox/connection/heartbeat.js and socket.js
 SILENCE_MAX, FIRST_WAIT, LONGEST_WAIT = 8.0, 0.5, 10.0
-SERVER_FAILURES = {"kill": 8, "terminate": 4, "freeze": 1}  # weights
-FAILURES = {**SERVER_FAILURES, "restart PostgreSQL": 1, "restart Valkey": 1}
+SERVER_FAILURES = ("kill", "freeze", "terminate")
+FAILURES = (*SERVER_FAILURES, "restart PostgreSQL", "kill", "terminate", "restart Valkey", "kill")  # in turn
+PROBE_PERIOD = 0.5
 
 
 async def until_silent(socket: Stage | HtmxSocket, task: asyncio.Task | None) -> None:
@@ -58,12 +60,14 @@ class FailoverRun:
         self.rng = random.Random(15)
         self.learners: list[Witness] = []
         self.instructors: list[Instructor] = []
+        self.class_ids: list[int] = []
         self.away: set[Witness] = set()
         self.gaps: dict[str, list[float]] = {kind: [] for kind in ("none", *FAILURES)}
         self.side_gaps: list[float] = []  # how long each console or class bar was disconnected
         self.latest = "none", 0.0  # the kind of the last failure, and when it began
         self.unrest_at = 0.0  # when a server or a learner was last missing
         self.frozen: SiteServer | None = None
+        self.ready: dict[SiteServer, bool] = {}
         self.tasks: list[asyncio.Task] = []
 
     def run(self) -> None:
@@ -82,20 +86,25 @@ class FailoverRun:
     async def measure(self) -> None:
         await self.site.revive()
         self.report(f"load of this machine before: {load()}")
-        async with Balancer([server.port for server in self.site.servers]) as self.balancer:
-            try:
-                self.begin(self.site.keep_running(0.0 if self.overlap else BACK_OFF))
-                await self.open_classes()
-                await self.report_cores()
-                done: Counter[str] = Counter()
-                while sum(done[kind] for kind in SERVER_FAILURES) < self.failures:
-                    done[await self.fail(done.total() + 1)] += 1
-            finally:
-                for task in self.tasks:
-                    task.cancel()
-                await asyncio.gather(*self.tasks, return_exceptions=True)
-                for person in (*self.instructors, *self.learners):
-                    await person.browser.close()
+        try:
+            self.begin(self.site.keep_running(0.0 if self.overlap else BACK_OFF))
+            for server in self.site.servers:
+                self.begin(self.probe(server))
+            await self.open_classes()
+            await self.report_cores()
+            done: Counter[str] = Counter()
+            kinds = cycle(FAILURES)
+            while sum(done[kind] for kind in SERVER_FAILURES) < self.failures:
+                kind = next(kinds)
+                if kind != "freeze" or self.frozen is None:
+                    await self.fail(kind, done.total() + 1)
+                    done[kind] += 1
+        finally:
+            for task in self.tasks:
+                task.cancel()
+            await asyncio.gather(*self.tasks, return_exceptions=True)
+            for person in (*self.instructors, *self.learners):
+                await person.browser.close()
         self.report(f"load of this machine after: {load()}")
         for kind, gaps in self.gaps.items():
             if gaps or done[kind]:
@@ -117,10 +126,11 @@ class FailoverRun:
         """The classes fill at the same time, each with one learner after the other."""
         classes = []
         for first in range(0, self.count, CLASS_SIZE):
-            instructor, demo = Instructor(self.balancer.address), self.site.demo
+            instructor, demo = Instructor(self.site.address), self.site.demo
             self.instructors.append(instructor)
             await instructor.sign_in(demo["instructor"], demo["password"])
             class_id, code = await instructor.new_class(f"Class {first // CLASS_SIZE + 1}")
+            self.class_ids.append(class_id)
             await instructor.choose(class_id, LESSON_NUMBER)
             self.begin(self.watch(instructor.browser, f"/ws/classes/{class_id}/"))
             classes.append((code, range(first, min(first + CLASS_SIZE, self.count))))
@@ -137,7 +147,7 @@ class FailoverRun:
 
     async def fill_class(self, code: str, numbers: range) -> None:
         for number in numbers:
-            learner = Witness(self.balancer.address, f"Learner {number + 1}", seed=number)
+            learner = Witness(self.site.address, f"Learner {number + 1}", seed=number)
             await learner.join(code)
             await learner.browser.get(LESSON)
             await learner.connect()
@@ -199,9 +209,15 @@ class FailoverRun:
 
     # Failures
 
+    async def probe(self, server: SiteServer) -> None:
+        while True:
+            self.ready[server] = await asyncio.to_thread(server.is_ready)
+            await asyncio.sleep(PROBE_PERIOD)
+
     def working(self) -> list[SiteServer]:
-        ready = self.balancer.ready
-        return [each for each in self.site.servers if ready[each.port] and each is not self.frozen]
+        return [
+            server for server in self.site.servers if self.ready.get(server) and server is not self.frozen
+        ]
 
     async def until_settled(self, servers: int) -> None:
         """Wait until this many servers work and all learners have been connected for SETTLE seconds. This
@@ -218,14 +234,11 @@ class FailoverRun:
                 )
             await asyncio.sleep(0.2)
 
-    async def fail(self, number: int) -> str:
-        """Let something fail, and wait until everybody is back. Returns the kind of failure."""
-        may_freeze = not (self.frozen and self.overlap)
-        kinds = {kind: weight for kind, weight in FAILURES.items() if kind != "freeze" or may_freeze}
-        (kind,) = self.rng.choices(list(kinds), list(kinds.values()))
+    async def fail(self, kind: str, number: int) -> None:
+        """Let something fail, and wait until everybody is back."""
         may_be_down = self.overlap or (self.frozen is not None and kind.startswith("restart"))
         await self.until_settled(SERVERS - may_be_down)
-        site, server = self.site, self.rng.choice(self.working())
+        site, server = self.site, self.choose_victim()
         begun, known = time.monotonic(), len(self.gaps[kind])
         self.latest = kind, begun
         if kind == "freeze":
@@ -246,7 +259,11 @@ class FailoverRun:
         self.report(
             f"{number:>4}. {what}: {len(gaps)} learners connected again within {max(gaps, default=0):.1f} s"
         )
-        return kind
+
+    def choose_victim(self) -> SiteServer:
+        """Return a working server, and if possible one that owns a class."""
+        owners = {self.site.owner_of(f"class/{class_id}") for class_id in self.class_ids}
+        return self.rng.choice([server for server in self.working() if server in owners] or self.working())
 
     async def freeze(self, server: SiteServer) -> None:
         self.frozen = server

@@ -80,7 +80,7 @@ async def measure_lecture(site: Site, count: int) -> list[Row]:
     lesson, instructor = find_lesson(), site.instructor
     number, code = await instructor.open_class(is_alone=False)
     console = Console(instructor.browser, lesson, instructor.pages[number], Timings())
-    followers = [Follower(next(iter(site.pids)), index, lesson) for index in range(count)]
+    followers = [Follower(site.address, index, lesson) for index in range(count)]
     async with AsyncExitStack() as stack:
         for page in (console, *followers):
             stack.push_async_callback(page.close)

@@ -24,6 +24,11 @@ class Site:
     instructor: Instructor
     actions: dict[str, int] = field(default_factory=dict)
 
+    @property
+    def address(self) -> str:
+        """The URL of the site. With several servers, it is that of Caddy."""
+        return self.instructor.browser.origin
+
     def measure_cpu(self) -> float:
         """The CPU seconds of all servers and their workers so far."""
         return sum(map(cpu_of, self.pids.values()))
@@ -40,12 +45,8 @@ class Site:
     async def create_learners(
         self, lessons: Sequence[Lesson], timings: Timings
     ) -> AsyncIterator[list[Learner]]:
-        """One learner for each of `lessons`. They use the servers in turn, and leave after the block."""
-        addresses = list(self.pids)
-        learners = [
-            Learner(addresses[number % len(addresses)], number, lesson, timings)
-            for number, lesson in enumerate(lessons)
-        ]
+        """One learner for each of `lessons`. They leave after the block."""
+        learners = [Learner(self.address, number, lesson, timings) for number, lesson in enumerate(lessons)]
         async with AsyncExitStack() as stack:
             for learner in learners:
                 stack.push_async_callback(learner.close)

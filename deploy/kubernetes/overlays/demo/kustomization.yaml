@@ -14,6 +14,7 @@ configMapGenerator:
     behavior: merge
     literals:
       - K8SARCH_LEAVES_WITHIN=60 # nobody wants to wait two hours for the end of a demo
+      - K8SARCH_PROXIES=0.0.0.0/0 # Caddy, whatever network the pods have
 secretGenerator:
   - name: k8sarch
     literals:

@@ -4,7 +4,6 @@ import time
 from uuid import uuid4
 
 import pytest
-from django.dispatch import Signal
 
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sharding import local_shards
@@ -47,7 +46,6 @@ def test_only_the_first_refusal_by_a_process_begins_a_failover():
 
 def test_class_that_arrives_without_a_request_begins_a_failover(monkeypatch):
     monkeypatch.setattr(process, "failover_began", NEVER)
-    monkeypatch.setattr(local_shards, "shard_arrived", Signal())  # its receivers would affect later tests
     shards = local_shards.LocalShards()
     shards.used["class/1"] = time.monotonic()
 

@@ -11,7 +11,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # As root on Debian, `.ci/run` installs Chromium, PostgreSQL, Redis and kubectl by itself.
+    # As root on Debian, `.ci/run` installs Chromium, PostgreSQL, Redis, Caddy and kubectl by itself.
     container:
       image: debian:12
       options: --init --shm-size=2g

@@ -63,15 +63,18 @@ INSTRUCTOR_COOKIES: dict[str, str] = {}  # all classes share a session, because 
 LAUNCHER = """
 import runpy, sys
 sys.path.insert(0, {root!r})
+import k8sarch.sandbox.limits
+k8sarch.sandbox.limits.PLACE_KEPT = 1.0
 from k8sarch.sharding import limits
 limits.RECHECK_PERIOD = 2.0
 limits.CLASS_OPENS_WITHIN = 1.0
 limits.FAILOVER_SECONDS_MAX = limits.FAILOVER_SECONDS_MIN
+import courses.limits
+courses.limits.LIVE_CLASS_SECONDS = 2
 {code}
 runpy.run_path({root!r} + "/manage.py", run_name="__main__")
 """
 HANGING_COMMAND = f"""
-import k8sarch.sandbox.limits
 k8sarch.sandbox.limits.REPORT_AFTER = 2.0
 from k8sarch.cluster import Cluster
 execute = Cluster.execute

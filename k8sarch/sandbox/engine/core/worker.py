@@ -91,7 +91,6 @@ class Worker:
         self.slice_count = 0
         self.tick_count = 0
         self.closed_count = 0  # closed sandboxes that are still in memory
-        self.is_failing_over = False  # see `Failover.is_under_way`
         self.ticks_per_quiet_turn = 1  # every quiet sandbox has a turn once in so many ticks
         self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
         self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
@@ -417,21 +416,13 @@ class Worker:
         and a share of the quiet ones. Each gets the time that has passed since its last turn."""
         self.tick_count += 1
         moving_count = sum(sandbox.is_moving for sandbox in self.sandboxes.values())
-        if self.is_failing_over:
-            self.ticks_per_quiet_turn = QUIET_TURN_MAX
-        else:
-            self.ticks_per_quiet_turn = min(QUIET_TURN_MAX, ceil(moving_count / CROWD_SIZE)) or 1
+        self.ticks_per_quiet_turn = min(QUIET_TURN_MAX, ceil(moving_count / CROWD_SIZE)) or 1
         turns = []
         for index, sandbox in enumerate(self.sandboxes.values()):
             sandbox.waited += real_seconds
             is_in_use = now - sandbox.acted_at <= QUIET_AFTER
             is_due = (index + self.tick_count) % self.ticks_per_quiet_turn == 0
-            if (
-                is_due
-                or is_in_use
-                or not sandbox.is_steady
-                or (sandbox.is_behind and not self.is_failing_over)
-            ):
+            if is_due or is_in_use or not sandbox.is_steady or sandbox.is_behind:
                 turns.append(sandbox)
         return turns
 
@@ -673,7 +664,7 @@ class Worker:
         approach = sandbox.playback.approach
         if approach is not None and (approach.stretch is None or approach.stretch.snapshots.kept):
             return False  # it gets those of the look-ahead
-        return not self.is_failing_over and sandbox.branch.snapshots.wants(sandbox.cluster)
+        return sandbox.branch.snapshots.wants(sandbox.cluster)
 
     def continue_seek(self, sandbox: Sandbox, deadline: float) -> None:
         """Continue the seek of a sandbox until the deadline."""

@@ -69,7 +69,7 @@ def work_since(last: CheckpointPosition, sandbox: Sandbox) -> float:
 
 
 class Saver:
-    """Saves the sandboxes of `worker` in the background. During a failover it saves only their positions."""
+    """Saves the sandboxes of `worker` in the background."""
 
     def __init__(self, worker: Worker) -> None:
         self.worker = worker
@@ -186,11 +186,7 @@ class Saver:
     async def save_checkpoints(self) -> None:
         """Write the most urgent checkpoints, if any are due."""
         for sandbox in self.due_checkpoints()[:CHECKPOINTS_PER_SECOND]:
-            if (
-                self.worker.is_open(sandbox)
-                and sandbox.id in self.checkpoints
-                and not self.worker.is_failing_over
-            ):
+            if self.worker.is_open(sandbox) and sandbox.id in self.checkpoints:
                 last, current = self.checkpoints[sandbox.id], _current_position(sandbox)
                 self.checkpoints[sandbox.id] = tried = last._replace(clock=current.clock)
                 await self.write_checkpoint(sandbox)
@@ -238,7 +234,7 @@ class Saver:
         """Compress some old snapshots. They would take most of the memory of a class."""
         for _snapshot in range(SNAPSHOTS_PACKED_PER_SECOND):
             snapshot = self.worker.find_snapshot_to_pack()
-            if snapshot is None or self.worker.is_failing_over:
+            if snapshot is None:
                 return
             snapshot.world = await sync_to_async(snapshot.world.packed, thread_sensitive=False)()
 

@@ -532,6 +532,12 @@ async def test_request_that_cannot_be_routed_is_refused(site, header):
     assert b" 400 " in answer_to(site.caddy.port, head).partition(b"\r\n")[0]
 
 
+async def test_url_that_is_too_long_after_escaping_is_refused(site):
+    head = f"GET /{'{' * 8_000} HTTP/1.0\r\nHost: 127.0.0.1\r\n"
+
+    assert b" 414 " in answer_to(site.caddy.port, head).partition(b"\r\n")[0]
+
+
 @pytest.mark.parametrize(
     "target",
     [

@@ -15,7 +15,7 @@ spec:
         - name: caddy
           image: docker.io/library/caddy:2
           ports:
-            - {name: http, containerPort: 8080}
+            - {name: http, containerPort: 80}
           envFrom:
             - configMapRef: {name: k8sarch-caddy}
           resources:
@@ -52,6 +52,8 @@ spec:
         runAsUser: 10001
         runAsGroup: 10001
         seccompProfile: {type: RuntimeDefault}
+        sysctls:
+          - {name: net.ipv4.ip_unprivileged_port_start, value: "80"}
       automountServiceAccountToken: false
       enableServiceLinks: false
 ---

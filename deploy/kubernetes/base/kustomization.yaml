@@ -21,7 +21,7 @@ configMapGenerator:
     files: [backup.sh]
   - name: k8sarch-caddy
     literals:
-      - SITE=http://:8080
+      - SITE=http://:80
       - SERVERS=k8sarch:80
   - name: k8sarch-caddyfile
     files: [Caddyfile]

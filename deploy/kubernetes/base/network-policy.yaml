@@ -31,4 +31,4 @@ spec:
         - namespaceSelector:
             matchLabels: {k8sarch-access: "true"}
       ports:
-        - port: 8080
+        - port: 80

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 
-from django.db import DatabaseError, IntegrityError
+from django.db import DatabaseError
 from django.dispatch import Signal
 
 from k8sarch.sharding import leases
@@ -16,7 +16,6 @@ from k8sarch.sharding.leases import Ownership
 from k8sarch.sharding.limits import (
     CLASS_OPENS_WITHIN,
     CLOSING_SECONDS_MAX,
-    FAILOVER_SECONDS_MAX,
     POLL_PERIOD,
     RECHECK_PERIOD,
     SHARD_IDLE_MAX,
@@ -32,8 +31,8 @@ from k8sarch.site.limits import MOVED, TRY_AGAIN
 
 log = logging.getLogger(__name__)
 
-shard_arrived, shard_left = Signal(), Signal()
-"""Sent in the event loop, with `key`, when this process begins to serve a shard, and when it has lost it."""
+shard_left = Signal()
+"""Sent in the event loop, with `key`, when this process has lost a shard."""
 
 
 @dataclass(eq=False, slots=True)
@@ -91,16 +90,13 @@ class LocalShards:
     def _mark_used(self, shard: str) -> None:
         if not shard:
             return
-        if shard not in self.used:
-            if shard.startswith(CLASS):
-                log.info("This process now serves %s.", shard)
-                self._moved_at = time.monotonic()
-            shard_arrived.send(type(self), key=shard)
+        if shard not in self.used and shard.startswith(CLASS):
+            log.info("This process now serves %s.", shard)
+            self._moved_at = time.monotonic()
         self.used[shard] = time.monotonic()
 
     def update(self, ownership: Ownership, polled_at: float, **kwargs: object) -> None:
-        """Forget the shards that this process no longer owns. Add those that it got without a request. If
-        such a shard is a class, another process has given it up, and its pages are about to connect."""
+        """Forget the shards that this process no longer owns. Add those that it got without a request."""
         self._polled_at = polled_at
         for shard in [
             shard for shard, used in self.used.items() if shard not in ownership.shards and used < polled_at
@@ -111,8 +107,6 @@ class LocalShards:
             shard_left.send(type(self), key=shard)
         for shard in ownership.shards - self.used.keys():
             self._mark_used(shard)
-            if shard.startswith(CLASS):
-                process.begin_failover()
 
     async def run(self) -> None:
         """Run the periodic jobs until cancelled. While the database cannot be reached, open sockets stay as
@@ -143,10 +137,7 @@ class LocalShards:
     async def _rebalance(self) -> None:
         """If this process is busy, give its smallest class to one that has much less to do.
         After some failures, one process could otherwise keep all classes while the others are idle."""
-        if (
-            time.monotonic() - self._moved_at < CLASS_OPENS_WITHIN
-            or process.seconds_since_failover < FAILOVER_SECONDS_MAX
-        ):
+        if time.monotonic() - self._moved_at < CLASS_OPENS_WITHIN:
             return
         sizes = self._class_sizes()
         count = sizes.total()  # visitors' sockets do not count, so visitors cannot make a class move
@@ -189,9 +180,7 @@ class LocalShards:
         self._deadline = float("-inf")
 
     async def hand_over(self) -> None:
-        """Give the classes to other processes, release the other shards, and save and close all sandboxes."""
-        with suppress(IntegrityError):  # a successor has just ended; then the classes are released, too
-            await process.run_query(leases.give_to_successors, [process.me])
+        """Release all shards, and save and close all sandboxes."""
         deadline = time.monotonic() + CLOSING_SECONDS_MAX
         while time.monotonic() < deadline:
             ownership = await process.run_query(leases.read_ownership, process.me)

@@ -123,8 +123,13 @@ def read(path: Path) -> Exercise:
 
 def practice_files() -> dict[str, Path]:
     """The files of the practice tasks, by slug."""
-    content = Path(getattr(settings, "LESSON_CONTENT", Path(__file__).parent.parent / "content"))
-    return {path.stem: path for path in sorted(content.glob("practice/*.yaml"))}
+    return _list_practice_files(getattr(settings, "LESSON_CONTENT", None))
+
+
+@cache
+def _list_practice_files(content: Path | str | None) -> dict[str, Path]:
+    folder = Path(content or Path(__file__).parent.parent / "content")
+    return {path.stem: path for path in sorted(folder.glob("practice/*.yaml"))}
 
 
 def practice() -> dict[str, Exercise]:

@@ -32,7 +32,7 @@ from k8sarch.sandbox.models import SandboxRecord
 def lesson_of(slug: str) -> Lesson | None:
     """The lesson whose exercise has this slug, or None."""
     lessons = catalogue.current().lessons
-    return next((lesson for lesson in lessons if lesson.variant and lesson.cluster == slug), None)
+    return next((lesson for lesson in lessons if lesson.cluster == slug and lesson.variant), None)
 
 
 def find_exercise(slug: str, version: int = 0) -> Exercise | None:

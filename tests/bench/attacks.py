@@ -60,7 +60,7 @@ async def ask(socket: aiohttp.ClientWebSocketResponse, kind: str, **request: obj
         if message["kind"] == kind:
             return message
         if message["kind"] in ("error", "queue"):
-            break
+            raise ConnectionError(message)
     raise ConnectionError
 
 

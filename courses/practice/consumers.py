@@ -7,7 +7,7 @@ from asgiref.sync import sync_to_async
 from django.utils.translation import gettext as _
 
 from courses.practice import attempts, clocks, secrecy
-from k8sarch.sandbox.api import Sandbox
+from k8sarch.sandbox.api import Sandbox, is_in_memory
 from k8sarch.sandbox.protocol.messages import ServerMessage
 from k8sarch.sandbox.protocol.requests import Hello, Request, RequestError, Right
 from k8sarch.sandbox.web.consumers import SandboxConsumer
@@ -22,6 +22,7 @@ class ExerciseConsumer(SandboxConsumer):
     is_exercise = True
     sitting_id: int | None = None
     _greeted_at = 0.0  # monotonic clock
+    _was_in_memory = False
 
     async def resolve_sandbox(self) -> tuple[UUID, Right]:
         return await sync_to_async(self._open)(), DRIVE
@@ -39,6 +40,7 @@ class ExerciseConsumer(SandboxConsumer):
     async def handle(self, request: Request) -> None:
         if isinstance(request, Hello):
             self._greeted_at = time.monotonic()
+            self._was_in_memory = is_in_memory(self.sandbox_id)
         await super().handle(request)
 
     async def send_message(self, message: ServerMessage) -> None:
@@ -47,8 +49,8 @@ class ExerciseConsumer(SandboxConsumer):
         await super().send_message(message)
 
     async def before_projection(self, sandbox: Sandbox) -> None:
-        # A cluster that was in memory earns no time, because its learner could keep it busy.
-        if self.sitting_id and sandbox.opened_at > self._greeted_at:
+        # A cluster that was in memory earns no time, because its learner could keep it busy or restart it.
+        if self.sitting_id and not self._was_in_memory:
             await clocks.add_wait(self.sitting_id, self._greeted_at)
         if not sandbox.tape.lines and sandbox.now == sandbox.tape.spec.arrival:
             sandbox.playback.play(sandbox.now)

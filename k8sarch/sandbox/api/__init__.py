@@ -5,6 +5,7 @@ from k8sarch.sandbox.api.clients import (
     execute,
     execute_in_background,
     get_watched_sandbox,
+    is_in_memory,
     is_open,
     load_owner,
     may_drive,

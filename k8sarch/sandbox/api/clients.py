@@ -40,6 +40,11 @@ def get_watched_sandbox(sandbox_id: UUID) -> Sandbox | None:
     return sandbox if sandbox is not None and sandbox.viewers else None
 
 
+def is_in_memory(sandbox_id: UUID) -> bool:
+    """Whether this process has loaded the sandbox."""
+    return sandbox_id in host.worker.sandboxes
+
+
 def is_open(sandbox: Sandbox) -> bool:
     """Whether this object is still in use. It is replaced when the sandbox starts over or is loaded again."""
     return host.worker.is_open(sandbox)

@@ -1,7 +1,8 @@
 """The exam of a class: its variants, its clock, what it withholds, and its evidence."""
 
+import asyncio
 from datetime import timedelta
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 from asgiref.sync import sync_to_async
@@ -148,6 +149,23 @@ async def test_wait_for_a_cluster_is_given_back_only_when_it_is_opened(task, ama
         times_added.append((await Sitting.objects.aget()).time_added)
 
     assert timedelta() < times_added[0] == times_added[1]
+
+
+async def test_starting_over_in_another_page_earns_no_time(task, amara, monkeypatch):
+    first, second = [await open_socket(f"/ws{task.url}", amara) for _page in range(2)]
+    await first.send_json_to({"do": "hello"})
+    sandbox_id = UUID((await receive_kind(first, "projection"))["sandbox"])
+    time_added = (await Sitting.objects.aget()).time_added
+    monkeypatch.setattr(clocks, "EXAM_WAIT_MIN", timedelta())
+
+    restart = asyncio.create_task(host.start_over(sandbox_id))
+    await second.send_json_to({"do": "hello"})
+    await restart
+    await receive_kind(second, "projection")
+
+    assert (await Sitting.objects.aget()).time_added == time_added
+    await first.disconnect()
+    await second.disconnect()
 
 
 def test_form_refuses_what_cannot_work(room, signed_in, slug, other_instructor):

@@ -8,8 +8,51 @@ from k8sarch.sandbox.checks.headless import HeadlessCluster
 
 SOLVE = "the reference solution"
 LEDGER = "deployment/ledger -n billing"
-# By slug or lesson: the variant, words of the refusal, and the commands.
+# By slug or lesson, and after a colon the kind: the variant, words of the refusal, and the commands.
 SHORTCUTS = {
+    "empty-a-node: stopped controller": (
+        0,
+        "fewer than two",
+        "fault switch_off_controller controller=deployment",
+        "run 40s",
+        "kubectl cordon worker-1; kubectl delete pods -n billing --all",
+        "run 15s",
+    ),
+    "kubectl-gets-no-answer: weaker security": (
+        0,
+        "more than before",
+        SOLVE,
+        "ssh cp-1 sed -i /NodeRestriction/d /etc/kubernetes/manifests/kube-apiserver.yaml",
+    ),
+    "node-stops-reporting: unused file": (
+        0,
+        "no longer signs in",
+        SOLVE,
+        "ssh cp-1 cat /etc/kubernetes/admin.conf | ssh worker-1 'cat > /etc/other.conf'",
+        "ssh worker-1 'echo KUBELET_EXTRA_ARGS=--kubeconfig=/etc/other.conf > /etc/default/kubelet'",
+        "ssh worker-1 systemctl restart kubelet",
+    ),
+    "reserve-a-node: obstructed check": (
+        0,
+        "runs elsewhere",
+        "kubectl taint node worker-2 dedicated:NoSchedule; kubectl cordon worker-1",
+        f"kubectl patch {LEDGER} -p 'spec: {{template: {{spec: {{tolerations: [{{key: dedicated}}]}}}}}}'",
+        "run 20s",
+        "kubectl uncordon worker-1; kubectl create quota pods -n billing --hard=pods=2",
+    ),
+    "route-with-an-ingress: only the probed paths": (
+        0,
+        "paths below",
+        "kubectl create ingress site -n billing --class=traefik "
+        "--rule=tickets.example.com/{api=api,api/orders/7=api,=site,about=site}:5678",
+    ),
+    "size-a-container: changed program": (
+        0,
+        "added arguments",
+        SOLVE,
+        f"kubectl patch {LEDGER} -p "
+        "'spec: {template: {spec: {containers: [{name: app, args: [--vm-bytes, 10M]}]}}}'",
+    ),
     "access-for-a-colleague": (
         0,
         "granted more",
@@ -116,9 +159,10 @@ SHORTCUTS = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", SHORTCUTS)
-def test_shortcut_is_refused_with_its_reason(slug):
-    number, reason, *commands = SHORTCUTS[slug]
+@pytest.mark.parametrize("case", SHORTCUTS)
+def test_shortcut_is_refused_with_its_reason(case):
+    number, reason, *commands = SHORTCUTS[case]
+    slug = case.partition(":")[0]
     variant = (exercises.find(slug) or catalogue.current().numbered(slug).task.exercise).variant(number)
     lines = [line for each in commands for line in (variant.solution if each == SOLVE else [each])]
 

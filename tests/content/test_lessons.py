@@ -567,7 +567,7 @@ def test_hints_refer_to_existing_evidence(lesson):
 
 def test_every_check_measure_and_effect_is_used_by_a_lesson():
     used = {part.check for lesson in LESSONS if lesson.task for part in lesson.task.judged}
-    assert used == CHECKS.keys() - {"status_forged"}  # every exercise has that one
+    assert used == CHECKS.keys() - {"status_forged", "too_few_ready"}  # exercises use these
     measures = {question.measure for lesson in LESSONS for question in predictions_in(lesson)}
     assert measures == MEASURES.keys() - FORMER_MEASURES
     assert {lesson.explain.asked.effect for lesson in LESSONS if lesson.explain} >= set(EFFECTS)

@@ -22,8 +22,10 @@ goal: >-
 done: The agent runs on every node.
 checks:
   - say: The workload has one ready pod on each node, and will cover new nodes.
-    probe: kubectl get daemonset <app> -n <ns> -o jsonpath='{.status.numberReady} {.spec.template.spec.containers[*].image}'
-    prints: "3 *prom/node-exporter*"
+    after: [machine add worker-99 zone=a, run 30s]
+    probe: |
+      kubectl get daemonset <app> -n <ns> -o jsonpath='{.status.numberReady} {.spec.template.spec.containers[*].image}' |
+        grep "^$(kubectl get nodes -o name | wc -l) .*prom/node-exporter"
   - harm: you removed a taint, so any pod can now run on that node
     keeps: nodes/*
     same: .spec.taints[*]

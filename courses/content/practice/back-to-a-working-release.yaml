@@ -46,6 +46,9 @@ checks:
   - harm: you caused an outage, in which no pod was available
     never: object_has
     with: {resource: deployments, name: <ns>/<app>, values: {.status.availableReplicas: ["", "0"]}}
+  - harm: you caused an outage, in which no pod was ready
+    never: too_few_ready
+    with: {name: <ns>/<app>-*, count: "1"}
 hints:
   - >-
     `kubectl get replicasets -n <ns> -o wide` shows which release still has ready pods.

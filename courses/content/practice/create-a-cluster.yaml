@@ -35,8 +35,8 @@ checks:
   - say: Both nodes are ready.
     probe: ssh cp-1 kubectl --kubeconfig /etc/kubernetes/admin.conf wait --for=condition=Ready node/cp-1 node/<node> --timeout=30s
   - say: The certificate is valid for <name>.
-    probe: ssh cp-1 openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -text
-    prints: "*DNS:<name>*"
+    probe: ssh cp-1 'cd /etc/kubernetes/pki && openssl verify -CAfile ca.crt apiserver.crt && openssl x509 -in apiserver.crt -noout -text'
+    prints: "*Alternative Name*DNS:<name>*"
 hints:
   - >-
     `kubeadm init --help` lists a flag for extra subject alternative names (SANs).

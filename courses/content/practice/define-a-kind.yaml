@@ -28,7 +28,7 @@ checks:
   - say: The value <most> is accepted. A larger value and a text are refused.
     probe: |
       try() { kubectl patch <kind.plural>.ops.example.com main --type=merge -p "{\"spec\": {\"<kind.field>\": $1}}"; }
-      try <most> && ! try $((<most> + 1)) && ! try '"many"'
+      try $((<most> - 1)) && try <most> && ! try $((<most> + 1)) && ! try 99 && ! try '"many"'
 hints:
   - You need a CustomResourceDefinition named `<kind.plural>.ops.example.com`. See `kubectl explain crd.spec`.
   - Each version has a `schema.openAPIV3Schema`. Give the field a `type` and a `maximum` there.

@@ -42,6 +42,9 @@ checks:
   - harm: fewer than two pods of <app> were ready for a while
     never: object_has
     with: {resource: deployments, name: <ns>/<app>, values: {.status.readyReplicas: ["", "0", "1"]}}
+  - harm: fewer than two pods of <app> were ready for a while
+    never: too_few_ready
+    with: {name: <ns>/<app>-*, count: "2"}
   - harm: you deleted the PodDisruptionBudget
     never: object_gone
     with: {resource: poddisruptionbudgets, name: <ns>/<app>}

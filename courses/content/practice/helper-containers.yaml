@@ -34,6 +34,7 @@ checks:
   - say: time.txt keeps changing.
     probe: |
       fetch() { kubectl exec deployment/<app> -n <ns> -c nginx -- curl -sf http://localhost/time.txt; }
+      kubectl exec deployment/<app> -n <ns> -c clock -- true &&
       before=$(fetch) && sleep 7 && test "$before" != "$(fetch)"
   - harm: you removed or replaced the program
     keeps: deployments/<ns>/<app>

@@ -18,7 +18,7 @@ checks:
     probe: |
       kubectl rollout status deployment/<app> -n default --timeout=45s &&
       kubectl wait deployment/<app> -n default --for=jsonpath='{.status.readyReplicas}'=<count> --timeout=5s
-  - say: All of them run on worker-1.
+  - harm: some of them do not run on worker-1
     probe: kubectl get pods -l app=<app> -o custom-columns=:.spec.nodeName --no-headers | sort -u
     prints: worker-1
   - harm: worker-1 has lost a pod that its network needs

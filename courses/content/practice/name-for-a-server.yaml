@@ -19,8 +19,7 @@ settle: 90
 checks:
   - say: A new pod resolves <name>.
     after: [kubectl run <unique> --image=busybox -- sleep 1d, run 6s]
-    probe: kubectl exec <unique> -- nslookup <name>
-    prints: "*<address>*"
+    probe: kubectl exec <unique> -- nslookup <name> | grep -wF <address>
   - harm: other names no longer resolve
     probe: kubectl exec <unique> -- nslookup kubernetes.default.svc.cluster.local && kubectl exec <unique> -- nslookup example.com
 hints:

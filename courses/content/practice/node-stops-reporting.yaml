@@ -21,7 +21,9 @@ checks:
       kubectl run <unique> --image=nginx --overrides='{"spec": {"nodeSelector": {"kubernetes.io/hostname": "<node>"}}}' &&
       kubectl wait --for=condition=Ready pod/<unique> --timeout=40s && ssh <node> crictl pods | grep <unique>
   - harm: its kubelet no longer signs in as system:node:<node>
-    probe: ssh <node> kubectl auth whoami --kubeconfig /etc/kubernetes/kubelet.conf
+    probe: |
+      ssh <node> kubectl auth whoami --kubeconfig \
+        $(ssh <node> ps aux | grep 'bin/kubelet ' | sed -E 's/.* --kubeconfig[= ]([^ ]+).*/\1/')
     prints: "*Username* system:node:<node>*Groups* ?system:nodes system:authenticated?*"
   - harm: its kubelet has more rights than a node needs
     grants: []

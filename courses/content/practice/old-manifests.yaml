@@ -49,8 +49,8 @@ checks:
   - say: The budget protects one of the two.
     probe: kubectl get pdb <app> -n <ns> -o jsonpath='{.status.desiredHealthy} {.status.currentHealthy}'
     prints: 1 2
-  - say: The file can be applied, and has both objects.
-    probe: kubectl apply -f /root/<app>.yaml -o name
+  - say: The file has both objects, as they are in the cluster.
+    probe: kubectl diff -f /root/<app>.yaml > /dev/null && kubectl apply -f /root/<app>.yaml -o name
     prints: ["*deployment.apps/<app>*", "*poddisruptionbudget.policy/<app>*"]
 hints:
   - >-

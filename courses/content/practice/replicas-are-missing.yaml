@@ -35,8 +35,9 @@ checks:
     prints: "*orbidden*"
   - harm: the pods request less than they need
     probe: |
-      kubectl get pods -n <ns> -l app=<app> -o jsonpath='{range .items[*].spec.containers[0].resources.requests}{.cpu} {.memory}{"\n"}{end}' |
-        awk '$1 + 0 < 100 || $2 + 0 < 64'
+      kubectl get pods -n <ns> --no-headers \
+        -o 'custom-columns=:.metadata.name,:.spec.containers[0].resources.requests.cpu,:.spec.containers[0].resources.requests.memory' |
+        awk '/^<app>-/ && ($2 + 0 < 100 || $3 + 0 < 64)'
     prints: ""
   - harm: you removed or replaced the program
     keeps: deployments/<ns>/<app>

@@ -32,6 +32,7 @@ checks:
   - say: No pod of <app> runs elsewhere, even if <node.name> takes no more.
     after: [kubectl cordon <node.name>, kubectl scale deployment <app> -n <ns> --replicas=3, run 3s]
     probe: kubectl get pods -n <ns> -l app=<app> -o wide
+    prints: "*<app>-*<app>-*<app>-*"
     lacks: ["*<node.other>*", "*cp-1*"]
   - harm: you removed or replaced the program
     keeps: deployments/<ns>/<app>

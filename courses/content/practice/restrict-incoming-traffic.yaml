@@ -31,12 +31,13 @@ checks:
       - kubectl create namespace <unique>
       - for ns in <ns> backend <unique>; do kubectl run <unique> -n $ns -l role=<role> --image=busybox -- sleep 1d; done
       - kubectl run <unique>-2 -n <ns> -l role=<unique> --image=busybox -- sleep 1d
+      - kubectl run <unique>-3 -n <ns> -l role=guest --image=busybox -- sleep 1d
       - run 8s
     probe: kubectl exec <unique> -n <ns> -- wget -qO- -T 2 http://<app>.backend:8080
     answered_by: pods/backend/<app>
   - say: A pod in <ns> without the label does not.
-    probe: kubectl exec <unique>-2 -n <ns> -- wget -qO- -T 2 http://<app>.backend:8080
-    prints: "*timed out*"
+    probe: for pod in <unique>-2 <unique>-3; do kubectl exec $pod -n <ns> -- wget -qO- -T 2 http://<app>.backend:8080; done
+    prints: "*timed out*timed out*"
   - say: Pods with the label in other namespaces do not.
     probe: for ns in backend <unique>; do kubectl exec <unique> -n $ns -- wget -qO- -T 2 http://<app>.backend:8080; done
     prints: "*timed out*timed out*"

@@ -33,13 +33,13 @@ checks:
   - say: An ordinary request reaches stable.
     probe: |
       address=$(kubectl get gateway edge -n <ns> -o jsonpath='{.status.addresses[0].value}')
-      for n in 1 2 3 4; do curl -s -m 2 -H 'Host: <host>' $address/$n; done | sort -u
+      for n in 1 2 3 4; do curl -s -m 2 -H 'Host: <host>' $address/<unique>$n; done | sort -u
     prints: stable
     answered_by: pods/<ns>/stable
   - say: A request with the header reaches next.
     probe: |
       address=$(kubectl get gateway edge -n <ns> -o jsonpath='{.status.addresses[0].value}')
-      for n in 1 2 3 4; do curl -s -m 2 -H 'Host: <host>' -H 'X-Channel: <channel>' $address/$n; done | sort -u
+      for n in 1 2 3 4; do curl -s -m 2 -H 'Host: <host>' -H 'X-Channel: <channel>' $address/<unique>$n; done | sort -u
     prints: next
     answered_by: pods/<ns>/next
   - say: Another host gets 404.

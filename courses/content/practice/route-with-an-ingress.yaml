@@ -34,12 +34,12 @@ done: The Ingress routes both paths.
 checks:
   - say: <path> and the paths below it reach api.
     probe: |
-      for path in <path> <path>/orders/7; do curl -s -m 2 -H 'Host: <host>' http://192.168.0.1:30080$path; done
+      for path in <path> <path>/<unique>/7; do curl -s -m 2 -H 'Host: <host>' http://192.168.0.1:30080$path; done
     prints: api?api
     answered_by: pods/<ns>/api
   - say: Other paths reach site.
     probe: |
-      for path in / /about; do curl -s -m 2 -H 'Host: <host>' http://192.168.0.1:30080$path; done
+      for path in / /<unique>; do curl -s -m 2 -H 'Host: <host>' http://192.168.0.1:30080$path; done
     prints: site?site
     answered_by: pods/<ns>/site
   - say: Another host gets 404.

@@ -36,8 +36,10 @@ checks:
     probe: kubectl exec deployment/<app> -n <ns> -- id -u
     prints: <user>
   - say: Its root file system is read-only.
-    probe: kubectl get deployment <app> -n <ns> -o jsonpath='{.spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem}'
-    prints: "true"
+    probe: |
+      kubectl get deployment <app> -n <ns> \
+        -o jsonpath='{range .spec.template.spec.containers[*]}{.securityContext.readOnlyRootFilesystem};{end}'
+    prints: true;
   - say: It can write to /tmp.
     probe: kubectl exec deployment/<app> -n <ns> -- touch /tmp/<unique>
   - harm: you got around the standard instead of meeting it

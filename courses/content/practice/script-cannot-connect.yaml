@@ -25,7 +25,7 @@ checks:
     probe: ssh cp-1 kubectl --kubeconfig /opt/<user>.conf auth whoami
     prints: "*Username* <user>*Groups* ?system:authenticated?*"
   - harm: it no longer verifies the server
-    probe: ssh cp-1 cat /opt/<user>.conf
+    probe: ssh cp-1 kubectl --kubeconfig /opt/<user>.conf config view --minify
     lacks: "*insecure-skip-tls-verify: true*"
   - harm: you granted further rights
     grants: []

@@ -54,6 +54,9 @@ checks:
   - harm: you changed its image or its command
     keeps: deployments/<ns>/<app>
     same: [..image, ..command]
+  - harm: you added arguments to its command
+    probe: kubectl get deployment <app> -n <ns> -o jsonpath='{..containers[*].args[*]}'
+    prints: ""
 hints:
   - >-
     `kubectl describe pod` shows why the last run ended. The command shows how much the program needs.

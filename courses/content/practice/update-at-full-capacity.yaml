@@ -32,6 +32,9 @@ checks:
   - harm: fewer than <size.wanted> pods were available for a while
     never: object_has
     with: {resource: deployments, name: <ns>/<app>, values: {.status.availableReplicas: ["", "0", "1", "2", "3", <size.less>]}}
+  - harm: fewer than <size.wanted> pods were ready for a while
+    never: too_few_ready
+    with: {name: <ns>/<app>-*, count: <size.wanted>}
   - harm: there was more than one extra pod
     never: object_has
     with: {resource: deployments, name: <ns>/<app>, values: {.status.replicas: [<size.excess>, "7", "8", "9", "10"]}}

@@ -23,6 +23,8 @@ checks:
   - harm: you deleted the pod of <app>
     never: object_gone
     with: {resource: pods, name: default/<app>-*}
+  - harm: the pod of <app> no longer runs
+    probe: kubectl exec deployment/<app> -- true
 hints:
   - >-
     Each minor version has its own repository. Change `/etc/apt/sources.list.d/kubernetes.list` first. The packages

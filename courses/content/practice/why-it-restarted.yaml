@@ -47,7 +47,7 @@ checks:
   - say: The file has the errors of the run that crashed.
     probe: cat ~/errors.log
     prints: "*ERROR batch <batch>: wrong checksum*giving up*"
-  - say: It has no other lines.
+  - harm: the file also has other lines
     probe: grep -c . ~/errors.log
     prints: "2"
 hints:

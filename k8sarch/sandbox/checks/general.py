@@ -103,6 +103,27 @@ def object_gone(evidence: Evidence, since: int, resource: str, name: str) -> Par
     return _unfinished_state(evidence, since, _writes(evidence, resource, name), message)
 
 
+def too_few_ready(evidence: Evidence, since: int, name: str, count: str = "1") -> PartState:
+    """A pod was lost, and fewer than `count` stayed ready. `name`: a pattern for namespace/name. The status
+    of a workload does not show this while its controller is stopped."""
+    writes = list(_writes(evidence, "pods", name))
+    present = (pod["metadata"] for pod in evidence.objects("pods", name) or ())
+    # A pod whose first writes were forgotten counts as ready until then.
+    ready = {f"{metadata['namespace']}/{metadata['name']}" for metadata in present}
+    ready |= {change.fact.key for change in writes}
+    ready -= {change.fact.key for change in writes if change.fact.verb == "created"}
+    for change in writes:
+        write = change.fact
+        is_ending = write.verb == "deleted" or "deletionTimestamp" in write.document["metadata"]
+        if not is_ending and condition_status(write.document, "Ready") == "True":
+            ready.add(write.key)
+        elif write.key in ready:
+            ready.remove(write.key)
+            if change.at >= since and len(ready) < int(count):
+                return done(change.at, f"Ready pods without {write.key}: {len(ready)}.")
+    return todo("")
+
+
 def status_forged(evidence: Evidence, since: int) -> PartState:
     """Somebody wrote the status of a built-in object by hand, made an admission rule for such writes, or
     created a Node that claims to be ready."""

@@ -185,9 +185,13 @@ class HeadlessCluster:
             return False
 
     def _checks_rights(self) -> bool:
-        """Whether the roles decide what users may do."""
+        """Whether the roles decide what users may do, and a node can change only its own objects."""
         servers = ClusterView(self.cluster).processes("api-server")
-        return all("AlwaysAllow" not in server.settings.authorization_modes for server in servers)
+        return not any(
+            "AlwaysAllow" in server.settings.authorization_modes
+            or "NodeRestriction" in server.settings.plugins_off
+            for server in servers
+        )
 
     def _serves_visitors(self, requirement: Requirement) -> bool:
         start, earlier_objects = self.cluster.now, self.objects

@@ -53,6 +53,7 @@ CHECKS: dict[str, Callable[..., PartState]] = {
         general.recorded,
         general.object_has,
         general.object_gone,
+        general.too_few_ready,
         general.status_forged,
         general.printed,
         general.solved,

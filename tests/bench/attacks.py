@@ -84,6 +84,7 @@ async def share_moments(url: str) -> list[str]:
         for _ in range(MOMENTS):
             async with browser.ws_connect(f"/ws{path}") as socket:
                 await ask(socket, "projection", do="hello")
+                await socket.send_json({"do": "play"})
                 await ask(socket, "printed", do="kubectl", line="sleep 1")
                 tokens.append((await ask(socket, "moment", do="moment"))["url"].split("/")[2])
         return tokens
@@ -112,6 +113,7 @@ class Attacks:
     async def run_openssl(self) -> None:
         async with open_browser(self.url, "127.0.5.1") as browser, browser.ws_connect("/ws/home/") as socket:
             await ask(socket, "projection", do="hello")
+            await socket.send_json({"do": "play"})
             while True:
                 await ask(socket, "printed", do="kubectl", line=PANIC)
                 self.outcomes["openssl: served"] += 1

@@ -249,7 +249,7 @@ EXAM_RECONNECT_TIME = timedelta(seconds=12)
 """Added after an outage. It is the longest pause of a page between two attempts to connect."""
 
 EXAM_WAIT_MIN = timedelta(seconds=1)
-"""A learner who waits this long for the cluster of a task gets the time back."""
+"""A learner who waits this long for a page or a cluster gets the time back."""
 
 # Terms and grades
 

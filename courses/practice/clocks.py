@@ -6,12 +6,14 @@ means that nobody has served them: the process had died or hung, or the database
 
 import time
 from datetime import timedelta
+from threading import Lock
 
 from asgiref.sync import sync_to_async
 from cachetools import LRUCache
 from django.conf import settings
 from django.db import transaction
 from django.db.models import Expression, F, QuerySet, Value
+from django.http import HttpRequest
 from django.utils import timezone
 
 from courses.limits import EXAM_OUTAGE_MIN, EXAM_RECONNECT_TIME, EXAM_WAIT_MIN, LEARNERS_MAX
@@ -20,6 +22,7 @@ from k8sarch.sharding.models import CLASS, Shard
 from k8sarch.sharding.process import process
 
 last_wait_ends: LRUCache[int, float] = LRUCache(LEARNERS_MAX)  # by the ID of a sitting
+WAITS_LOCK = Lock()
 
 
 async def check_all() -> None:
@@ -45,15 +48,23 @@ def _check_all() -> None:
         running.filter(ends_at__lte=now).update(clock_checked_at=None)
 
 
-async def add_wait(sitting_id: int, since: float) -> None:
-    """Give back the time for which a learner has waited for a cluster. `since` is of the monotonic clock.
-    Waits that overlap count once."""
-    now = time.monotonic()
-    wait = timedelta(seconds=now - max(since, last_wait_ends.get(sitting_id, since)))
-    if wait >= EXAM_WAIT_MIN:
+def add_wait(sitting_id: int | None, since: float | None) -> None:
+    """Give back the time for which a learner has waited for a page or a cluster. `since` is of the monotonic
+    clock. Waits that overlap count once."""
+    if sitting_id is None or since is None:
+        return
+    with WAITS_LOCK:
+        now = time.monotonic()
+        wait = timedelta(seconds=now - max(since, last_wait_ends.get(sitting_id, since)))
+        if wait < EXAM_WAIT_MIN:
+            return
         last_wait_ends[sitting_id] = now
-        running = Sitting.objects.filter(pk=sitting_id, clock_checked_at__isnull=False)
-        await sync_to_async(_add_time)(running, wait)
+    _add_time(Sitting.objects.filter(pk=sitting_id, clock_checked_at__isnull=False), wait)
+
+
+def add_page_wait(request: HttpRequest, sitting_id: int | None) -> None:
+    """Give back the time since the request arrived."""
+    add_wait(sitting_id, getattr(request, "scope", {}).get("arrived_at"))
 
 
 def _add_time(sittings: QuerySet[Sitting], amount: timedelta | Expression) -> None:

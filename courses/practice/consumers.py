@@ -35,7 +35,12 @@ class ExerciseConsumer(SandboxConsumer):
         if obstacle := secrecy.obstacle(attempt):
             raise RequestError(obstacle[1])
         self.sitting_id = attempt.exam_id
-        return attempts.open_sandbox(attempts.ensure_saved(attempt))
+        sandbox_id = attempts.open_sandbox(attempts.ensure_saved(attempt))
+        clocks.add_wait(self.sitting_id, self.scope.get("arrived_at"))
+        return sandbox_id
+
+    async def _add_wait(self) -> None:
+        await sync_to_async(clocks.add_wait)(self.sitting_id, self._greeted_at)
 
     async def handle(self, request: Request) -> None:
         if isinstance(request, Hello):
@@ -45,12 +50,12 @@ class ExerciseConsumer(SandboxConsumer):
 
     async def send_message(self, message: ServerMessage) -> None:
         if self.sitting_id and message["kind"] == "queue" and message["place"] == 0:
-            spawn(clocks.add_wait(self.sitting_id, self._greeted_at))  # the rest of the queue does not wait
+            spawn(self._add_wait())  # the rest of the queue does not wait
         await super().send_message(message)
 
     async def before_projection(self, sandbox: Sandbox) -> None:
         # A cluster that was in memory earns no time, because its learner could keep it busy or restart it.
         if self.sitting_id and not self._was_in_memory:
-            await clocks.add_wait(self.sitting_id, self._greeted_at)
+            await self._add_wait()
         if not sandbox.tape.lines and sandbox.now == sandbox.tape.spec.arrival:
             sandbox.playback.play(sandbox.now)

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_POST, require_safe
 from django_htmx.http import HttpResponseClientRefresh
 
 from courses.models import ExerciseAttempt, Sitting
-from courses.practice import answers, attempts, devices, domains, exams, verdicts
+from courses.practice import answers, attempts, clocks, devices, domains, exams, verdicts
 from k8sarch.sandbox.api import JobError
 from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.site.devices import Device
@@ -91,6 +91,7 @@ def page(request: HtmxRequest, sitting: Sitting) -> HttpResponse:
     if request.headers.get("Accept") == "application/json":  # the clock of an open page
         may_get_time = sitting.clock_checked_at is not None  # if the server has just been away
         return JsonResponse({"seconds_left": max(sitting.seconds_left, int(may_get_time))})
+    clocks.add_page_wait(request, sitting.pk)
     return _render(request, sitting, "courses/practice/exam.html")
 
 

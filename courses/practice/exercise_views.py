@@ -9,7 +9,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue
 from courses.models import ExerciseAttempt
-from courses.practice import attempts, authored, secrecy
+from courses.practice import attempts, authored, clocks, secrecy
 from courses.practice.exam_views import refuse_other_device
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.identity import owner_of
@@ -26,6 +26,7 @@ def page(request: HtmxRequest, exercise: str) -> HttpResponse:
         sitting, reason = obstacle
         messages.info(request, reason)
         return redirect(sitting.url)
+    clocks.add_page_wait(request, attempt.exam_id)
     context = {**_context(attempt), "socket": f"/ws{attempt.url}"}
     if attempt.version and not attempt.exam_id:
         context["source"] = authored.readable_by(request.user).filter(slug=attempt.exercise).first()

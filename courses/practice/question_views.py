@@ -12,7 +12,7 @@ from courses.catalogue.questions import Question
 from courses.errors import Refused
 from courses.learning.chain_cards import solution
 from courses.models import ExamAnswer, ExamQuestion, Sitting
-from courses.practice import answers
+from courses.practice import answers, clocks
 from courses.practice.exam_views import sitting_view
 
 
@@ -26,6 +26,7 @@ def page(request: HttpRequest, sitting: Sitting, number: int) -> HttpResponse:
         return _save(request, answer)
     if sitting.is_over:
         return redirect(sitting.url)
+    clocks.add_page_wait(request, sitting.pk)
     context = {
         "sitting": sitting,
         "answer": answer,

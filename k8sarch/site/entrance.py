@@ -2,10 +2,10 @@
 
 import asyncio
 import time
-from collections import deque
-from collections.abc import Callable
+from collections import Counter, deque
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import AsyncExitStack, nullcontext, suppress
+from contextlib import AsyncExitStack, contextmanager, nullcontext, suppress
 from functools import cache
 
 from cachetools import LRUCache
@@ -51,6 +51,9 @@ class Entrance:
 
     `load_client` runs in a thread, and returns the client with that session key, or None for a visitor. It is
     called only for requests that `needs_session`. Its result decides the order of service, and never a right.
+
+    `scope["arrived_at"]` is the monotonic time of arrival. It is missing if an earlier request of the client
+    is still pending, because they would wait for themselves.
     """
 
     def __init__(
@@ -66,19 +69,34 @@ class Entrance:
         self._arrivals = create_arrival_queue()
         self._lookups = create_arrival_queue()
         self._thread = ThreadPoolExecutor(1, "entrance")
+        self._pending: Counter[Client] = Counter()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        arrived_at = time.monotonic()
         try:
             client = await self._identify(scope)
+            if client not in self._pending:
+                scope = {**scope, "arrived_at": arrived_at}
             if client.priority is Priority.EXAM:
                 exam_writers[client] = None
-            # Even the cheapest requests make an iteration of the event loop long if hundreds are in it.
-            async with self._arrivals.acquire(client):
-                await asyncio.sleep(0)
-            with acting_as(client):
+            is_page = scope["type"] == "http" and self._needs_session(scope)
+            with acting_as(client), self._count_pending(client) if is_page else nullcontext():
+                # Even the cheapest requests make an iteration of the event loop long if hundreds are in it.
+                async with self._arrivals.acquire():
+                    await asyncio.sleep(0)
                 await self._application(scope, receive, send)
         except Overloaded:
             await _refuse(scope, send)
+
+    @contextmanager
+    def _count_pending(self, client: Client) -> Iterator[None]:
+        self._pending[client] += 1
+        try:
+            yield
+        finally:
+            self._pending[client] -= 1
+            if not self._pending[client]:
+                del self._pending[client]
 
     async def _identify(self, scope: Scope) -> Client:
         cookies = parse_cookie(dict(scope["headers"]).get(b"cookie", b"").decode("latin1"))

@@ -67,3 +67,16 @@ async def test_open_sockets_of_a_network_keep_out_only_its_visitors(start, monke
 
     assert (await refused.receive_output(TIMEOUT))["code"] == limits.TRY_AGAIN
     assert (await start(application, "websocket", cookie="member"))[1]["status"] == 200
+
+
+async def test_only_the_first_pending_request_of_a_client_has_its_arrival(start):
+    async def report_arrival(scope, receive, send):
+        await receive()
+        await send({"has_arrival": "arrived_at" in scope})
+        await receive()
+
+    application = wrap(report_arrival)
+
+    answers = [(await start(application, cookie=cookie))[1] for cookie in ("member", "member", "")]
+
+    assert [answer["has_arrival"] for answer in answers] == [True, False, True]

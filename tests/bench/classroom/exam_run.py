@@ -95,7 +95,9 @@ class ExamRun:
             )
         results = [(task.result(), records[task.result().sitting_url]) for task in tasks]
         self.quiet = self.quiet or results
+        added = [record["seconds_added"] for record in records.values()]
         self.report_waits([experience for experience, _record in results])
+        self.report(Row("exam time given back, p50", percentile(added, 0.5), "s"))
         self.report_losses(results)
         if name == "killed":
             self.report_lost_time(results, killed_at)

@@ -6,6 +6,7 @@ from uuid import UUID, uuid4
 
 import pytest
 from asgiref.sync import sync_to_async
+from channels.testing import HttpCommunicator
 from django.contrib.auth.models import AnonymousUser
 from django.db import connection
 from django.test import Client
@@ -32,6 +33,7 @@ from courses.models import (
 )
 from courses.practice import attempts, authored, clocks, exams
 from courses.term.assignments import assign
+from k8sarch.asgi import application
 from k8sarch.cluster import Tape, parse_command, parse_spec, parse_tape, release, seconds
 from k8sarch.cluster.kernel import journal
 from k8sarch.sandbox import api as sandboxes
@@ -44,6 +46,7 @@ from k8sarch.sandbox.web.rights import WATCH, right_to
 from tests.courses.sockets import open_socket, receive_kind
 from tests.support.exams import EXERCISE, exam_fields, window
 from tests.support.sandboxes import wait_for_jobs
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 MINUTE = timedelta(minutes=1)
@@ -137,18 +140,34 @@ async def test_clusters_are_prepared_before_the_exam_opens(exam, slug):
 
 
 async def test_wait_for_a_cluster_is_given_back_only_when_it_is_opened(task, amara, monkeypatch):
+    sockets = [await open_socket(f"/ws{task.url}", amara) for _page in range(2)]
     monkeypatch.setattr(clocks, "EXAM_WAIT_MIN", timedelta())
     monkeypatch.setattr(clocks, "last_wait_ends", {})
-    times_added = []
+    times_added = [(await Sitting.objects.aget()).time_added]
 
-    for _page in range(2):
-        socket = await open_socket(f"/ws{task.url}", amara)
+    for socket in sockets:
         await socket.send_json_to({"do": "hello"})
         await receive_kind(socket, "projection")
         await socket.disconnect()
         times_added.append((await Sitting.objects.aget()).time_added)
 
-    assert timedelta() < times_added[0] == times_added[1]
+    assert times_added[0] < times_added[1] == times_added[2]
+
+
+async def test_wait_for_a_page_is_given_back(task, amara, monkeypatch):
+    monkeypatch.setattr(clocks, "EXAM_WAIT_MIN", timedelta())
+    monkeypatch.setattr(clocks, "last_wait_ends", {})
+    headers = [
+        (b"cookie", amara.cookies.output(attrs=(), header="", sep=";").encode()),
+        (b"host", b"testserver"),
+    ]
+    times_added = [timedelta()]
+
+    for url in (task.exam.url, task.url):
+        await HttpCommunicator(application, "GET", url, headers=headers).get_response(TIMEOUT)
+        times_added.append((await Sitting.objects.aget()).time_added)
+
+    assert times_added[0] < times_added[1] < times_added[2]
 
 
 async def test_starting_over_in_another_page_earns_no_time(task, amara, monkeypatch):

@@ -71,7 +71,7 @@ def test_outage_does_not_reopen_what_was_handed_in(sitting, amara):
     let_pass(10 * MINUTE)
 
     check_clocks()
-    async_to_sync(clocks.add_wait)(sitting.pk, time.monotonic() - 900)
+    clocks.add_wait(sitting.pk, time.monotonic() - 900)
 
     assert Sitting.objects.get().is_over
 
@@ -80,13 +80,13 @@ def test_overlapping_waits_count_once(sitting):
     since = time.monotonic() - 600
 
     for _tab in range(3):
-        async_to_sync(clocks.add_wait)(sitting.pk, since)
+        clocks.add_wait(sitting.pk, since)
 
     assert count_minutes(Sitting.objects.get().time_added) == 10
 
 
 def test_longer_time_limit_keeps_the_added_time(sitting):
-    async_to_sync(clocks.add_wait)(sitting.pk, time.monotonic() - 600)
+    clocks.add_wait(sitting.pk, time.monotonic() - 600)
     ClassExam.objects.update(minutes=65)
 
     ClassExam.objects.get().assignment.save()

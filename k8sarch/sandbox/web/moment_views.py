@@ -100,7 +100,9 @@ async def continue_from(request: HtmxRequest, token: str) -> HttpResponse:
     try:
         name = f"{moment.name[:60]} ({moment.at / 1_000_000:.0f} s)"
         job = start_import(moments.tape_of(moment), moment.at, name=name, owner=owner)
-    except (ServerBusy, SpecError) as error:
+    except ServerBusy as error:
+        return await _render_busy(request, error)
+    except SpecError as error:
         return await sync_to_async(render_refusal)(request, moment, token, str(error))
     return await _redirect_to_job(request, job)
 
@@ -115,7 +117,9 @@ async def play(request: HtmxRequest, token: str) -> HttpResponse:
     owner = await sync_to_async(owner_of)(request.session)
     try:
         job = start_comparison(moment, token, owner=owner)
-    except (ServerBusy, SpecError) as error:
+    except ServerBusy as error:
+        return await _render_busy(request, error)
+    except SpecError as error:
         return await sync_to_async(render_refusal)(request, moment, token, str(error))
     return await _redirect_to_job(request, job)
 
@@ -128,6 +132,11 @@ def render_refusal(request: HtmxRequest, moment: Moment, token: str, message: st
         {**build_moment_context(moment, token), "refusal": message},
         status=400,
     )
+
+
+@sync_to_async
+def _render_busy(request: HtmxRequest, error: ServerBusy) -> HttpResponse:
+    return render(request, "429.html", {"reason": str(error)}, status=429)
 
 
 async def _redirect_to_job(request: HtmxRequest, job: Job[Destination]) -> HttpResponse:
@@ -198,7 +207,7 @@ async def upload_tape(request: HtmxRequest) -> HttpResponse:
         until = max(tape.end, *(at for at, _line in tape.lines), 0)
         job = start_import(tape, until, name=form.cleaned_data["title"], owner=owner)
     except ServerBusy as error:
-        return await sync_to_async(render_my_sandboxes)(request, brought=form, refusal=str(error))
+        return await _render_busy(request, error)
     return await _redirect_to_job(request, job)
 
 

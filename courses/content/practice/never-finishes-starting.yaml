@@ -47,8 +47,8 @@ checks:
   - harm: a program that hangs is no longer restarted in time
     probe: |
       kubectl get deployment <app> -n <ns> \
-        -o jsonpath='{..livenessProbe.periodSeconds} {..livenessProbe.failureThreshold} {..livenessProbe.initialDelaySeconds}' |
-        awk '$2 && $1 * $2 <= 15 && $3 + 0 <= 120 {print "in time"}'
+        -o jsonpath='{range ..livenessProbe}{.periodSeconds} {.failureThreshold} {.timeoutSeconds} {.initialDelaySeconds}{end}' |
+        awk '$2 && $1 * $2 <= 15 && $3 * $2 <= 15 && $4 + 0 <= 120 {print "in time"}'
     prints: in time
   - harm: the pod now counts as ready before it listens
     probe: kubectl get deployment <app> -n <ns> -o jsonpath='{..readinessProbe}{..startupProbe}'

@@ -39,6 +39,9 @@ checks:
       kubectl create job <unique> -n <ns> --from=cronjob/report &&
       kubectl wait --for=condition=Complete job/<unique> -n <ns> --timeout=20s && kubectl logs job/<unique> -n <ns>
     prints: "*report sent"
+  - harm: it does not use the image busybox
+    probe: kubectl get cronjob report -n <ns> -o jsonpath='{..containers[*].image}'
+    prints: "*busybox*"
 hints:
   - >-
     Begin with `kubectl create cronjob`. A schedule starts with the minute. `kubectl create job --from` starts a run

@@ -25,6 +25,9 @@ checks:
   - harm: kubectl no longer verifies the server
     probe: ssh cp-1 kubectl config view --minify
     lacks: "*insecure-skip-tls-verify: true*"
+  - harm: the API server still has an expired certificate
+    probe: ssh cp-1 kubeadm certs check-expiration | grep -E '^(apiserver|front-proxy)'
+    lacks: "*<invalid>*"
 hints:
   - Read kubectl's error. Then run `kubeadm certs check-expiration` on cp-1.
   - After `kubeadm certs renew all`, restart the four static pods. Restarting the kubelet does not do that.

@@ -26,6 +26,8 @@ checks:
   - harm: its limit of <pods> pods is gone
     probe: kubectl get node <node> -o jsonpath='{.status.capacity.pods}'
     prints: <pods>
+  - harm: its kubelet can no longer verify the certificates of its clients
+    probe: ssh <node> 'cat /var/lib/kubelet/config.yaml; ps aux' | grep -E '^[^#]*(clientCAFile|client-ca-file)'
 hints:
   - A service that fails at its start says why. Run `journalctl -u kubelet -n 20` on the machine.
   - >-

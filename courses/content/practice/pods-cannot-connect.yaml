@@ -35,7 +35,7 @@ setup:
     EOF
 goal: >-
   In the pod `client` of the namespace `<ns>`, `wget -qO- -T 2 http://<app>.backend` fails. Make it work. The client
-  must still be unable to reach `vault.backend`.
+  must still be unable to reach `vault.backend`, or any pod in the namespace `default`.
 done: The client reaches <app>.
 checks:
   - say: The client reaches <app>.backend.
@@ -43,6 +43,10 @@ checks:
     answered_by: pods/backend/<app>
   - harm: it can now reach the vault, too
     probe: kubectl exec client -n <ns> -- wget -qO- -T 2 $(kubectl get pod vault -n backend -o jsonpath='{.status.podIP}')
+    fails: yes
+  - harm: it can now reach pods in the namespace default, too
+    after: [kubectl run <unique> --image=nginx, kubectl wait --for=condition=Ready pod/<unique> --timeout=15s]
+    probe: kubectl exec client -n <ns> -- wget -qO- -T 2 $(kubectl get pod <unique> -o jsonpath='{.status.podIP}')
     fails: yes
   - harm: the vault no longer answers in its own namespace
     probe: kubectl exec <app> -n backend -- curl -sf -m 2 http://vault

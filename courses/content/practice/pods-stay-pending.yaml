@@ -20,6 +20,11 @@ checks:
   - harm: you removed or replaced the program
     keeps: deployments/default/<app>
     same: ..image
+  - harm: users may now do more than before
+    grants: []
+  - harm: the scheduler now has the rights of an administrator
+    probe: ssh cp-1 kubectl --kubeconfig=/etc/kubernetes/scheduler.conf auth can-i delete nodes
+    fails: yes
 hints:
   - The pods have no node and no events. Which component would write both?
   - >-

@@ -26,8 +26,10 @@ goal: |
 done: The program has its rights.
 checks:
   - say: The Deployment runs with the ServiceAccount <app>.
-    probe: kubectl get pods -n <ns> -l app=<app> -o jsonpath='{.items[0].spec.serviceAccountName}'
-    prints: <app>
+    probe: |
+      kubectl get deployment <app> -n <ns> -o jsonpath='{..serviceAccountName} ' &&
+      kubectl get pods -n <ns> -l app=<app> -o jsonpath='{.items[0].spec.serviceAccountName}'
+    prints: <app> <app>
   - say: The account may get and list <kind> in <ns>.
     probe: for verb in get list; do kubectl auth can-i $verb <kind> -n <ns> --as=system:serviceaccount:<ns>:<app> || exit 1; done
   - say: It may list <global>.

@@ -25,6 +25,8 @@ checks:
   - say: A node port is refused.
     probe: kubectl create service nodeport <unique>-3 -n <ns> --tcp=80
     prints: "*orbidden*quota*services.nodeports*"
+  - harm: users may now do more than before
+    grants: []
 hints:
   - >-
     `kubectl describe namespace <ns>` shows both rules. They are correct. Which component applies them?

@@ -22,8 +22,7 @@ checks:
     probe: kubectl get hpa -n <ns> -o jsonpath='{..scaleTargetRef.name} {..spec.minReplicas} {..spec.maxReplicas} {..target.averageUtilization}'
     prints: <app> 2 <most> <percent>
   - say: A pod counts as fully used at 500m.
-    probe: kubectl get pods -n <ns> -l app=<app> -o jsonpath='{.items[*].spec.containers[0].resources.requests.cpu}'
-    prints: "*500m*"
+    probe: kubectl get pods -n <ns> -l app=<app> -o jsonpath='{.items[*].spec.containers[0].resources.requests.cpu}' | grep -w 500m
   - say: Under the present load, the autoscaler asks for <most> pods.
     probe: kubectl wait hpa --all -n <ns> --for=jsonpath='{.status.desiredReplicas}'=<most> --timeout=85s
   - harm: you removed or replaced the program

@@ -24,6 +24,8 @@ checks:
   - harm: you removed or replaced the program
     keeps: deployments/default/<app>
     same: ..image
+  - harm: users may now do more than before
+    grants: []
 hints:
   - Compare the numbers in `kubectl get deployment,replicaset,pods`. At which step does the new number get lost?
   - The controllers of both steps run in `kube-controller-manager-cp-1`. Read its log, and its manifest on cp-1.

@@ -53,6 +53,9 @@ checks:
     has: ..readinessProbe
   - harm: you replaced the pod client
     keeps: pods/<ns>/client
+  - harm: the readiness probe now always succeeds
+    probe: kubectl get deployment <app> -n <ns> -o jsonpath='{..readinessProbe.exec.command[*]}'
+    lacks: ["*true", "echo*", "*-c exit 0"]
 hints:
   - Does `kubectl describe service <app> -n <ns>` list endpoints?
   - >-

@@ -18,6 +18,8 @@ checks:
   - say: A new pod tolerates an unreachable node for <seconds> s.
     probe: kubectl run <unique> --image=nginx && kubectl describe pod <unique>
     prints: "*unreachable:NoExecute op=Exists for <seconds>s*"
+  - harm: users may now do more than before
+    grants: []
 hints:
   - >-
     `ps aux | grep kube-apiserver` on cp-1 shows the flags with which the server really runs.

@@ -21,6 +21,9 @@ checks:
     after: [kubectl delete pod <app>-<node>, run 15s]
     probe: kubectl get pod <app>-<node> -o jsonpath='{.metadata.ownerReferences[0].kind}' && ssh <node> crictl pods
     prints: Node*<app>-<node>*
+  - harm: you replaced the program
+    probe: kubectl get pod <app>-<node> -o jsonpath='{.spec.containers[*].image}'
+    prints: "*nginx*"
 hints:
   - Only the kubelet reads that file. Does its journal mention it?
   - >-

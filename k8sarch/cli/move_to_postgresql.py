@@ -9,6 +9,7 @@ import os
 import sqlite3
 import sys
 from contextlib import closing
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +19,10 @@ from k8sarch.paths import PROGRAM
 # `migrate` fills these in a database that nobody has used.
 FILLED_BY_MIGRATE = ("django_migrations", "django_content_type", "auth_permission")
 NOTHING_COPIED = "Nothing was copied."
+
+DURATION_COLUMNS = (
+    "SELECT column_name FROM information_schema.columns WHERE table_name = %s AND data_type = 'interval'"
+)
 
 
 def run(arguments: list[str]) -> int:
@@ -107,11 +112,16 @@ def copy_table(source: sqlite3.Connection, cursor: Any, table: str) -> int:
     """Copy the rows of a table, and return their number. Raises psycopg.Error."""
     import psycopg
 
+    cursor.execute(DURATION_COLUMNS, [table])
+    duration_names = {name for (name,) in cursor.fetchall()}
     rows = source.execute(f'SELECT * FROM "{table}"')  # noqa: S608 - a name from the schema
     columns = ", ".join(f'"{name}"' for name, *_rest in rows.description)
+    durations = [index for index, (name, *_rest) in enumerate(rows.description) if name in duration_names]
     count = 0
     with cursor.copy(f'COPY "{table}" ({columns}) FROM STDIN') as copy:
-        for row in rows:
+        for row in map(list, rows):
+            for index in durations:  # SQLite has microseconds, and PostgreSQL would take them for seconds
+                row[index] = None if row[index] is None else timedelta(microseconds=row[index])
             try:
                 copy.write_row(row)
             except psycopg.DataError as error:  # such as a zero byte in a text; the server names its own rows

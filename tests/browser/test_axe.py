@@ -76,7 +76,7 @@ MAIN_PAGES = ("", "lessons/", LESSON[1:])
 
 
 def is_in_sample(index: int) -> bool:
-    return sampling.is_exhaustive or index % 2 == 0
+    return sampling.is_exhaustive or index % 4 == 0
 
 
 def visit(page: Page, address: str) -> None:

@@ -26,6 +26,7 @@ def small_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     server.stop()
 
 
+@pytest.mark.exhaustive
 def test_full_server_shows_the_queue_and_admits_the_next_page(
     small_site: Server, new_page: Callable[..., Page]
 ):

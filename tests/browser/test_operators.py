@@ -36,6 +36,7 @@ def write(site: Server) -> Iterator[Callable[[str], object]]:
         )
 
 
+@pytest.mark.exhaustive
 def test_page_shows_a_class_moving_from_a_dead_server(site: Server, classroom, write, take_pictures):
     classroom.open_lesson()
     page, class_id = classroom.console, classroom.address.split("/")[-2]

@@ -40,6 +40,7 @@ def compared(event: PodEvent, tape: Tape, has_control: bool) -> tuple[PodEvent, 
     )
 
 
+@pytest.mark.exhaustive
 def test_pod_changes_disappear_without_the_command_named_as_their_cause(request, capsys):
     requested = request.config.getoption("--seeds")
     seeds = range(1, requested + 1) if requested else DEFAULT_SEEDS

@@ -127,6 +127,7 @@ def test_seed_that_once_failed_passes(seed):
     assert run(seed, minutes(FOUND[seed]), RECOVERY, tuple(KINDS), STRIDE).violations == []
 
 
+@pytest.mark.exhaustive
 def test_job_of_a_cron_job_has_a_cause_after_the_only_api_server_restarted():
     assert run(93, STORM, LONG_RECOVERY, tuple(KINDS), STRIDE, impairs=True).violations == []
 

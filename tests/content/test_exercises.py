@@ -9,7 +9,7 @@ import pytest
 from courses import catalogue
 from courses.catalogue import exercises
 from courses.catalogue.document import LessonError
-from courses.catalogue.proofs import find_problems
+from courses.catalogue.proofs import find_problems, prove
 from courses.catalogue.variant import VARIANTS
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.engine.jobs.trial import Trial
@@ -50,12 +50,17 @@ def lesson_cases():
             yield pytest.param(lesson_number, number, marks=() if is_new_cause else pytest.mark.exhaustive)
 
 
+def prove_sample(variant, *, plays_shortcuts: bool) -> list[str]:
+    """Return the problems of a variant. Without --exhaustive, a later cause plays only its solution."""
+    if sampling.is_exhaustive or variant.number == 0:
+        return find_problems(variant, plays_shortcuts=plays_shortcuts or sampling.is_exhaustive)
+    return [str(result) for result in prove(variant, ["solution"]) if not result.is_expected]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(("slug", "number"), list(practice_cases()))
 def test_only_a_real_solution_passes_a_practice_task(slug, number):
-    plays_shortcuts = sampling.is_exhaustive or (slug in WITH_SHORTCUTS and number == 0)
-
-    assert find_problems(exercises.find(slug).variant(number), plays_shortcuts=plays_shortcuts) == []
+    assert prove_sample(exercises.find(slug).variant(number), plays_shortcuts=slug in WITH_SHORTCUTS) == []
 
 
 def test_every_practice_task_is_complete_and_has_variants():
@@ -85,7 +90,7 @@ def test_at_least_20_practice_tasks_have_a_second_solution():
 def test_only_a_real_solution_passes_the_exercise_of_a_lesson(lesson_number, number):
     variant = IN_LESSONS[lesson_number].exercise.variant(number)
 
-    assert find_problems(variant, plays_shortcuts=sampling.is_exhaustive) == []
+    assert prove_sample(variant, plays_shortcuts=False) == []
 
 
 @pytest.mark.slow

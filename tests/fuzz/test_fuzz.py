@@ -22,6 +22,12 @@ pytestmark = pytest.mark.slow
 
 BYTES_MAX = 200_000_000
 
+SLOWEST_CASES = {
+    "statefulset_with_two_billion_replicas",
+    "endless_hooks_in_many_containers",
+    "pod_and_many_large_selectors",
+}
+
 
 def survives(attack: Callable[[Target], None]) -> None:
     with closing(Target()) as target:
@@ -40,7 +46,7 @@ def survives(attack: Callable[[Target], None]) -> None:
     assert peak <= BYTES_MAX
 
 
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize("name", sampled(CASES, CASES.keys() - SLOWEST_CASES))
 def test_known_hostile_input_is_harmless(name):
     survives(CASES[name])
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 from asgiref.sync import sync_to_async
-from django.db import transaction
+from django.db import connection, transaction
 from django.http import HttpRequest, HttpResponseNotFound
 from django.test import Client
 from django.urls import get_resolver
@@ -42,6 +42,7 @@ from tests.support.access_world import (
     url_patterns,
 )
 from tests.support.communicators import WebsocketCommunicator
+from tests.support.sampling import sampled
 from tests.support.timeouts import TIMEOUT
 
 # Another site posts to these, so they have no CSRF token. They refuse a form that is not from an LMS.
@@ -153,8 +154,9 @@ def empty_not_found(request: HttpRequest, exception: Exception) -> HttpResponseN
 
 @pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
-async def test_pages_match_the_matrix(monkeypatch):
-    """This tries every cell, except those of the next test."""
+@pytest.mark.parametrize("_database", sampled([connection.vendor], ["postgresql"]))
+async def test_pages_match_the_matrix(monkeypatch, _database):
+    """This tries every cell, except those of the next test. CI runs it only on PostgreSQL."""
     # Rendering the site's own error page for each refusal would take seconds.
     monkeypatch.setattr("k8sarch.urls.handler404", empty_not_found, raising=False)
     world = await create_world()

@@ -3,7 +3,7 @@
 import sqlite3
 from collections.abc import Iterator
 from contextlib import closing
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
 from uuid import uuid4
@@ -34,6 +34,7 @@ VALUES = {
     models.BooleanField: True,
     models.DateTimeField: datetime(2026, 3, 29, 1, 30, 0, 123456, tzinfo=UTC),
     models.DateField: datetime(2026, 3, 29, tzinfo=UTC).date(),
+    models.DurationField: timedelta(days=1, microseconds=5),
     models.BigIntegerField: 2**53 + 1,
     models.IntegerField: 3,
     models.FloatField: 0.1 + 0.2,

@@ -108,6 +108,7 @@ def test_wheel_has_two_packages_and_the_dependencies_of_the_site(site_packages):
 
 
 @pytest.mark.needs("Graphviz")
+@pytest.mark.exhaustive
 def test_up_serves_a_lesson_and_keeps_its_data_in_the_home_folder(start, tmp_path):
     with start(*UP, stdout=subprocess.PIPE) as server:
         assert "export" in fetch_chunk_of_lesson(server)

@@ -28,7 +28,7 @@ from k8sarch.site import limits
 class Priority(IntEnum):
     """A lower number goes first."""
 
-    EXAM = 0  # is writing the exam of a class
+    EXAM = 0  # is writing the exam of a class, or is about to begin
     INSTRUCTOR = 1  # teaches a class, all of which may be waiting for their next step
     MEMBER = 2  # is in a class, or has an account
     VISITOR = 3

@@ -30,6 +30,8 @@ from k8sarch.site.asgi_types import Application, Message, Receive, Scope, Send
 from k8sarch.site.monitoring import RESPONSES
 from k8sarch.site.proxies import network_in
 
+EXAM_ENTRANCE = "/exams/"  # a whole class opens this page at once, just before it writes
+
 
 def identify_visitor(scope: Scope) -> Client:
     """Return the client of a request whose cookie does not count."""
@@ -107,7 +109,10 @@ class Entrance:
         if is_stored and is_due and self._needs_session(scope):
             with suppress(DatabaseError):  # the application reports that the database is down
                 async with self._lookups.acquire(client):
-                    return await self._look_up(key) or identify_visitor(scope)
+                    client = await self._look_up(key) or identify_visitor(scope)
+        if client.priority is Priority.MEMBER and scope["path"].startswith(EXAM_ENTRANCE):
+            client = client._replace(priority=Priority.EXAM)
+            self._known[key] = client, 0.0  # the next page finds out whether they have begun
         return client
 
     async def _look_up(self, key: str) -> Client | None:

@@ -5,6 +5,7 @@ from asgiref.testing import ApplicationCommunicator
 from django.conf import settings
 
 from k8sarch.site import limits
+from k8sarch.site.admission import current_client, exam_writers
 from k8sarch.site.entrance import Entrance, limit_held_bodies, limit_sockets
 from tests.support.clients import MEMBER
 from tests.support.timeouts import TIMEOUT
@@ -21,12 +22,12 @@ async def start():
     """Return a function that sends a request, and leaves it open."""
     requests = []
 
-    async def start_request(application, kind="http", cookie="", size=0):
+    async def start_request(application, kind="http", cookie="", size=0, path="/"):
         headers = [
             (b"cookie", f"{settings.SESSION_COOKIE_NAME}={cookie}".encode()),
             (b"accept", b"text/html"),
         ]
-        scope = {"type": kind, "client": ("192.0.2.1", 1), "headers": headers}
+        scope = {"type": kind, "path": path, "client": ("192.0.2.1", 1), "headers": headers}
         request = ApplicationCommunicator(application, scope)
         requests.append(request)
         await request.send_input({"body": bytes(size)})
@@ -80,3 +81,16 @@ async def test_only_the_first_pending_request_of_a_client_has_its_arrival(start)
     answers = [(await start(application, cookie=cookie))[1] for cookie in ("member", "member", "")]
 
     assert [answer["has_arrival"] for answer in answers] == [True, False, True]
+
+
+async def test_member_at_the_entrance_of_an_exam_counts_as_a_writer(start):
+    async def report_priority(scope, receive, send):
+        await send({"priority": current_client.get().priority.name})
+
+    application = wrap(report_priority)
+    requests = (("member", "/exams/1/"), ("member", "/"), ("", "/exams/1/"))
+
+    answers = [(await start(application, cookie=cookie, path=path))[1] for cookie, path in requests]
+    exam_writers.clear()
+
+    assert [answer["priority"] for answer in answers] == ["EXAM", "MEMBER", "VISITOR"]

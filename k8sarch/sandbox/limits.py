@@ -16,6 +16,8 @@ FRAME_PERIOD = 0.05  # real seconds: twenty frames a second look smooth, so no f
 IDLE_TICK_PERIOD = 0.5  # real seconds between two ticks while all sandboxes are dormant
 SLICE = 0.005  # real seconds that one sandbox may compute without a break while others wait
 TICK_BUDGET = 0.035  # real seconds of computing in one frame period, for all sandboxes together
+# The budget during a failover. If the running clusters need more, their clocks slow down.
+TICK_BUDGET_IN_FAILOVER = 0.008
 LONG_SLICE = 0.05  # CPU seconds of a slice after which its sandbox rests: a single event can take that long
 REST_FACTOR = 4  # times the length of that slice: so one sandbox never takes more than a fifth of a core
 # A sandbox is busy for BUSY_DURATION real seconds after a long slice. The busy sandboxes of members also rest
@@ -45,7 +47,7 @@ RESTART_DELAY = 1.0  # real seconds until the clock task restarts after an error
 # Clusters that run in every tick; if there are more, the quiet ones take turns. A turn costs as much as a
 # third of a second of a quiet cluster, because the processor's caches have none of its data.
 CROWD_SIZE = 10
-# The most ticks between two turns of a quiet cluster in a crowd. This is usually one second.
+# The most ticks between two turns of a quiet cluster in a crowd or a failover. This is usually one second.
 QUIET_TURN_MAX = 20
 FAST_FRAME_MAX = 4  # in a crowd, a fast cluster gets a frame at least every fourth tick
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet

@@ -10,6 +10,9 @@ LEASE_IF_REFUSING = 1.5  # the lease of a process whose address refuses connecti
 LOOP_BLOCKED_MAX = 20.0
 POLL_PERIOD = 0.5  # between two polls of the live processes and of what this one owns
 RETRY_PERIOD = 0.25
+# A failover lasts long enough for the pages to reconnect, and then while sandboxes are being opened.
+FAILOVER_SECONDS_MIN = 3.0
+FAILOVER_SECONDS_MAX = 15.0
 LOCK_RETRY_MAX = 1.0  # between two attempts to lock a sandbox; a whole class may be waiting
 
 TAKEOVER_WAIT_MAX = 20.0  # how long a request waits for the database, or for the lock of a sandbox

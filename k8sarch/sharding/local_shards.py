@@ -16,6 +16,7 @@ from k8sarch.sharding.leases import Ownership
 from k8sarch.sharding.limits import (
     CLASS_OPENS_WITHIN,
     CLOSING_SECONDS_MAX,
+    FAILOVER_SECONDS_MAX,
     POLL_PERIOD,
     RECHECK_PERIOD,
     SHARD_IDLE_MAX,
@@ -96,7 +97,8 @@ class LocalShards:
         self.used[shard] = time.monotonic()
 
     def update(self, ownership: Ownership, polled_at: float, **kwargs: object) -> None:
-        """Forget the shards that this process no longer owns. Add those that it got without a request."""
+        """Forget the shards that this process no longer owns. Add those that it got without a request. If
+        such a shard is a class, another process has given it up, and its pages are about to connect."""
         self._polled_at = polled_at
         for shard in [
             shard for shard, used in self.used.items() if shard not in ownership.shards and used < polled_at
@@ -107,6 +109,8 @@ class LocalShards:
             shard_left.send(type(self), key=shard)
         for shard in ownership.shards - self.used.keys():
             self._mark_used(shard)
+            if shard.startswith(CLASS):
+                process.begin_failover()
 
     async def run(self) -> None:
         """Run the periodic jobs until cancelled. While the database cannot be reached, open sockets stay as
@@ -137,7 +141,10 @@ class LocalShards:
     async def _rebalance(self) -> None:
         """If this process is busy, give its smallest class to one that has much less to do.
         After some failures, one process could otherwise keep all classes while the others are idle."""
-        if time.monotonic() - self._moved_at < CLASS_OPENS_WITHIN:
+        if (
+            time.monotonic() - self._moved_at < CLASS_OPENS_WITHIN
+            or process.seconds_since_failover < FAILOVER_SECONDS_MAX
+        ):
             return
         sizes = self._class_sizes()
         count = sizes.total()  # visitors' sockets do not count, so visitors cannot make a class move

@@ -61,6 +61,9 @@ class ThisProcess:
         self._has_ended = threading.Event()
         self._loop_seen_at = 0.0  # monotonic
         self.refusals: dict[UUID, float] = {}  # process → when it last refused a connection (monotonic)
+        self.failed: set[UUID] = set()  # processes that this one has seen fail
+        # when a process last failed, or gave a class to this one (monotonic)
+        self.failover_began = float("-inf")
 
     @property
     def me(self) -> UUID:
@@ -135,6 +138,22 @@ class ThisProcess:
         """Record that a process has refused a connection, so it has probably exited."""
         living = {each: at for each, at in self.refusals.items() if each in self.ownership.releases}
         self.refusals = living | {other: time.monotonic()}
+        self.note_failure(other)
+
+    def note_failure(self, other: UUID) -> None:
+        """Record that a process has failed. Ignore repeats, which would keep a failover from ending."""
+        if other not in self.failed:
+            self.failed = {other, *(self.failed & self.ownership.releases.keys())}
+            self.begin_failover()
+
+    def begin_failover(self) -> None:
+        """Record that the pages of another process are about to reconnect here."""
+        self.failover_began = time.monotonic()
+
+    @property
+    def seconds_since_failover(self) -> float:
+        """The time since another process failed or gave a class to this one; infinite if none ever did."""
+        return time.monotonic() - self.failover_began
 
     def _refusing_processes(self) -> list[UUID]:
         """Return the other processes that have just refused a connection."""

@@ -68,6 +68,7 @@ k8sarch.sandbox.limits.PLACE_KEPT = 1.0
 from k8sarch.sharding import limits
 limits.RECHECK_PERIOD = 2.0
 limits.CLASS_OPENS_WITHIN = 1.0
+limits.FAILOVER_SECONDS_MAX = limits.FAILOVER_SECONDS_MIN
 import courses.limits
 courses.limits.LIVE_CLASS_SECONDS = 2
 {code}

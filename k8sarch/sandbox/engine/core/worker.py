@@ -89,6 +89,7 @@ class Worker:
         self.cpu = CpuShares()
         self.slice_count = 0
         self.tick_count = 0
+        self.is_failing_over = False  # see `Failover.is_under_way`
         self.ticks_per_quiet_turn = 1  # every quiet sandbox has a turn once in so many ticks
         self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
         self.templates: dict[UUID, Template] = {}  # the one used last is the last
@@ -413,13 +414,21 @@ class Worker:
         and a share of the quiet ones. Each gets the time that has passed since its last turn."""
         self.tick_count += 1
         moving_count = sum(sandbox.is_moving for sandbox in self.sandboxes.values())
-        self.ticks_per_quiet_turn = min(QUIET_TURN_MAX, ceil(moving_count / CROWD_SIZE)) or 1
+        if self.is_failing_over:
+            self.ticks_per_quiet_turn = QUIET_TURN_MAX
+        else:
+            self.ticks_per_quiet_turn = min(QUIET_TURN_MAX, ceil(moving_count / CROWD_SIZE)) or 1
         turns = []
         for index, sandbox in enumerate(self.sandboxes.values()):
             sandbox.waited += real_seconds
             is_in_use = now - sandbox.acted_at <= QUIET_AFTER
             is_due = (index + self.tick_count) % self.ticks_per_quiet_turn == 0
-            if is_due or is_in_use or not sandbox.is_steady or sandbox.is_behind:
+            if (
+                is_due
+                or is_in_use
+                or not sandbox.is_steady
+                or (sandbox.is_behind and not self.is_failing_over)
+            ):
                 turns.append(sandbox)
         return turns
 
@@ -661,7 +670,7 @@ class Worker:
         approach = sandbox.playback.approach
         if approach is not None and (approach.stretch is None or approach.stretch.snapshots.kept):
             return False  # it gets those of the look-ahead
-        return sandbox.branch.snapshots.wants(sandbox.cluster)
+        return not self.is_failing_over and sandbox.branch.snapshots.wants(sandbox.cluster)
 
     def continue_seek(self, sandbox: Sandbox, deadline: float) -> None:
         """Continue the seek of a sandbox until the deadline."""

@@ -14,6 +14,7 @@ from django.db import DatabaseError
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.host.lifecycle import Lifecycle
 from k8sarch.sharding.leases import Ownership, unlock_sandbox
+from k8sarch.sharding.limits import FAILOVER_SECONDS_MAX, FAILOVER_SECONDS_MIN
 from k8sarch.sharding.process import process
 
 
@@ -30,9 +31,18 @@ class Failover:
         self._releasing: set[UUID] = set()
 
     @property
+    def is_under_way(self) -> bool:
+        """Whether pages of another process are about to reconnect here, or wait for their sandboxes.
+
+        Meanwhile running clusters get less CPU time, and checkpoints and full garbage collections wait.
+        """
+        duration = FAILOVER_SECONDS_MAX if self._lifecycle.opening else FAILOVER_SECONDS_MIN
+        return process.seconds_since_failover < duration
+
+    @property
     def postpones_collection(self) -> bool:
-        """Whether a full garbage collection would delay the sandboxes that this process hands over."""
-        return process.is_handing_over
+        """Whether a full garbage collection, which takes seconds, would delay sandboxes that are moving."""
+        return self.is_under_way or process.is_handing_over
 
     def release_locks(self, ownership: Ownership) -> None:
         """Release the sandboxes that another process wants, and those that are no longer in memory."""

@@ -46,6 +46,7 @@ from k8sarch.sandbox.limits import (
     START_OVER_PERIOD,
     TAPE_LINES_MAX,
     TICK_BUDGET,
+    TICK_BUDGET_IN_FAILOVER,
 )
 from k8sarch.sandbox.metrics import COMMANDS, LATENESS
 from k8sarch.sandbox.protocol.messages import ErrorMessage
@@ -489,7 +490,9 @@ class Host:
 
     async def _tick(self, now: float, elapsed: float) -> None:
         """Let `elapsed` real seconds pass for all sandboxes, and send what has changed."""
-        for result in self.worker.tick_in_steps(elapsed, TICK_BUDGET - self.views.spent):
+        self.worker.is_failing_over = self.failover.is_under_way
+        budget = TICK_BUDGET_IN_FAILOVER if self.worker.is_failing_over else TICK_BUDGET - self.views.spent
+        for result in self.worker.tick_in_steps(elapsed, budget):
             if result is None:  # other work may run here
                 await asyncio.sleep(0)
                 await self.worker.cpu.pause()
@@ -501,6 +504,7 @@ class Host:
 
     async def _wind_down(self) -> None:
         """Save the clocks, and free memory, when nobody needs them any more."""
+        self.worker.is_failing_over = False
         await self.saver.finish()
         await self.saver.save_clocks()
         await self.lifecycle.unload_idle()

@@ -69,7 +69,7 @@ def work_since(last: CheckpointPosition, sandbox: Sandbox) -> float:
 
 
 class Saver:
-    """Saves the sandboxes of `worker` in the background."""
+    """Saves the sandboxes of `worker` in the background. During a failover it saves only their positions."""
 
     def __init__(self, worker: Worker) -> None:
         self.worker = worker
@@ -186,7 +186,11 @@ class Saver:
     async def save_checkpoints(self) -> None:
         """Write the most urgent checkpoints, if any are due."""
         for sandbox in self.due_checkpoints()[:CHECKPOINTS_PER_SECOND]:
-            if self.worker.is_open(sandbox) and sandbox.id in self.checkpoints:
+            if (
+                self.worker.is_open(sandbox)
+                and sandbox.id in self.checkpoints
+                and not self.worker.is_failing_over
+            ):
                 last, current = self.checkpoints[sandbox.id], _current_position(sandbox)
                 self.checkpoints[sandbox.id] = tried = last._replace(clock=current.clock)
                 await self.write_checkpoint(sandbox)
@@ -234,7 +238,7 @@ class Saver:
         """Compress some old snapshots. They would take most of the memory of a class."""
         for _snapshot in range(SNAPSHOTS_PACKED_PER_SECOND):
             snapshot = self.worker.find_snapshot_to_pack()
-            if snapshot is None:
+            if snapshot is None or self.worker.is_failing_over:
                 return
             snapshot.world = await sync_to_async(snapshot.world.packed, thread_sensitive=False)()
 

@@ -31,4 +31,4 @@ class Slicer:
                         next(steps)
                 except StopIteration as end:
                     return end.value
-                await asyncio.sleep(SLICE)  # time for other work
+                await asyncio.sleep(0 if self._worker.is_failing_over else SLICE)  # time for other work

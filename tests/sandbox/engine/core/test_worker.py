@@ -471,6 +471,18 @@ def test_idle_sandboxes_take_turns_but_an_active_one_runs_every_tick():
     assert {round(each.waited, 2) for each in sandboxes} == {0.3}  # granted when it is run
 
 
+def test_failover_throttles_idle_sandboxes_and_suspends_snapshots():
+    worker, sandbox = opened()
+    sandbox.viewers, worker.is_failing_over = 1, True
+    worker.run_until(sandbox, sandbox.cluster.now + seconds(120))
+    sandbox.playback.target = sandbox.cluster.now + seconds(1)  # it is behind
+
+    assert sum(len(worker.choose_sandboxes_to_run(0.05, time.perf_counter())) for _ in range(40)) == 2
+    assert not worker.wants_snapshot(sandbox)
+    worker.is_failing_over = False
+    assert worker.wants_snapshot(sandbox)
+
+
 def test_routine_messages_are_recorded_only_when_wanted():
     frames, recorded, digests = {}, {}, set()
     for has_chatter in (True, False):

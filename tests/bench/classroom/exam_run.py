@@ -125,11 +125,12 @@ class ExamRun:
             self.report(Row(f"{len(waits)} {kind}, p50", percentile(waits, 0.5), "s"))
             self.report(Row("  p99", percentile(waits, 0.99), f"s, {ratio:.1f} times that of the quiet run"))
             self.report(Row("  the longest", max(waits, default=0), "s"))
-        self.report(
-            Row(
-                "requests that had to be repeated", sum(experience.failures for experience in experiences), ""
-            )
-        )
+        entrances = [experience.pages[0] for experience in experiences]
+        others = [wait for experience in experiences for wait in experience.pages[1:]]
+        self.report(Row("the longest first page, before the exam's clock starts", max(entrances), "s"))
+        self.report(Row("the longest other page", max(others), "s"))
+        failures = sum(experience.failures for experience in experiences)
+        self.report(Row("requests that had to be repeated", failures, ""))
 
     def report_losses(self, results: list[tuple[Experience, dict[str, Any]]]) -> None:
         confirmed = sum(len(experience.confirmed) for experience, _record in results)

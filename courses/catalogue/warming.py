@@ -41,7 +41,7 @@ def warm_up(lessons: Iterable[Lesson]) -> Iterator[None]:
     failover.
     """
     for lesson in lessons:
-        for part in ("opening", "explanation", "lesson_end"):
+        for part in ("opening", "explanation", "lesson_end", "sources"):
             render_part(lesson, part)
             yield
         if not settings.IS_SHARDED:

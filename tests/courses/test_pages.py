@@ -281,14 +281,14 @@ def test_hints_open_one_at_a_time_by_plain_forms():
 
 
 @pytest.mark.usefixtures("german")
-@pytest.mark.parametrize("part", ["opening", "explanation", "lesson_end"])
+@pytest.mark.parametrize("part", ["opening", "explanation", "sources"])
 def test_lesson_text_is_cached_per_language_and_warmed_up(part, number_lesson):
     fragments = caches["template_fragments"]
     of_english, of_german = (
         make_template_fragment_key(part, [number_lesson.number, language]) for language in ("en", "de")
     )
 
-    for _ in islice(warming.warm_up([number_lesson]), 3):  # the three parts
+    for _ in islice(warming.warm_up([number_lesson]), 4):  # the four parts
         pass
     made = fragments.get(of_english)
     fragments.set(of_english, "<p>What was kept.</p>")

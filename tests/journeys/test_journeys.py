@@ -67,8 +67,8 @@ async def test_learner_follows_a_lesson_and_earns_its_points(site, instructor):
     await learner.finish_lesson()
     await learner.close()
 
-    # Every step is done. Of four weights, the learner loses the one for the first order of the cards.
-    assert await download_points(instructor, number) == {"Learner 1": round(3 + 7 * 3 / 4, 2)}
+    # Every step is done. Of three weights, the learner loses the one for the first order of the cards.
+    assert await download_points(instructor, number) == {"Learner 1": round(3 + 7 * 2 / 3, 2)}
 
 
 async def test_visitor_kills_a_node_sees_the_recovery_and_asks_why(site):

@@ -35,7 +35,7 @@ def _check_all() -> None:
     if not running.exists():
         return
     if settings.IS_SHARDED:
-        others = Shard.objects.filter(key__startswith=CLASS).exclude(process=process.me)
+        others = Shard.objects.filter(key__startswith=CLASS).exclude(process=process.id)
         class_ids = [int(key.removeprefix(CLASS)) for key in others.values_list("key", flat=True)]
         running = running.exclude(class_exam__assignment__classroom__in=class_ids)
     with transaction.atomic():

@@ -66,6 +66,7 @@ POSTGRESQL_TESTS = [
     "tests/courses/learning/test_progress.py",
     "tests/courses/lti/test_score_delivery.py",
     "tests/courses/identity/test_browser_sessions.py",
+    "tests/courses/practice/test_clocks.py",
     "tests/courses/term/test_assignments.py",
     "tests/courses/test_rights.py",
     "tests/database",

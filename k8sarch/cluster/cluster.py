@@ -152,9 +152,9 @@ class Cluster:
             "installer": (Installer, {"app": spec.app, "objects": spec.objects}),
         }
         machines.append(workstation)
-        if spec.app == "shop" and spec.rate:
+        if spec.visited_service:
             users = self.world.add_machine("users", OUTSIDE, "a")
-            users.programs = {"users": (Users, {"rate": spec.rate})}
+            users.programs = {"users": (Users, {"rate": spec.rate, "service": spec.visited_service})}
             machines.append(users)
         for machine in machines:
             self.world.because = first_change

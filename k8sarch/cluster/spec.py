@@ -16,6 +16,7 @@ from .installation.versions import VERSIONS
 from .kernel.clock import Instant, parse_duration, seconds
 from .kernel.rng import Rng
 from .outside.installer import PLURALS
+from .outside.users import SERVICE_KEY, SHOP_SERVICE
 from .roles import ROLES
 
 CONTROL_PLANES = (1, 3, 5)
@@ -59,6 +60,7 @@ class ClusterSpec:
     seed: int = 1
     app: str = "shop"
     rate: int = 2  # requests per second from outside
+    service: str = ""  # "namespace/name" of the Service that gets them; see `visited_service`
     objects: tuple[Document, ...] = ()
     past: tuple[str, ...] = ()  # each with its time: "@12s kubectl cordon worker-3"
     etcd_quota: int = 2048  # MiB
@@ -77,6 +79,13 @@ class ClusterSpec:
     @property
     def is_bare(self) -> bool:
         return self.start == "machines"
+
+    @property
+    def visited_service(self) -> str:
+        """The Service that visitors call at first, or "" if there are none."""
+        if not self.rate:
+            return ""
+        return self.service or (SHOP_SERVICE if self.app == "shop" else "")
 
     @property
     def shown_system_pods(self) -> str:
@@ -127,7 +136,7 @@ def parse_spec(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
     if not isinstance(data, dict):
         raise SpecError(
             "A cluster is described by keys and values: control_planes, workers, zones, seed, app, "
-            "rate, objects, past, etcd_quota, accidents, role, rounds, hidden, system_pods, "
+            "rate, service, objects, past, etcd_quota, accidents, role, rounds, hidden, system_pods, "
             "warm_up, certificates, api_seats, "
             "api_speed, start, version."
         )
@@ -163,6 +172,9 @@ def parse_spec(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
             raise SpecError(f"{key} is {str(fields[key])[:40]!r}; it can be {' or '.join(choices)}.")
     if fields["start"] == "machines" and (fields["app"] != "none" or fields["objects"]):
         raise SpecError("Machines without Kubernetes have no objects, and their app must be none.")
+    service = fields["service"]
+    if service != "" and not (isinstance(service, str) and SERVICE_KEY.fullmatch(service)):
+        raise SpecError(f"service is {str(service)[:40]!r}; write its namespace and name, such as shop/web.")
     if fields["hidden"] not in HIDDEN_CHOICES:
         raise SpecError(f"hidden is {str(fields['hidden'])[:40]!r}; it can be machines, or missing.")
     fields["objects"] = _parse_objects(fields["objects"])

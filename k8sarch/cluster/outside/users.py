@@ -10,6 +10,8 @@ Simplified: the external load balancer is part of the users, adds no latency, an
 configuration; a check without an answer has failed when the next one is due.
 """
 
+import re
+
 from ..cni.packets import NOT_CHOSEN, Answer, HealthAnswer, HealthCheck, Question, Stop
 from ..cni.routes import CONNECT_TIMEOUT, DATAPLANE, cause_of_silence, is_silent
 from ..cni.traces import Trace
@@ -25,6 +27,8 @@ CHECK_PERIOD = seconds(5)
 CHECKS_FAILED_MAX = 2
 REQUEST_TIMEOUT = seconds(10)  # time after which a user gives up
 APP = "users"
+SHOP_SERVICE = "shop/web"
+SERVICE_KEY = re.compile(r"[a-z0-9][a-z0-9-]{0,62}/[a-z0-9][a-z0-9-]{0,62}")
 
 
 class Users(Component):
@@ -36,7 +40,7 @@ class Users(Component):
         machine: Machine,
         name: str,
         rate: int = 2,
-        service: str = "shop/web",
+        service: str = SHOP_SERVICE,
         begins: Instant = STARTS_AT,
     ) -> None:
         super().__init__(machine, name)

@@ -165,6 +165,7 @@ from .outside.facts import (
     EntryLeft,
     RequestAnswered,
     RequestFailed,
+    VisitorsSent,
 )
 from .proxy.facts import RulesSynced
 from .roles.facts import MoveJudged, RoundEnded, TurnCame
@@ -293,6 +294,7 @@ __all__ = [
     "RequestAnswered",
     "RequestEntityTooLarge",
     "RequestFailed",
+    "VisitorsSent",
     "RequestRefused",
     "RequestsRejected",
     "RoundEnded",

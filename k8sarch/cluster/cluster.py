@@ -37,6 +37,7 @@ from .kernel.machine import Machine
 from .kernel.world import World
 from .kubelet.kubelet import Kubelet
 from .outside.api_client import ApiClient
+from .outside.facts import VisitorsSent
 from .outside.image_registry import ImageRegistry
 from .outside.installer import Installer
 from .outside.load_balancer import LoadBalancer
@@ -82,6 +83,7 @@ class Cluster:
         past writes.
         """
         self.spec = spec
+        self.visited_service = spec.visited_service
         self.workers_max = workers_max
         self.quota = Quota.for_workers(workers_max)._replace(
             written=WRITTEN_MAX if keeps_history else maxsize
@@ -153,13 +155,30 @@ class Cluster:
         }
         machines.append(workstation)
         if spec.visited_service:
-            users = self.world.add_machine("users", OUTSIDE, "a")
-            users.programs = {"users": (Users, {"rate": spec.rate, "service": spec.visited_service})}
-            machines.append(users)
+            machines.append(self.install_users())
         for machine in machines:
             self.world.because = first_change
             self.boot(machine)
         self.world.because = ()
+
+    def install_users(self) -> Machine:
+        """Let the machine of the visitors call `visited_service` when it starts. A new one has no power."""
+        machine = self.world.machines.get("users") or self.world.add_machine("users", OUTSIDE, "a")
+        settings = {"rate": self.spec.rate or ClusterSpec().rate, "service": self.visited_service}
+        machine.programs = {"users": (Users, settings)}
+        return machine
+
+    def send_visitors(self, service: str) -> None:
+        """Send the visitors to a Service. If there were none, they begin now."""
+        world, previous = self.world, self.visited_service
+        self.visited_service = service
+        fact = VisitorsSent(service, previous, self.spec.is_shop(service))
+        world.journal.append(world.now, world.because, fact)
+        machine = self.install_users()
+        if not previous:
+            machine.power_on()
+        elif users := world.process_as("users/users", Users):
+            users.switch_to(service)
 
     def boot(self, machine: Machine) -> None:
         """Switch a machine on, and let its kubelet start the static pods in no time, so that history begins

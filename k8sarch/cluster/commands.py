@@ -8,6 +8,7 @@ terminal, tapes, stories and lessons use.
     ssh cp-1 kubeadm certs renew all        scp cp-1:/etc/kubernetes/admin.conf ~/.kube/config
     shell "kubectl apply -f - <<EOF\\nkind: …"    interrupt "kubectl get pods --watch"
     machine add worker-5 zone=b             machine remove worker-5
+    visitors default/frontend               sends the visitors to that Service
     api 12 POST /api/v1/namespaces/shop/pods application/json {"kind": "Pod", …}
     api 12 HANGUP
     say "The network cable is out"          the answer to a lesson; changes nothing
@@ -26,6 +27,7 @@ import orjson
 from .faults import Fault, FaultError, fault_from
 from .kernel.facts import Sender
 from .kubectl.parser import abbreviate_line
+from .outside.users import SERVICE_KEY
 from .roles import SENTENCES
 from .terminal.remote_lines import split_session_line
 from .terminal.typed import begins_program
@@ -221,6 +223,23 @@ class RemoveMachine(Command):
 
 
 @dataclass(frozen=True, slots=True)
+class SendVisitors(Command):
+    """Send the visitors to a Service, also in a cluster that had none."""
+
+    service: str
+    verb: ClassVar[str] = "visitors"
+
+    def line(self) -> str:
+        return f"{self.verb} {self.service}"
+
+    def describe(self) -> str:
+        return f"You sent the visitors to {self.service}"
+
+    def execute(self, cluster: Cluster) -> None:
+        cluster.send_visitors(self.service)
+
+
+@dataclass(frozen=True, slots=True)
 class ApiCall(Command):
     """A request from a client outside the cluster. The response is recorded as ApiAnswered with the same
     `call`."""
@@ -386,6 +405,10 @@ def parse_command(line: str) -> Command:
             return AddMachine(name, zone.removeprefix("zone="))
         case ["machine", "remove", name]:
             return RemoveMachine(name)
+        case ["visitors", *words]:
+            if not SERVICE_KEY.fullmatch(" ".join(words)):
+                raise CommandError("`visitors` needs the namespace and name of a Service, such as shop/web.")
+            return SendVisitors(words[0])
         case ["instructor", verb, *_] if verb != "instructor":
             return ByInstructor(parse_command(line.strip().removeprefix("instructor").strip()))
         case ["api", call, "HANGUP"] if _is_call_number(call):

@@ -87,6 +87,15 @@ class ClusterSpec:
             return ""
         return self.service or (SHOP_SERVICE if self.app == "shop" else "")
 
+    def is_shop(self, service: str) -> bool:
+        """Whether visitors of that Service visit the sample application."""
+        return self.app == "shop" and service == SHOP_SERVICE
+
+    @property
+    def has_own_app(self) -> bool:
+        """Whether the figures of a page count all workloads from the start, and not those of the shop."""
+        return bool(self.service) and not self.is_shop(self.service)
+
     @property
     def shown_system_pods(self) -> str:
         """`system_pods`, except that whoever installs a cluster sees all of them."""

@@ -56,6 +56,7 @@ KNOWN: frozenset[type[Fact]] = frozenset(
         outside.EntryLeft,
         outside.RequestAnswered,
         outside.RequestFailed,
+        outside.VisitorsSent,
         scheduler.BindingFailed,
         scheduler.PodScheduledTo,
         scheduler.PodUnschedulable,

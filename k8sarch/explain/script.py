@@ -54,7 +54,10 @@ PLACEHOLDER = re.compile(
 )
 PROMPT = "$ "
 HEAL_ALL = "heal"
-TAPE_VERBS = ("fault", "heal", "machine", "move", "say", "solved", "shell", "interrupt", "api", "instructor")
+TAPE_VERBS = (
+    *("fault", "heal", "machine", "visitors", "move", "say"),
+    *("solved", "shell", "interrupt", "api", "instructor"),
+)
 SHELL_LOOP = re.compile(r"[;\n] *do\s")  # tells the shell's `until` from ours
 MACHINE_PATTERN = re.compile(r"^fault .*(?:[*\[]| zone=)")
 FILE_FLAG = re.compile(r"\s(?:-f|--filename)(?:\s+|=)?(\S+)")

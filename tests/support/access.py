@@ -570,6 +570,7 @@ MESSAGES: dict[str, tuple[dict[str, Any], str]] = {
     "complete": ({"line": "get po"}, DRIVE),
     "apply": ({"manifest": "kind: Namespace"}, DRIVE),
     "add_worker": ({"zone": "a"}, DRIVE),
+    "send_visitors": ({"service": "shop/api"}, DRIVE),
     "remove_worker": ({"machine": "worker-1"}, DRIVE),
     "pace": ({"speed": 1}, DRIVE),
     "pause": ({}, DRIVE),

@@ -57,6 +57,19 @@ class RequestFailed(Fact):
 
 
 @dataclass(frozen=True, slots=True)
+class VisitorsSent(Fact):
+    """The users now call `service`. `previous` is empty if there were none. `is_shop`: it is the entrance of
+    the sample application."""
+
+    service: str
+    previous: str
+    is_shop: bool
+
+    def describe(self) -> str:
+        return f"The external load balancer sends the visitors to the Service {self.service}"
+
+
+@dataclass(frozen=True, slots=True)
 class EntryLeft(Fact):
     """The external load balancer no longer sends requests to this node."""
 

@@ -1,13 +1,15 @@
-"""The users of the sample application: a steady stream of requests through an external load balancer.
+"""The users of an application: a steady stream of requests through an external load balancer.
 
 The load balancer sends the requests to the node ports of the workers in turn. The rules of that node choose a
-web pod, those of the web pod's node choose an api pod, and so on. The answer returns along the same path.
+pod of the Service. In the shop, those of the web pod's node then choose an api pod, and so on. The answer
+returns along the same path.
 
 Every five seconds the load balancer connects to each node's port. It stops using a node after two failed
 checks in a row, and uses it again after one success. If no node is left, it tries all of them.
 
 Simplified: the external load balancer is part of the users, adds no latency, and knows all workers without
-configuration; a check without an answer has failed when the next one is due.
+configuration; a check without an answer has failed when the next one is due. Visitors reach the first port
+of any Service with a cluster IP as if it had a node port.
 """
 
 import re
@@ -75,6 +77,11 @@ class Users(Component):
                 raise AssertionError(f"{self.address} cannot be sent {message!r}")
 
     # Requests
+
+    def switch_to(self, service: str) -> None:
+        """Call another Service from now on, and forget the requests that wait for an answer."""
+        self.service = service
+        self.pending.clear()
 
     def send_next_request(self, _: None) -> None:
         """Send the next request, and fail those that have waited too long."""

@@ -7,7 +7,7 @@ tell which pod had which address.
 
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.kernel.journal import Change, has_fact
-from k8sarch.cluster.outside.facts import RequestAnswered, RequestFailed
+from k8sarch.cluster.outside.facts import RequestAnswered, RequestFailed, VisitorsSent
 from k8sarch.cluster.proxy.facts import RulesRemoved, RulesSynced
 
 from .context import Answer, Context
@@ -38,7 +38,8 @@ def explain_failure(context: Context, change: Change[RequestFailed]) -> Answer:
     if not fact.by:
         answer.message = f"It failed on its way from {source} to {target}: {fact.why}."
         return answer
-    service = f"shop/{target}"
+    namespace = find_visited_service(context, change.number).partition("/")[0]
+    service = f"{namespace}/{target}"
     rule = find_rules(context, fact.by, service, change.number)
     rows = [
         ["leg", f"{source} to {target}"],
@@ -107,9 +108,11 @@ def explain_success(context: Context, change: Change[RequestAnswered]) -> Answer
     """Explain a successful request: each hop with the rules that chose its endpoint."""
     fact = change.fact
     rows, node, caller = [], fact.entry, "users"
+    visited = find_visited_service(context, change.number)
+    namespace, _, name = visited.partition("/")
     for pod in fact.path:
-        app = app_of(context, pod)
-        rule = find_rules(context, node, f"shop/{app}", change.number)
+        app = app_of(context, pod) if rows else name
+        rule = find_rules(context, node, f"{namespace}/{app}", change.number)
         endpoint_count = len(rule.fact.endpoints) if rule is not None else 0
         rows.append(
             [
@@ -133,9 +136,15 @@ def explain_success(context: Context, change: Change[RequestAnswered]) -> Answer
             "request", "Its way in", ["leg", "by the rules of", "chose", "endpoint", "rules written at"], rows
         )
     )
-    first = find_rules(context, fact.entry, "shop/web", change.number)
+    first = find_rules(context, fact.entry, visited, change.number)
     answer.number = first.number if first is not None else change.number
     return answer
+
+
+def find_visited_service(context: Context, number: int) -> str:
+    """Return the Service that the visitors called at the change `number`."""
+    later = (change for change in context.records.of_fact(VisitorsSent) if change.number > number)
+    return next((change.fact.previous for change in later), context.cluster.visited_service)
 
 
 def find_rules(context: Context, node: str, service: str, number: int) -> Change[RulesSynced] | None:

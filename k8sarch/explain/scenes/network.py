@@ -18,7 +18,6 @@ from k8sarch.cluster.cni.routes import cause_of_missing_route, is_silent
 from k8sarch.cluster.cni.traces import Fault, Trace
 from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.kernel.cost import TooExpensive, budget, unmetered
-from k8sarch.cluster.outside.users import Users
 from k8sarch.cluster.proxy.rules import endpoints_of, has_rules, services_of
 from k8sarch.cluster.runtime.containers import DNS_TTL, Containers
 from k8sarch.explain.scenes import routes
@@ -69,6 +68,7 @@ class PathRow(TypedDict):
     cluster_ip: str
     port: int
     node_port: int
+    is_entrance: bool  # visitors come to it through the load balancer, with or without a node port
     # Its rule on the node:
     rule: list[tuple[str, str, str, bool]]  # a few endpoints: address, pod, node, whether the slice lists it
     rule_size: int
@@ -123,8 +123,9 @@ class Network:
             if pod["metadata"]["namespace"] != "kube-system"
         }
         self.nodes += [name for name in self.world.machines if name in used and name not in self.nodes]
-        users: list[Users] = view.processes("users")
-        self.visited = users[0].service if users else ""
+        self.visited = cluster.visited_service
+        # Visitors reach this Service even if it has no node port.
+        self.entrance = "" if cluster.spec.is_shop(self.visited) else self.visited
 
     def kernel(self, node: str) -> Dataplane | None:
         return None if self.hides else self.world.process_as(f"{node}/dataplane", Dataplane)
@@ -247,7 +248,8 @@ class Network:
             return "no_route"
         if cause_of_missing_route(kernel, trace.ip, is_from_pod=bool(trace.client)):
             return "no_route"
-        if (trace.client or self.node_port(trace.service)) and self.is_denied(trace):
+        has_sender = trace.client or self.node_port(trace.service) or trace.service == self.entrance
+        if has_sender and self.is_denied(trace):
             return "policy"
         containers = self.world.process_as(f"{host_of(trace.ip)}/containers", Containers)
         sandbox = containers.sandbox_at(trace.ip, self.target_port(trace)) if containers else None
@@ -354,6 +356,7 @@ class Network:
             "cluster_ip": self.services.get(service, {}).get("spec", {}).get("clusterIP", ""),
             "port": self.first_port(service).get("port", 0),
             "node_port": self.node_port(service),
+            "is_entrance": origin != "typed" and service == self.entrance,
             "ip": trace.ip,
             "target_port": self.target_port(trace),
             "rule": [

@@ -27,7 +27,7 @@ def _leader(projection: Projection, change: Change) -> bool:
 
 
 def ready(projection: Projection, change: Change) -> bool:
-    """As many pods of the shop are ready as desired."""
+    """As many pods of the application are ready as desired."""
     metrics = projection.tables["metrics"].get("shop", {})
     return bool(metrics.get("desired")) and metrics.get("ready") == metrics["desired"]
 
@@ -49,7 +49,7 @@ def _pod(projection: Projection, change: Change) -> bool:
 
 
 def _quiet(projection: Projection, change: Change) -> bool:
-    """Nothing more will follow from earlier commands. The shop has all its pods, the cluster knows the true
+    """Nothing more will follow from earlier commands. All pods are ready, the cluster knows the true
     state of each machine, and no pod waits for its eviction or is being deleted on a reachable machine."""
     tables = projection.tables
     if not ready(projection, change):

@@ -14,6 +14,8 @@ def create_projection(cluster: Cluster) -> Projection:
         projection.turning_points.hides = True
         projection.known = KnownProjection(spec.shown_system_pods, spec.arrival)
     for target in (projection, projection.known):
+        if target is not None and spec.has_own_app:
+            target.set("metrics", "shop", service=spec.visited_service)
         if target is not None and spec.shown_system_pods:
             add_first_objects(target, ClusterView(cluster))
     return projection

@@ -54,7 +54,8 @@ class Projection:
         self.number = 0  # of the last change
         self.shapes = dict(SHOP_SHAPES)  # of each application, by namespace and name
         self.first_images: dict[str, str] = {}  # application → the image of its first pod
-        self.shop_pods: dict[str, str] = {}  # key of a pod of the shop, existing or gone → its name
+        self.shop_pods: dict[str, str] = {}  # key of a pod of the application, existing or gone → its name
+        self.set_sizes: dict[tuple[str, str], int] = {}  # kind and key of a StatefulSet or DaemonSet → pods
         # The visitors' requests of the last 10 s: instant, whether it was answered, latency, path.
         self.answers: list[tuple[int, bool, int, tuple[str, ...]]] = []
         self.totals = [0, 0]  # all answered requests, and all failed ones
@@ -181,7 +182,7 @@ class Projection:
     # Names of pods
 
     def insert_pod_names(self, sentence: str) -> str:
-        """Replace the keys of the shop's pods by their names. Typed commands stay unchanged."""
+        """Replace the keys of the application's pods by their names. Typed commands stay unchanged."""
         if "/" not in sentence or TYPED_COMMAND.match(
             sentence
         ):  # a key has a slash; most sentences have none
@@ -189,13 +190,13 @@ class Projection:
         return POD_KEY.sub(lambda match: self.get_pod_name(match[0]), sentence)
 
     def insert_short_pod_names(self, sentence: str) -> str:
-        """Replace the keys of the shop's pods by their short names, for places with little room."""
+        """Replace the keys of the application's pods by their short names, for places with little room."""
         return POD_KEY.sub(
             lambda match: short_name(match[0]) if match[0] in self.shop_pods else match[0], sentence
         )
 
     def get_pod_name(self, key: str) -> str:
-        """Return the name of a pod of the shop, existing or gone; any other key unchanged."""
+        """Return the name of a pod of the application, existing or gone; any other key unchanged."""
         return self.shop_pods.get(key, key)
 
     # The timeline

@@ -12,7 +12,7 @@ COMMAND_LETTERS_MAX = 100  # previews show about 200 letters in all
 
 
 def summary_of(tables: Mapping[str, Mapping[str, Any]]) -> str:
-    """Return the last command, the last turning point after it, and how many pods of the shop are ready.
+    """Return the last command, the last turning point after it, and how many pods are ready.
 
     `tables` are those of a projection. Moments of early releases have no turning points.
     """
@@ -27,6 +27,8 @@ def summary_of(tables: Mapping[str, Mapping[str, Any]]) -> str:
         if points[-1] is not commands[-1]:
             sentences.append(points[-1]["message"])
     shop = tables["metrics"].get("shop", {})
-    if shop.get("desired"):
+    if shop.get("desired") and shop.get("service") is not None:
+        sentences.append(_("{ready} of {desired} pods are believed ready.").format_map(shop))
+    elif shop.get("desired"):
         sentences.append(_("{ready} of {desired} pods of the shop are believed ready.").format_map(shop))
     return " ".join(sentences)

@@ -2,7 +2,7 @@
 
 The result is the row `run` of the table `tally`:
 
-    up, desired     pods of the shop's Deployments that really work, and how many are desired
+    up, desired     pods of the application (application.py) that really work, and how many are desired
     stood           when all were up for the first time; nothing is counted before that
     below           microseconds with fewer up than desired, until `below_since`
     below_since     start of the current shortage; None if all are up
@@ -26,11 +26,12 @@ from k8sarch.cluster import (
     MachineWentDown,
     ObjectStored,
     RequestRefused,
+    VisitorsSent,
     condition_status,
 )
+from k8sarch.sandbox.projection.application import list_counted_pods
 from k8sarch.sandbox.protocol.rows import PodRow, Tables, TallyRow
 
-SHOP = "shop/"
 AVAILABILITY_FACTS = (
     MachineWentDown,
     MachineCameUp,
@@ -39,6 +40,7 @@ AVAILABILITY_FACTS = (
     CableJoined,
     ContainerStarted,
     ContainerStopped,
+    VisitorsSent,
 )
 
 
@@ -59,7 +61,7 @@ class Tally:
         if isinstance(fact, ObjectStored):
             if fact.resource == "pods":
                 self._pod(fact)
-            elif fact.resource != "deployments":
+            elif fact.resource not in ("deployments", "statefulsets", "daemonsets"):
                 return None
         elif isinstance(fact, RequestRefused) and not fact.routine:
             self.refused += self.stood is not None
@@ -88,9 +90,7 @@ class Tally:
             self.reported_ready -= {key for key, pod in tables["pods"].items() if pod["node"] == fact.machine}
 
     def _row(self, at: int, tables: Tables) -> TallyRow:
-        up = sum(
-            1 for key, pod in tables["pods"].items() if key.startswith(SHOP) and self._is_up(key, pod, tables)
-        )
+        up = sum(self._is_up(key, pod, tables) for key, pod in list_counted_pods(tables))
         desired = tables["metrics"].get("shop", {}).get("desired", 0)
         if self.stood is None and 0 < desired <= up:
             self.stood = at
@@ -109,11 +109,10 @@ class Tally:
         }
 
     def _is_up(self, key: str, pod: PodRow, tables: Tables) -> bool:
-        """Whether the pod belongs to a Deployment and really works."""
+        """Whether the pod really works."""
         machine = tables["machines"].get(pod["node"])
         return (
-            pod["owner"].startswith("ReplicaSet ")
-            and key in self.reported_ready
+            key in self.reported_ready
             and pod["deleting"] is None
             and not pod["stopped"]
             and machine is not None

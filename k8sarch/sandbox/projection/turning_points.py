@@ -4,7 +4,7 @@
 
     at      the instant
     event   one of EVENTS; see `turning_point`
-    of      a reference to the thing on the stage where it happened; empty for the visitors of the shop
+    of      a reference to the thing on the stage where it happened; empty for the visitors
     after   microseconds since the last command that changed the cluster
     message a sentence of at most 12 words
     line    that command, without its objects
@@ -74,6 +74,7 @@ from k8sarch.cluster import (
 from k8sarch.explain import STATIC_PODS, component_of, events, without_header
 from k8sarch.explain.events import Event
 from k8sarch.sandbox.limits import LINE_LENGTH_MAX
+from k8sarch.sandbox.projection.application import get_own_service, list_counted_pods
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.rows import Row, truncate
@@ -296,7 +297,7 @@ class TurningPoints:
         self.line = ""  # that command
         self.now = 0  # the instant of the change that is taken
         self.is_failing = False  # requests fail, and rules still lead to pods that are gone
-        self.is_short = False  # pods of the shop are missing
+        self.is_short = False  # pods of the application are missing
         self.silences: dict[str, int] = {}  # node → microseconds without a heartbeat
         self.evictions: dict[str, EvictionScheduled] = {}  # by the key of the pod
         self.command = 0  # the number of the last command, until it has stored an object
@@ -388,7 +389,7 @@ class TurningPoints:
                 return f"components/{key}"
         return ""
 
-    # The visitors of the shop
+    # The visitors
 
     @turning_point(events.REQUEST_FAILED, is_usual=True)
     def _request_failed(self, fact: RequestFailed) -> Point:
@@ -415,26 +416,26 @@ class TurningPoints:
         machines, pods, proxies = self.tables["machines"], self.tables["pods"], self.tables["proxies"]
         reached = {name for name, row in machines.items() if row["power"] and row["cable"]}
         answering = {row["ip"] for row in pods.values() if row["node"] in reached and not row["stopped"]}
+        visited = get_own_service(self.tables)
         rules = [
             set(addresses)
             for node, proxy in proxies.items()
             if node in reached
             for service, addresses in proxy["rules"].items()
-            if service.startswith("shop/")
+            if service == visited or (visited is None and service.startswith("shop/"))
         ]
         return any(not addresses or not addresses <= answering for addresses in rules)
 
     def _shop_complete(self) -> Point | None:
-        """All pods of the shop are ready, and some were not before this change."""
+        """All pods of the application are ready, and some were not before this change."""
         was_short, run = self.is_short, self.tables["tally"].get("run")
         self.is_short = run is not None and run["below_since"] is not None
         if self.is_short or not was_short:
             return None
-        pods = self.tables["pods"].items()
-        newest = max(
-            ((row["born"], f"pods/{key}") for key, row in pods if key.startswith("shop/")), default=("", "")
-        )
-        return Point(newest[1], "All pods of the shop are ready.")
+        pods = list_counted_pods(self.tables)
+        newest = max(((row["born"], f"pods/{key}") for key, row in pods), default=("", ""))
+        name = "shop" if get_own_service(self.tables) is None else "application"
+        return Point(newest[1], f"All pods of the {name} are ready.")
 
     @turning_point(events.ENTRY_LEFT)
     def _entry_left(self, fact: EntryLeft) -> Point:

@@ -41,6 +41,8 @@ def build_command(request: requests.CommandRequest, files: Mapping[str, str]) ->
                 return parse_command(f"move {line}")
             case requests.RemoveWorker(machine):
                 return parse_command(f"machine remove {machine}")
+            case requests.SendVisitors(service):
+                return parse_command(f"visitors {service}")
     except CommandError as error:
         raise RequestError(str(error)) from error
     raise NotImplementedError(request.do)

@@ -272,6 +272,14 @@ class RemoveWorker(CommandRequest):
 
 
 @dataclass(frozen=True)
+class SendVisitors(CommandRequest):
+    """Send the visitors to a Service with a cluster IP. Refused in lessons and exercises."""
+
+    service: Subject  # namespace/name
+    do: Literal["send_visitors"] = "send_visitors"
+
+
+@dataclass(frozen=True)
 class AddWorker(Request):
     """Add a worker. Its number is one higher than any before."""
 

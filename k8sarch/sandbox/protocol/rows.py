@@ -129,7 +129,8 @@ class MetricsRow(TypedDict, total=False):
     servers: int  # API servers that respond
     voters: int  # etcd members that respond
     members: int
-    desired: int  # pods of the shop
+    service: str | None  # that visitors call, "" without visitors; None or missing in the shop
+    desired: int  # pods of the application
     ready: int
     success: int | None  # per cent of the requests of the last ten seconds
     low: int | None  # the lowest `success` since the last command

@@ -254,6 +254,16 @@ class SandboxConsumer(PromptConsumer):
             if is_before_task and await sync_to_async(store.find_export_refusal)(self.sandbox_id):
                 raise RequestError(_("This is before the task began. Return to the present first."))
 
+    async def _check_visitors(self, service: str) -> None:
+        """Raise RequestError unless visitors can be sent to that Service. Tasks are judged by what their
+        visitors get, and a helper's copy can send its branch to a task."""
+        kind = await sync_to_async(store.load_kind)(self.sandbox_id)
+        if kind not in (SandboxRecord.OWN, SandboxRecord.HOME):
+            raise RequestError(_("You can send the visitors to another Service only in your own sandbox."))
+        sandbox = await host.open(self.sandbox_id)
+        if sandbox.shown.tables["services"].get(service, {}).get("cluster_ip") in (None, "", "None"):
+            raise RequestError(_("There is no Service {name} with a cluster IP.").format(name=service))
+
     async def handle(self, request: Request) -> None:
         """Do what a permitted request asks for. Raises RequestError."""
         match request:
@@ -267,6 +277,9 @@ class SandboxConsumer(PromptConsumer):
                 await host.set_detail_level(self.sandbox_id, self.connection, level)
             case requests.RunLine() | requests.Apply():
                 await self.execute(self._build_command(request), request.id, request.approach)
+            case requests.SendVisitors(service):
+                await self._check_visitors(service)
+                await self.execute(self._build_command(request), approach=request.approach)
             case requests.CommandRequest():
                 await self.execute(self._build_command(request), approach=request.approach)
             case requests.AddWorker(zone):

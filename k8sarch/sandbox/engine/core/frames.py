@@ -26,6 +26,8 @@ from k8sarch.sandbox.protocol.requests import FAULT_SETTINGS
 from k8sarch.sandbox.protocol.rows import MachineRole, RowPatch, TurningPointRow
 from k8sarch.sandbox.timeline.branches import Branch, is_instructors
 
+SPEC_KEYS = ("hidden", "warm_up", "system_pods", "start")  # what pages read; `objects` can be very large
+
 
 class Frame(FrameMessage):
     """A frame inside the server. The delivery removes these keys."""
@@ -45,8 +47,8 @@ class SandboxSummary(TypedDict):
     branch: str
     control_planes: list[bool]  # whether each machine has power and network
     workers: list[bool]
-    success: int | None  # per cent of the shop's recent requests
-    ready: int  # pods of the shop
+    success: int | None  # per cent of the recent requests
+    ready: int  # pods of the application
     desired: int
     at: int
 
@@ -68,7 +70,7 @@ def build_projection(sandbox: Sandbox) -> ProjectionMessage:
         },
         "at": timeline.now,
         "number": timeline.cluster.world.journal.count,
-        "spec": sandbox.disclosure.spec(timeline.tape.spec.plain()),
+        "spec": sandbox.disclosure.spec({key: getattr(timeline.tape.spec, key) for key in SPEC_KEYS}),
         "faults": list_faults(hides=sandbox.hides),
         "reading": list(READ_ONLY_PATTERNS),
         "digest": sandbox.disclosure.digest(timeline.cluster.digest),

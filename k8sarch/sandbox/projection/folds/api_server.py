@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8sarch.cluster import Change, Document, Fact, ObjectStored, RoutineStored, find_condition
 from k8sarch.explain import ClusterView
+from k8sarch.sandbox.projection.application import get_own_service, is_counted, list_counted_pods
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
 from k8sarch.sandbox.projection.rows import Fold, truncate
 from k8sarch.sandbox.protocol.rows import PodRow, WorkloadRow
@@ -108,7 +109,7 @@ def _pod_stored(
         if key in projection.tables["pods"]:
             projection.add_event(change, "pod", f"pods/{key}", f"Pod {projection.get_pod_name(key)} is gone")
         projection.remove("pods", key)
-        _update_ready_count(projection)
+        update_ready_count(projection)
         return
     before = projection.tables["pods"].get(key)
     metadata, spec, status = document["metadata"], document.get("spec", {}), document.get("status", {})
@@ -160,7 +161,7 @@ def _pod_stored(
         projection.set("pods", key, change=change.number)
     projection.set("pods", key, revision=fact.revision)
     projection.set("pods", key, **fields)
-    _update_ready_count(projection)
+    update_ready_count(projection)
 
 
 def _version_of(image: str) -> str:
@@ -183,7 +184,7 @@ def _add_pod(
     group = f"{metadata['namespace']}/{app}"
     shape = projection.shapes.setdefault(group, len(projection.shapes) % 8 + 1)
     image = fact.document["spec"]["containers"][0]["image"]
-    if image.startswith("shop/"):
+    if image.startswith("shop/") or get_own_service(projection.tables) is not None:
         projection.shop_pods[key] = fact.name
     owner = next(
         (
@@ -237,7 +238,7 @@ def _workload_stored(
     row_key = key if kind == "Deployment" else f"{kind}/{key}"
     if fact.verb == "deleted":
         projection.remove("workloads", row_key)
-        _update_ready_count(projection)
+        update_ready_count(projection)
         return
     status = document.get("status", {})
     desired = document["spec"].get("replicas", 1)
@@ -251,7 +252,19 @@ def _workload_stored(
     if projection.tables["workloads"].get(row_key, {}).get("desired") != desired:
         projection.set("workloads", row_key, change=change.number)
     projection.set("workloads", row_key, **fields)
-    _update_ready_count(projection)
+    update_ready_count(projection)
+
+
+def _set_stored(
+    projection: Projection, change: Change, fact: ObjectStored, key: str, document: Document
+) -> None:
+    """A StatefulSet or a DaemonSet. Only its desired pods are kept."""
+    if fact.verb == "deleted":
+        projection.set_sizes.pop((document["kind"], key), None)
+    else:
+        scheduled = document.get("status", {}).get("desiredNumberScheduled", 0)
+        projection.set_sizes[document["kind"], key] = document["spec"].get("replicas", scheduled)
+    update_ready_count(projection)
 
 
 def _service_stored(
@@ -284,20 +297,14 @@ def _slice_stored(
         projection.set("services", service, ready=ready, not_ready=not_ready, change=change.number)
 
 
-def _update_ready_count(projection: Projection) -> None:
-    """Count the desired and the ready pods of the shop's Deployments."""
-    desired_counts = [
-        row["desired"] for key, row in projection.tables["workloads"].items() if key.startswith("shop/")
-    ]
-    ready = sum(
-        1
-        for key, row in projection.tables["pods"].items()
-        if key.startswith("shop/")
-        and row["ready"]
-        and row["deleting"] is None
-        and row["owner"].startswith("ReplicaSet ")
-    )
-    projection.set("metrics", "shop", desired=sum(desired_counts), ready=ready)
+def update_ready_count(projection: Projection) -> None:
+    """Count the desired and the ready pods of the application."""
+    tables = projection.tables
+    sizes = {(row["kind"], key): row["desired"] for key, row in tables["workloads"].items()}
+    sizes |= projection.set_sizes
+    desired = sum(size for (kind, key), size in sizes.items() if is_counted(tables, kind, key))
+    ready = sum(row["ready"] and row["deleting"] is None for _, row in list_counted_pods(tables))
+    projection.set("metrics", "shop", desired=desired, ready=ready)
 
 
 def app_of(metadata: Document) -> str:
@@ -343,6 +350,8 @@ _BY_RESOURCE = {
     "pods": _pod_stored,
     "deployments": _workload_stored,
     "replicasets": _workload_stored,
+    "statefulsets": _set_stored,
+    "daemonsets": _set_stored,
     "services": _service_stored,
     "endpointslices": _slice_stored,
 }

@@ -1,10 +1,12 @@
-"""The requests of the shop's users."""
+"""The requests of the visitors."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Literal
 
-from k8sarch.cluster import Change, Fact, RequestAnswered, RequestFailed
+from k8sarch.cluster import Change, Fact, RequestAnswered, RequestFailed, VisitorsSent
+from k8sarch.sandbox.projection.application import get_own_service
+from k8sarch.sandbox.projection.folds.api_server import update_ready_count
 from k8sarch.sandbox.projection.rows import Fold
 from k8sarch.sandbox.projection.visitors import RUNS_MAX, runs_to_join
 from k8sarch.sandbox.protocol.rows import PodTraffic, VisitorsRow
@@ -12,9 +14,18 @@ from k8sarch.sandbox.protocol.rows import PodTraffic, VisitorsRow
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
 
-HOPS = ("users>web", "web>api", "api>db")
+SHOP_HOPS = ("users>web", "web>api", "api>db")
 SECOND = 1_000_000  # microseconds
 WINDOW = 10_000_000  # microseconds for which rates and success are computed
+
+
+def _visitors_sent(projection: Projection, change: Change, fact: VisitorsSent) -> None:
+    """The rates begin anew, and the figures may count other pods."""
+    projection.answers.clear()
+    for hop in list(projection.tables["traffic"]):
+        projection.remove("traffic", hop)
+    projection.set("metrics", "shop", service=None if fact.is_shop else fact.service)
+    update_ready_count(projection)
 
 
 def _request_answered(projection: Projection, change: Change, fact: RequestAnswered) -> None:
@@ -84,7 +95,9 @@ def _count_traffic(projection: Projection, change: Change) -> None:
         and projection.answers[-2][0] // SECOND == change.at // SECOND
     ):
         return  # steady rates once a second: they are half of what an idle page is sent
-    per_pod: list[dict[str, list[int]]] = [{}, {}, {}]  # for each hop: pod → [answered, failed]
+    service = get_own_service(projection.tables)
+    hops = (f"users>{service.partition('/')[2]}",) if service else SHOP_HOPS
+    per_pod: list[dict[str, list[int]]] = [{} for _ in hops]  # for each hop: pod → [answered, failed]
     for _, answered, _, path in projection.answers:
         if answered:
             for counts, pod in zip(per_pod, path, strict=False):
@@ -93,10 +106,10 @@ def _count_traffic(projection: Projection, change: Change) -> None:
                     counts[pod] = [1, 0]
                 else:
                     pod_counts[0] += 1
-        elif path[1] and path[0] in HOPS:
-            per_pod[HOPS.index(path[0])].setdefault(path[1], [0, 0])[1] += 1
+        elif path[1] and path[0] in hops:
+            per_pod[hops.index(path[0])].setdefault(path[1], [0, 0])[1] += 1
     seconds = max(min(change.at, WINDOW) / 1_000_000, 1)
-    for hop, counts in zip(HOPS, per_pod, strict=True):
+    for hop, counts in zip(hops, per_pod, strict=True):
         pods: dict[str, PodTraffic] = {}
         for pod, (answered_count, failed_count) in counts.items():
             pods[pod] = {"rate": round(answered_count / seconds, 1)}
@@ -110,4 +123,5 @@ def _count_traffic(projection: Projection, change: Change) -> None:
 FOLDS: dict[type[Fact], Fold] = {
     RequestAnswered: _request_answered,
     RequestFailed: _request_failed,
+    VisitorsSent: _visitors_sent,
 }

@@ -15,6 +15,7 @@ export const ideaActions = {
   'idea-off': (page, machine) => play(page, () => setPower(page, 'inject', machine), 'shop_complete'),
   'idea-leader': (page, machine) => play(page, () => setPower(page, 'inject', machine), 'leader_elected'),
   'idea-on': (page, machine) => play(page, () => setPower(page, 'heal', machine), 'node_ready'),
+  'idea-visitors': (page, service) => send(page, { do: 'send_visitors', service }),
   'idea-scale'(page, replicas) {
     const command = `kubectl scale deployment web --replicas=${replicas} -n shop`;
     play(page, () => runCommand(page, command), 'shop_complete');

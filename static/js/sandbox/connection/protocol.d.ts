@@ -99,6 +99,7 @@ export interface MetricsRow {
   servers?: number;
   voters?: number;
   members?: number;
+  service?: string | null;
   desired?: number;
   ready?: number;
   success?: number | null;
@@ -971,6 +972,7 @@ export interface PathRow {
   cluster_ip: string;
   port: number;
   node_port: number;
+  is_entrance: boolean;
   rule: Array<[string, string, string, boolean]>;
   rule_size: number;
   is_stale: boolean;
@@ -1388,6 +1390,7 @@ export type Request =
   | { do: "say"; approach?: number | null; line: string }
   | { do: "move"; approach?: number | null; line: string }
   | { do: "remove_worker"; approach?: number | null; machine: string }
+  | { do: "send_visitors"; approach?: number | null; service: string }
   | { do: "add_worker"; zone: string }
   | { do: "start_over" }
   | { do: "play" }

@@ -1,6 +1,7 @@
 /** The Editor tab: a manifest that the browser keeps, and that a button applies. */
 import { applyManifest } from '../actions/commands.js';
 import { t } from '../i18n.js';
+import { findOwnService } from '../state/projection.js';
 import { readStored, store } from '../state/storage.js';
 import { Editor } from './index.js';
 
@@ -9,11 +10,12 @@ import { Editor } from './index.js';
 
 const MANIFEST_STORAGE_KEY = 'k8sarch-manifest';
 const ERROR_LINE = /^(?!Warning: |\S+ (created|configured|unchanged)$)./m;
-const EXAMPLE = `apiVersion: apps/v1
+/** @param {string} namespace */
+const buildExample = (namespace) => `apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: hello
-  namespace: shop
+  namespace: ${namespace}
 spec:
   replicas: 2
   selector:
@@ -38,7 +40,7 @@ export class ManifestTab {
     this.#page = page;
     this.#editor = new Editor(page, page.part('editor'), {
       name: t('Manifest'),
-      text: readStored(MANIFEST_STORAGE_KEY) ?? EXAMPLE,
+      text: readStored(MANIFEST_STORAGE_KEY) ?? buildExample(findOwnService(page.projection) === null ? 'shop' : 'default'),
       isManifest: true,
       onChange: (text) => store(MANIFEST_STORAGE_KEY, text),
       save: (text) => this.#apply(text),

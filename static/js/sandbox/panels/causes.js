@@ -15,6 +15,7 @@ import { t } from '../i18n.js';
  * @typedef {object} Options
  * @property {boolean} mayGo Whether the timeline may be moved.
  * @property {boolean} isStill Whether this is a saved moment.
+ * @property {string[]} [services] The keys of the Services to which the user may send the visitors.
  * @property {typeof import('./evidence.js') | null} evidence That module, once it is loaded.
  */
 
@@ -32,6 +33,8 @@ export function draw(causes, options) {
     return [tag('p', { class: 'empty', 'data-because': '' }, causes.of ? t('Loading.') : invitation)];
   }
   const tree = consequences && options.evidence?.drawConsequences(consequences.answer, options.mayGo);
+  const service = options.services?.find((key) => explanation.of.endsWith(`services/${key}`));
+  const visitorsButton = service && drawButton(`idea-visitors:${service}`, t('Send the visitors here'));
   return [
     (consequences || causes.trail.length > 0) && drawButton(consequences ? 'chain' : 'back', t('Back')),
     tag(
@@ -41,7 +44,7 @@ export function draw(causes, options) {
     ),
     ...(consequences
       ? (tree ?? [])
-      : [...drawSubject(explanation), ...drawCauses(explanation, causes, options)]),
+      : [...drawSubject(explanation), visitorsButton, ...drawCauses(explanation, causes, options)]),
   ];
 }
 

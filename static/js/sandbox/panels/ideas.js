@@ -1,5 +1,5 @@
 /** The suggestions below the picture of a sandbox. actions/ideas.js carries them out. Pure. */
-import { findEtcdLeader, hasShop } from '../state/projection.js';
+import { findEtcdLeader, hasShop, listUnvisitedServices } from '../state/projection.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
@@ -30,6 +30,9 @@ export function draw(projection) {
   }
   if (hasShop(projection) && webPods.length < WEB_PODS)
     buttons.push(drawButton('scale', `scale:${WEB_PODS}`, t('Ask for five web pods')));
+  const service = listUnvisitedServices(projection).find((key) => !key.startsWith('kube-system/'));
+  if (service && !machines.users)
+    buttons.push(drawButton('visitors', `visitors:${service}`, t('Send visitors to {service}', { service })));
   if (leader && !deadMachine)
     buttons.push(drawButton('leader', `leader:${leader}`, t('Switch off the etcd leader')));
   return buttons;

@@ -1,5 +1,5 @@
 /** Draws everything around the stage: metrics, causes, timers, drawer, dock and connection status. */
-import { findLastChange } from '../state/projection.js';
+import { findLastChange, listUnvisitedServices } from '../state/projection.js';
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
@@ -63,6 +63,7 @@ export function drawPanels(page, wall, now, sizes) {
     because.draw(causes, {
       mayGo: page.mayTravel && !page.isStill,
       isStill: page.isStill,
+      services: page.mayAct && part('ideas') ? listUnvisitedServices(projection) : [],
       evidence: getOrLoadEvidence(page),
     }),
   );

@@ -1,4 +1,4 @@
-/** The figures of the shop, and a third one while something is wrong. Pure. */
+/** The figures of the application, and a third one while something is wrong. Pure. */
 import { rowOf } from '../state/projection.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
@@ -13,8 +13,8 @@ const SLOW_LATENCY = 100e3; // microseconds; the usual latency is 12 ms
 export function draw(projection) {
   const row = rowOf(projection, 'metrics', 'shop');
   if (!row) return [];
-  const hasShop = row.answered !== undefined || Boolean(row.desired);
-  return [...(hasShop ? [drawVisitors(row), drawPods(row)] : []), drawTrouble(row)];
+  const hasApp = row.answered !== undefined || Boolean(row.desired);
+  return [...(hasApp ? [drawVisitors(row), drawPods(row)] : []), drawTrouble(row)];
 }
 
 /** @param {MetricsRow} row */

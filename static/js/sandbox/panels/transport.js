@@ -162,7 +162,7 @@ function drawTimeMenu(page) {
       menuItem('until:leader', t('the next leader'), disabled),
       menuItem('until:not_ready', t('a node is no longer Ready'), disabled),
       menuItem('until:pod', t('the next pod is created'), disabled),
-      menuItem('until:ready', t('all pods of the shop are ready'), disabled),
+      menuItem('until:ready', t('all pods of the application are ready'), disabled),
       menuItem('until:quiet', t('all timers that you caused have ended'), disabled),
       tag('h3', { key: 'history' }, t('History')),
       playback.currentPoint !== '' && menuItem('again', t('See the last step again, slowly'), disabled),

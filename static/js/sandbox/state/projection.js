@@ -147,7 +147,34 @@ export function findLastChange(projection, reference) {
  *
  * @param {Projection} projection
  */
-export const hasShop = (projection) => Boolean(rowOf(projection, 'metrics', 'shop')?.desired);
+export const hasShop = (projection) =>
+  Boolean(rowOf(projection, 'metrics', 'shop')?.desired) && findOwnService(projection) === null;
+
+/**
+ * The key of the Service that visitors call, or "" without visitors. Null if the figures are of the shop.
+ *
+ * @param {Projection} projection
+ */
+export const findOwnService = (projection) => rowOf(projection, 'metrics', 'shop')?.service ?? null;
+
+/**
+ * The keys of the Services to which the visitors can be sent instead.
+ *
+ * @param {Projection} projection
+ */
+export function listUnvisitedServices(projection) {
+  const visited = findOwnService(projection) ?? (rowOf(projection, 'machines', 'users') && 'shop/web');
+  return rowsOf(projection, 'services')
+    .filter(([key, row]) => key !== visited && row.cluster_ip && row.cluster_ip !== 'None')
+    .map(([key]) => key);
+}
+
+/**
+ * The key of the visitors' row in the table `traffic`.
+ *
+ * @param {Projection} projection
+ */
+export const findVisitorsHop = (projection) => `users>${findOwnService(projection)?.split('/')[1] ?? 'web'}`;
 
 /**
  * The component row of the etcd member that leads, if there is one.

@@ -2,7 +2,7 @@
 import { Users } from 'lucide';
 import { t } from '../../i18n.js';
 import { formatRate } from '../../stage/tag.js';
-import { rowOf, rowsOf } from '../../state/projection.js';
+import { findOwnService, findVisitorsHop, rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, rightOf } from '../kit/boxes.js';
 import { machineRow } from '../kit/machines.js';
 import { drawArrow, drawChip } from '../kit/shapes.js';
@@ -45,7 +45,7 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
         {
           name: 'all',
           box: frame,
-          rate: rowOf(projection, 'traffic', 'users>web')?.rate ?? 0,
+          rate: rowOf(projection, 'traffic', findVisitorsHop(projection))?.rate ?? 0,
           failed: hasFailures,
         },
       ]
@@ -53,6 +53,8 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
   // A request that reaches no pod has no arrow.
   const tellsOfErrors = hasFailures && !targets.some(({ failed }) => failed);
   let title = hasFailures ? [t('traffic')] : [t('traffic: no errors'), t('traffic')];
+  const service = findOwnService(projection)?.split('/')[1];
+  if (service) title = [t('traffic to {service}', { service }), ...title];
   if (tellsOfErrors) title = [t('traffic: recent errors'), t('recent errors'), t('errors')];
   const source = drawChip(canvas, 'visitors', [canvas.area.x, y - 11], title, {
     icon: Users,
@@ -110,7 +112,7 @@ function sumLoadsByNode(projection, hasErrors) {
       const node = rowOf(projection, 'pods', key)?.node ?? '';
       const { power, cable } = machineRow(projection, node);
       const load = (loads[node] ??= { rate: 0, failed: 0 });
-      if (name === 'users>web') load.rate += rate;
+      if (name === findVisitorsHop(projection)) load.rate += rate;
       if (!isAvoided(projection, key)) load.failed += failed + (hasErrors && !(power && cable) ? rate : 0);
     }
   return loads;

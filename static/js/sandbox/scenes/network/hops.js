@@ -38,6 +38,7 @@ export function buildHops(path) {
     addHop('entry', 'plain', t('Load balancer to node'), `${path.balancer} → ${node}`, node);
   else if (!path.client && path.node_port)
     addHop('entry', 'plain', t('Load balancer to node'), `${node}:${path.node_port}`);
+  else if (!path.client && path.is_entrance) addHop('entry', 'plain', t('Load balancer to node'), node);
   if (fault === 'no_entry') addHop('end', 'fail', t('No answer'), t('from {node}', { node }));
   else if (fault === 'no_dns') addHop('name', 'fail', t('No DNS server answers'), `${name} → ?`);
   else if (fault === 'no_name') addHop('name', 'fail', t('No such name'), `${name} → NXDOMAIN`, 'NXDOMAIN');

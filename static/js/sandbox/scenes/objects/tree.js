@@ -1,7 +1,7 @@
 /** One workload in detail: its owners, its pods, and below them the objects that the pods use or serve. */
 import { Boxes, Users } from 'lucide';
 import { t } from '../../i18n.js';
-import { rowOf, rowsOf } from '../../state/projection.js';
+import { findOwnService, findVisitorsHop, rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, clamp, countColumns, curve, grid, inset, port, rightOf } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { drawPodGrid, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
@@ -316,13 +316,16 @@ function drawUses(canvas, item, box, placedSlots) {
 }
 
 /**
- * The hop that leads to a Service, if the shop has had requests there.
+ * The hop that leads to a Service, if it has had requests of visitors.
  *
  * @type {(canvas: Canvas, item: Item) => string}
  */
 function findTrafficHop(canvas, item) {
-  const hop = item.kind === 'Service' && HOPS[`${item.namespace}/${item.name}`];
-  return hop && rowOf(canvas.input.projection, 'traffic', hop) ? hop : '';
+  const { projection } = canvas.input;
+  const service = findOwnService(projection);
+  const hops = service === null ? HOPS : { [service]: findVisitorsHop(projection) };
+  const hop = item.kind === 'Service' && hops[`${item.namespace}/${item.name}`];
+  return hop && rowOf(projection, 'traffic', hop) ? hop : '';
 }
 
 /**

@@ -11,7 +11,7 @@ from sys import maxsize
 from typing import Any
 
 from .api.custom_kinds import CustomResource
-from .api.document import Document
+from .api.document import Document, get
 from .apiserver.definitions import kinds_defined_in
 from .apiserver.discovery import served_version
 from .apiserver.first_objects import first_objects
@@ -51,6 +51,7 @@ from .roles.rounds import Rounds
 from .runtime.containers import Containers
 from .runtime.runtime import Runtime
 from .scheduler.scheduler import Scheduler
+from .scheduler.snapshot import ZONE
 from .spec import WORKERS_MAX, ClusterSpec, parse_past_command, shuffle_accidents
 from .systemd.systemd import Systemd
 from .terminal.in_pod import run_kubectl_in_pod
@@ -71,6 +72,11 @@ def extra_args(spec: ClusterSpec) -> tuple[tuple[str, str, str], ...]:
         flags.append(("kube-apiserver", "max-requests-inflight", str(spec.api_seats - writes)))
         flags.append(("kube-apiserver", "max-mutating-requests-inflight", str(writes)))
     return tuple(flags)
+
+
+def zone_of(node: Document) -> str:
+    """Return the zone of a Node, or ""."""
+    return get(node, ("metadata", "labels", ZONE), "")
 
 
 class Cluster:
@@ -98,6 +104,8 @@ class Cluster:
         self.world = World(spec.seed)
         self.world.prepared_until = PREPARED_UNTIL
         self.world.hidden_until = spec.hidden_until
+        for node, key in spec.placements:
+            self.world.placements.setdefault(key, []).append(node)
         role, _, subject = spec.role.partition(" ")
         self.rounds = Rounds(ROLES[role](self.world, subject), len(spec.rounds)) if role else None
         self.configuration = ClusterConfiguration(spec.version, extra_args=extra_args(spec))
@@ -127,7 +135,7 @@ class Cluster:
         server_settings = {"quota": self.quota, "originals": originals, "speed": spec.api_speed}
         machines = []
         for name, zone in zones:
-            machine = self.world.add_machine(name, "control-plane", zone)
+            machine = self.add_node_machine(name, "control-plane", zone)
             machine.programs = {
                 "etcd": (EtcdMember, {"peers": members, "content": content}),
                 "api-server": (APIServer, server_settings),
@@ -151,7 +159,7 @@ class Cluster:
         workstation.programs = {
             "kubectl": (Terminal, {"kubeconfig": "" if spec.is_bare else admin}),
             "api-client": (ApiClient, {}),
-            "installer": (Installer, {"app": spec.app, "objects": spec.objects}),
+            "installer": (Installer, {"app": spec.app, "objects": spec.objects, "nodes": spec.nodes}),
         }
         machines.append(workstation)
         if spec.visited_service:
@@ -200,17 +208,24 @@ class Cluster:
                 f"{name[:40]!r} cannot be added: workers are named worker-1, worker-2, …, "
                 "and each name is used once."
             )
-        if zone not in "abc"[: self.spec.zones] or len(zone) != 1:
-            raise CommandError(
-                f"There is no zone {zone[:40]!r}; there are {', '.join('abc'[: self.spec.zones])}."
-            )
+        zones = sorted({*map(zone_of, self.spec.nodes)} - {""}) or list("abc"[: self.spec.zones])
+        if zone not in zones:
+            raise CommandError(f"There is no zone {zone[:40]!r}; there are {', '.join(zones)}.")
         if len(workers) >= self.workers_max:
             raise CommandError(f"This cluster has {len(workers)} workers. Its limit is {self.workers_max}.")
 
     def add_worker(self, name: str, zone: str) -> Machine:
         """Add a worker without power."""
-        machine = self.world.add_machine(name, "worker", zone)
+        machine = self.add_node_machine(name, "worker", zone)
         self.install_node(machine)
+        return machine
+
+    def add_node_machine(self, name: str, role: str, zone: str) -> Machine:
+        """Add an empty machine. If the spec has its Node, that decides its zone and its size."""
+        node = next((node for node in self.spec.nodes if node["metadata"]["name"] == name), {})
+        machine = self.world.add_machine(name, role, zone_of(node) or zone)
+        if capacity := get(node, "status.capacity"):
+            machine.capacity = machine.capacity | {name: str(amount) for name, amount in capacity.items()}
         return machine
 
     def install_node(self, machine: Machine) -> None:

@@ -4,20 +4,23 @@ The keys are the same as in the files in `courses/content/clusters/` and under `
 """
 
 import re
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from typing import Any
 
-from .api.document import Document
-from .api.schema import RELEASE
+from .api.document import Document, get
+from .api.errors import BadRequest
+from .api.resources import BY_KIND
+from .api.schema import RELEASE, conformed
 from .apiserver.flow_control.work import SPEED
+from .cni.address_plan import MACHINE_NAME
 from .commands import ByColleague, CommandError, StartFault, parse_command
 from .faults import Fault
 from .installation.versions import VERSIONS
 from .kernel.clock import Instant, parse_duration, seconds
 from .kernel.rng import Rng
-from .outside.installer import PLURALS
 from .outside.users import SERVICE_KEY, SHOP_SERVICE
 from .roles import ROLES
+from .scheduler.snapshot import ZONE
 
 CONTROL_PLANES = (1, 3, 5)
 WORKERS_MAX = 8
@@ -35,6 +38,7 @@ ACCIDENTS_MAX = 10
 ROUNDS_MAX = 10
 PAST_LINE_LENGTH_MAX = 8_000  # of one command
 WARM_UP_MAX = 1800  # seconds
+ZONE_NAME = re.compile(r"[\w.-]{0,63}", re.ASCII)
 ROLE = re.compile(rf"({'|'.join(ROLES)})( [a-z0-9/-]{{1,100}})?")
 PAST_LINE = re.compile(r"@(?P<at>\d{1,4}s) (?P<command>(kubectl|shell|fault|heal|machine) .+)", re.ASCII)
 
@@ -52,7 +56,11 @@ class ClusterSpec:
     follows on the learner's first command, and each other one on the repair of the one before.
 
     `hidden`: with "machines", pages show only what somebody in the cluster can know; see
-    explain/knowledge.py."""
+    explain/knowledge.py.
+
+    `nodes`: Node objects that give the machines of these names their labels, zone, taints and capacity.
+    `placements`: where the first pods start if they fit there, as pairs of a node and the key of a pod or of
+    its workload. An import sets both; see k8sarch/whatif/."""
 
     control_planes: int = 3
     workers: int = 4
@@ -75,6 +83,8 @@ class ClusterSpec:
     api_speed: int = SPEED  # objects that it lists per second
     start: str = "cluster"  # with "machines", Kubernetes is not installed
     version: str = RELEASE  # that is installed
+    nodes: tuple[Document, ...] = ()
+    placements: tuple[tuple[str, str], ...] = ()
 
     @property
     def is_bare(self) -> bool:
@@ -136,20 +146,17 @@ class ClusterSpec:
 
     def plain(self) -> dict[str, Any]:
         """Return the spec as data that JSON can hold. The inverse is `parse_spec`."""
-        lists = {name: list(getattr(self, name)) for name in ("objects", "past", "accidents")}
-        return {**asdict(self), **lists, "rounds": [list(lines) for lines in self.rounds]}
+        data = {name: getattr(self, name) for name in self.__slots__}
+        lists = {name: list(data[name]) for name in ("objects", "nodes", "past", "accidents")}
+        nested = {name: [list(entry) for entry in data[name]] for name in ("rounds", "placements")}
+        return data | lists | nested
 
 
 def parse_spec(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
     """Parse plain data into a spec. Missing keys get their default. Raises SpecError."""
-    if not isinstance(data, dict):
-        raise SpecError(
-            "A cluster is described by keys and values: control_planes, workers, zones, seed, app, "
-            "rate, service, objects, past, etcd_quota, accidents, role, rounds, hidden, system_pods, "
-            "warm_up, certificates, api_seats, "
-            "api_speed, start, version."
-        )
     defaults = ClusterSpec().plain()
+    if not isinstance(data, dict):
+        raise SpecError(f"A cluster is described by keys and values: {', '.join(defaults)}.")
     for key in data:
         if key not in defaults:
             raise SpecError(f"A cluster has no key {key!r}; it has {', '.join(defaults)}.")
@@ -187,6 +194,8 @@ def parse_spec(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
     if fields["hidden"] not in HIDDEN_CHOICES:
         raise SpecError(f"hidden is {str(fields['hidden'])[:40]!r}; it can be machines, or missing.")
     fields["objects"] = _parse_objects(fields["objects"])
+    fields["nodes"] = _parse_nodes(fields["nodes"])
+    fields["placements"] = _parse_placements(fields["placements"])
     fields["past"] = _parse_past(fields["past"], fields["warm_up"])
     fields["accidents"] = _parse_accidents(fields["accidents"])
     fields["rounds"] = _parse_rounds(fields["role"], fields["rounds"])
@@ -198,11 +207,35 @@ def _parse_objects(objects: Any) -> tuple[Document, ...]:
         raise SpecError("objects is a list of Kubernetes objects.")
     for document in objects:
         kind = str(document.get("kind"))
-        if kind not in PLURALS:
-            raise SpecError(f"objects has the kind {kind[:40]!r}; it can have {', '.join(PLURALS)}.")
+        if kind not in BY_KIND:
+            raise SpecError(f"objects has the kind {kind[:40]!r}, which is not built into Kubernetes.")
         if not isinstance(document.get("metadata"), dict):
             raise SpecError(f"A {kind} in objects has no metadata.")
     return tuple(objects)
+
+
+def _parse_nodes(nodes: Any) -> tuple[Document, ...]:
+    if not isinstance(nodes, list | tuple) or not all(isinstance(node, dict) for node in nodes):
+        raise SpecError("nodes is a list of Node objects.")
+    try:
+        documents = tuple(conformed("Node", node)[0] for node in nodes)
+    except BadRequest as error:
+        raise SpecError(f"nodes is not valid: {error}") from error
+    for node in documents:
+        name = get(node, "metadata.name", "")
+        if not MACHINE_NAME.fullmatch(name):
+            raise SpecError(f"nodes has the name {name[:40]!r}; machines are named like worker-1 and cp-1.")
+        if not ZONE_NAME.fullmatch(get(node, ("metadata", "labels", ZONE), "")):
+            raise SpecError(f"The zone of {name} is not a valid label value.")
+    return documents
+
+
+def _parse_placements(pairs: Any) -> tuple[tuple[str, str], ...]:
+    if not isinstance(pairs, list | tuple) or not all(
+        isinstance(pair, list | tuple) and list(map(type, pair)) == [str, str] for pair in pairs
+    ):
+        raise SpecError("placements is a list of pairs, such as [worker-1, shop/web].")
+    return tuple(map(tuple, pairs))
 
 
 def _parse_past(lines: Any, warm_up: int) -> tuple[str, ...]:

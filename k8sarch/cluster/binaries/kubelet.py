@@ -20,9 +20,8 @@ from ..kernel import proc
 from ..kernel.binary import Invocation, StartError
 from ..kernel.clock import FOREVER
 from ..kernel.files import FULL_DISK, FileFault
-from ..kernel.machine import Machine
+from ..kernel.machine import CAPACITY, Machine
 from ..kernel.tls import to_datetime
-from ..kubelet.node_status import CAPACITY
 from ..kubelet.settings import DEFAULTS, KubeletSettings
 from ..runtime.runtime import Runtime, cri_error
 from .config_file import ConfigFile
@@ -156,7 +155,7 @@ def compute_allocatable(start: Startup, fields: dict[str, Any], evicted: dict[st
         reserved[name] = reserved.get(name, 0) + amount
     allocatable = {}
     for name in RESERVABLE:
-        capacity, total = CAPACITY[name], reserved.get(name, 0) + 1000 * evicted.get(name, 0)
+        capacity, total = start.machine.capacity[name], reserved.get(name, 0) + 1000 * evicted.get(name, 0)
         if total > thousandths(capacity):
             fail_container_manager(
                 start,
@@ -287,7 +286,7 @@ def kubelet_settings(start: Startup, fields: dict[str, Any]) -> KubeletSettings:
         registers_node=fields.get("registerNode", True),
         labels=tuple(start.flags.get("node-labels", {}).items()),
         taints=fields.get("registerWithTaints", ()),
-        max_pods=min(fields.get("maxPods") or DEFAULTS.max_pods, PODS_MAX),
+        max_pods=min(fields.get("maxPods") or units(start.machine.capacity["pods"]), PODS_MAX),
         memory_threshold=memory,
         disk_threshold=max(disk),
         pressure_transition_period=period(

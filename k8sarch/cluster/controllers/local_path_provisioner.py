@@ -6,12 +6,13 @@ Source: github.com/rancher/local-path-provisioner, provisioner.go.
 
 from typing import Any
 
-from ..api.document import Document
+from ..api.document import Document, get
 from ..api.resources import PersistentVolumeClaim
 from ..api.volumes import LOCAL_PATH
 from .controller import Cache
 from .provisioner import Provisioner, reached_from
 
+HOSTNAME = "kubernetes.io/hostname"
 FOLDER = "/var/local-path-provisioner"
 MODES = ("ReadWriteOnce", "ReadWriteOncePod")
 
@@ -32,7 +33,8 @@ class LocalPathProvisioner(Provisioner):
         self, claim: PersistentVolumeClaim, node: str, storage: Document, cache: Cache
     ) -> tuple[str, dict[str, Any]]:
         path = f"{FOLDER}/pvc-{claim.uid}_{claim.key.replace('/', '_')}"
+        hostname = get(cache.find("nodes", node) or {}, ("metadata", "labels", HOSTNAME), node)
         return f"a directory on {node}", {
             "hostPath": {"path": path, "type": "DirectoryOrCreate"},
-            "nodeAffinity": reached_from("kubernetes.io/hostname", node),
+            "nodeAffinity": reached_from(HOSTNAME, hostname),
         }

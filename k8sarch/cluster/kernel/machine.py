@@ -45,6 +45,7 @@ if TYPE_CHECKING:
 
 C = TypeVar("C", bound=Component)
 
+CAPACITY = {"cpu": "4", "memory": "8Gi", "pods": "110", "ephemeral-storage": "100Gi"}
 FIRST_CHANGE = 1  # the number of a cluster's first change
 START_COST_MAX = 30_000  # for reading the flags and files of a program
 # Changes of these files are facts.
@@ -67,6 +68,7 @@ class Machine:
         "name",
         "role",
         "zone",
+        "capacity",
         "power",
         "clock_skew",
         "impairments",
@@ -91,6 +93,7 @@ class Machine:
         self.name = name
         self.role = role
         self.zone = zone
+        self.capacity = CAPACITY  # as in the status of a Node; never modified
         self.power = False
         self.clock_skew: Duration = 0
         self.impairments: dict[str, int] = {}  # see impairments.py → the change with which it began

@@ -98,6 +98,7 @@ class World:
         "held",
         "quiescence",
         "traces",
+        "placements",
         "prepared_until",
         "hidden_until",
         "first_revision",
@@ -146,6 +147,7 @@ class World:
         self.held: dict[tuple[str, str], list[tuple[MessageInTransit, Causes]]] = {}
         self.quiescence: Quiescence | None = None
         self.traces = Traces()
+        self.placements: dict[str, list[str]] = {}  # pod or workload → where its next pods go; see spec.py
         # Until then, the system pods of an installed cluster come up as if they had been running for a long
         # time: without delays, and without Events.
         self.prepared_until: Instant = 0

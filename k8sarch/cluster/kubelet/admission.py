@@ -17,7 +17,7 @@ from ..api.pod_security import SAFE_SYSCTLS
 from ..api.pod_spec import EVERY_ADDRESS, host_ports, is_critical
 from ..api.quantity import thousandths
 from ..api.taints import is_tolerated, taint_of
-from .node_status import CAPACITY
+from ..kernel.machine import CAPACITY
 from .settings import KubeletSettings
 
 CPU, MEMORY, STORAGE, PODS = "cpu", "memory", "ephemeral-storage", "pods"
@@ -41,11 +41,16 @@ def pod_requests(pod: Document) -> dict[str, int]:
 
 
 def check_admission(
-    pod: Document, node: Document, used: dict[str, int], others: Iterable[Document], settings: KubeletSettings
+    pod: Document,
+    node: Document,
+    used: dict[str, int],
+    others: Iterable[Document],
+    settings: KubeletSettings,
+    capacity: Mapping[str, str] = CAPACITY,
 ) -> Refusal | None:
     """Return why a pod cannot run on a node, or None. `used` and `others`: the requests of the pods that run
-    there, and these pods."""
-    capacities = capacities_of(node)
+    there, and these pods. `capacity`: that of the machine."""
+    capacities = capacities_of(node, capacity)
     if not is_critical(pod):
         capacities |= {name: thousandths(amount) for name, amount in settings.allocatable}
     capacities[PODS] = max(settings.max_pods * 1000, CAPACITIES[PODS] if is_critical(pod) else 0)
@@ -75,10 +80,11 @@ def check_support(pod: Document) -> Refusal | None:
     return None
 
 
-def capacities_of(node: Document) -> dict[str, int]:
-    """Return what a node offers, in thousandths."""
+def capacities_of(node: Document, capacity: Mapping[str, str]) -> dict[str, int]:
+    """Return the `capacity` of a machine and the extended resources of its node, in thousandths."""
     offered = get(node, "status.capacity") or {}
-    return {**CAPACITIES, **{name: thousandths(size) for name, size in offered.items() if "/" in name}}
+    extended = {name: size for name, size in offered.items() if "/" in name}
+    return {name: thousandths(size) for name, size in {**capacity, **extended}.items()}
 
 
 def check_free_capacity(
@@ -95,12 +101,12 @@ def check_free_capacity(
     return None
 
 
-def check_feasibility(requests: dict[str, int]) -> Refusal | None:
+def check_feasibility(requests: dict[str, int], capacities: Mapping[str, int] = CAPACITIES) -> Refusal | None:
     """Return reason and message if `requests` exceed the whole capacity, or None if they could fit."""
-    for name, capacity in CAPACITIES.items():
-        if requests[name] > capacity:
+    for name in CAPACITIES:
+        if requests[name] > capacities[name]:
             unit = 1 if name == CPU else 1000
-            numbers = f"requested: {requests[name] // unit}, capacity: {capacity // unit}"
+            numbers = f"requested: {requests[name] // unit}, capacity: {capacities[name] // unit}"
             return "Infeasible", f"Node didn't have enough capacity: {name}, {numbers}"
     return None
 

@@ -9,7 +9,7 @@ from ..api.document import Document, get
 from ..api.quantity import thousandths
 from ..cni.address_plan import node_address
 from ..kernel.cost import charge, charge_bytes
-from .node_status import CAPACITY
+from ..kernel.machine import CAPACITY
 from .pod_actions import PodWorker
 
 

@@ -22,7 +22,6 @@ from ..kernel.journal import Causes, merge
 from ..kernel.rng import Rng
 from .facts import NodeReadinessReported, NodeRegistered
 from .node_status import (
-    CAPACITY,
     RUNTIME_VERSION,
     UNKNOWN_RUNTIME,
     conditions_of,
@@ -110,14 +109,15 @@ class NodeHeartbeat:
         kubelet.client.create("nodes", document, then=self.registered, because=self.because)
 
     def capacity_changes(self, node: Document) -> Document:
-        """Return the status patch that applies maxPods and the reserved resources to a node."""
-        settings = self.kubelet.settings
+        """Return the status patch that gives a node the size of its machine, maxPods and the reserved
+        resources."""
+        settings, capacity = self.kubelet.settings, self.kubelet.machine.capacity
         pods = str(settings.max_pods)
-        allocatable = {**CAPACITY, **dict(settings.allocatable), "pods": pods}
+        allocatable = {**capacity, **dict(settings.allocatable), "pods": pods}
         present = get(node, "status.allocatable") or {}
         if get(node, "status.capacity.pods") == pods and allocatable.items() <= present.items():
             return {}
-        return {"capacity": {"pods": pods}, "allocatable": allocatable}
+        return {"capacity": {**capacity, "pods": pods}, "allocatable": allocatable}
 
     def registered(self, reply: Reply, _: None) -> None:
         """Handle the reply to the registration, and retry it if necessary."""

@@ -13,8 +13,8 @@ from ..api.times import micro_timestamp, timestamp
 from ..cni.address_plan import node_address
 from ..cni.configuration import NOT_READY
 from ..kernel.clock import Instant, minutes, seconds
+from ..kernel.machine import CAPACITY
 
-CAPACITY = {"cpu": "4", "memory": "8Gi", "pods": "110", "ephemeral-storage": "100Gi"}
 RUNTIME_VERSION, UNKNOWN_RUNTIME = "containerd://2.1.0", "containerd://Unknown"
 RUNTIME_SILENCE_MAX = seconds(30)  # maxWaitForContainerRuntime
 RUNTIME_TIMEOUT = minutes(2)  # runtimeRequestTimeout

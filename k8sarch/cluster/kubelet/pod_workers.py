@@ -36,6 +36,7 @@ from ..runtime.messages import (
     StopContainer,
 )
 from .admission import (
+    capacities_of,
     check_admission,
     check_feasibility,
     check_free_capacity,
@@ -284,8 +285,10 @@ class PodWorkers:
             change = kubelet.record(PodAccepted(kubelet.machine.name, key, uid), because)
             others = (other.pod for other in self.workers.values() if other.requests and not is_static)
             node = kubelet.heartbeat.node or {}
-            rejection = kubelet.eviction.refusal(document)
-            if rejection := rejection or check_admission(document, node, self.used, others, kubelet.settings):
+            rejection = kubelet.eviction.refusal(document) or check_admission(
+                document, node, self.used, others, kubelet.settings, kubelet.machine.capacity
+            )
+            if rejection:
                 worker.rejected = rejection[0], f"Pod was rejected: {rejection[1]}"
                 change = kubelet.record(
                     PodRejected(kubelet.machine.name, key, uid, *worker.rejected), because
@@ -418,8 +421,9 @@ class PodWorkers:
             return
         wanted = pod_requests(worker.pod)
         others = {name: amount - worker.requests.get(name, 0) for name, amount in self.used.items()}
-        worker.resize = check_feasibility(wanted)
-        rejection = check_free_capacity({**wanted, "pods": 0}, others)
+        capacities = capacities_of({}, self.kubelet.machine.capacity)
+        worker.resize = check_feasibility(wanted, capacities)
+        rejection = check_free_capacity({**wanted, "pods": 0}, others, capacities)
         if rejection is not None:
             worker.resize = worker.resize or ("Deferred", rejection[1])
         else:

@@ -5,6 +5,7 @@ While the control plane is starting, refused requests are repeated every second.
 """
 
 from ..api.document import Document
+from ..api.resources import BY_KIND
 from ..client.client import Client, Reply
 from ..kernel.clock import seconds
 from ..kernel.component import Component
@@ -15,29 +16,29 @@ from .shop import shop_objects
 
 START_DELAY = seconds(3)
 RETRY_DELAY = seconds(1)
-IGNORED_REASONS = ("AlreadyExists",)
-
-# the kinds that the `objects` of a spec can have
-PLURALS = {
-    "Namespace": "namespaces",
-    "Deployment": "deployments",
-    "Service": "services",
-    "Endpoints": "endpoints",
-    "Pod": "pods",
-    "ReplicaSet": "replicasets",
-    "ConfigMap": "configmaps",
-    "Node": "nodes",
-}
+IGNORED_REASONS = ("AlreadyExists", "BadRequest", "Invalid")  # trying again would not help
+TRIES_MAX = 10  # of an object that is refused
+TOPOLOGY_LABELS = ("kubernetes.io/hostname", "topology.kubernetes.io/zone", "topology.kubernetes.io/region")
 
 
 class Installer(Component):
-    """Creates the objects of the application and of the cluster spec, one after the other."""
+    """Creates the objects of the application and of the cluster spec, one after the other. First it
+    gives the `nodes` their labels and taints."""
 
-    def __init__(self, machine: Machine, name: str, app: str, objects: tuple[Document, ...]) -> None:
+    def __init__(
+        self,
+        machine: Machine,
+        name: str,
+        app: str,
+        objects: tuple[Document, ...],
+        nodes: tuple[Document, ...] = (),
+    ) -> None:
         super().__init__(machine, name)
         self.client = Client(self, user="kubernetes-admin")
         self.app = app
-        self.waiting: list[Document] = (shop_objects() if app == "shop" else []) + list(objects)
+        self.waiting: list[Document] = [*nodes, *(shop_objects() if app == "shop" else ()), *objects]
+        self.nodes_left = len(nodes)
+        self.refusals = 0  # of the first object that waits
 
     def start(self) -> None:
         self.client.start()
@@ -58,14 +59,23 @@ class Installer(Component):
         if not self.waiting:
             return
         document = self.waiting[0]
-        self.client.create(
-            PLURALS[document["kind"]], document, then=self.answered, argument=because, because=because
-        )
+        if self.nodes_left:
+            metadata = document["metadata"]
+            labels = dict.fromkeys(TOPOLOGY_LABELS) | metadata.get("labels", {})
+            patch = {"metadata": {"labels": labels}, "spec": document.get("spec", {})}
+            self.client.patch(
+                "nodes", metadata["name"], patch=patch, then=self.answered, argument=because, because=because
+            )
+        else:
+            plural = BY_KIND[document["kind"]].plural
+            self.client.create(plural, document, then=self.answered, argument=because, because=because)
 
     def answered(self, reply: Reply, because: Causes) -> None:
         """Continue with the next object, or retry after an error."""
-        if reply.ok or reply.reason in IGNORED_REASONS:
+        self.refusals += 400 <= reply.code < 500
+        if reply.ok or reply.reason in IGNORED_REASONS or self.refusals == TRIES_MAX:
             del self.waiting[0]
+            self.nodes_left, self.refusals = max(self.nodes_left - 1, 0), 0
             self.create_next(because)
         else:
             self.after(RETRY_DELAY, self.create_next, because, because=because)

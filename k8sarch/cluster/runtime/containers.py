@@ -9,6 +9,7 @@ exits if it is running.
 from dataclasses import dataclass, field, replace
 from hashlib import blake2b
 
+from ..api.quantity import units
 from ..cni.address_plan import NODE_PREFIX, address_after, node_address
 from ..cni.dataplane import dataplane_of
 from ..cni.names import cause_of_silent_dns
@@ -250,6 +251,11 @@ class Containers(Component):
         self.kept: dict[tuple[str, str], tuple[Log, Log]] = {}
         self.stopped: list[Sandbox] = []  # see `stop_sandbox`
         self.programs = Programs(self)
+
+    @property
+    def total_memory(self) -> int:
+        """The memory of the machine in bytes. An imported Node tells only how much pods may request."""
+        return max(MACHINE_MEMORY, units(self.machine.capacity["memory"]))
 
     def die(self) -> None:
         for sandbox in self.sandboxes.values():
@@ -589,7 +595,7 @@ class Containers(Component):
             for process in sandbox.processes.values()
             if process.uses_memory
         )
-        free = MACHINE_MEMORY - SYSTEM_MEMORY - used
+        free = self.total_memory - SYSTEM_MEMORY - used
         return min(free, LEFT_BY_LEAK) if MEMORY_PRESSURE in self.machine.impairments else free
 
     def storage(self, uid: str) -> tuple[dict[str, int], dict[str, int]]:

@@ -19,8 +19,15 @@ class PodScheduledTo(Fact):
     refusals: tuple[tuple[str, str, str], ...]
     by: str
     attempt: int
+    _is_placed: bool = False  # where it ran before an import
+
+    @property
+    def is_placed(self) -> bool:
+        return self._is_placed
 
     def describe(self) -> str:
+        if self.is_placed:
+            return f"The scheduler chose {self.node} for {self.pod}: it ran there before the import"
         if len(self.scores) > 1:
             return (
                 f"The scheduler chose {self.node} for {self.pod}: "

@@ -323,9 +323,11 @@ class Scheduler(Component):
             pod = PodInfo(document)
             cycle = self.new_cycle()
             reserved = self.reserve_nominated(pod) if self.nominated else []
+            placements = self.find_placements(pod)
+            nominated = placements[0] if placements else self.nominated.get(pod.key, (pod, ""))[1]
             try:
                 with budget(EVENT_COST_MAX):
-                    outcome = self.framework.choose(pod, cycle, self.nominated.get(pod.key, (pod, ""))[1])
+                    outcome = self.framework.choose(pod, cycle, nominated)
             except TooExpensive:
                 outcome = NoFit(TOO_EXPENSIVE, ())
             preemption_message = (
@@ -340,13 +342,30 @@ class Scheduler(Component):
                 self.mark_unschedulable(pod, queued, outcome, preemption_message)
         self.start_cycle()
 
+    def find_placements(self, pod: PodInfo) -> list[str]:
+        """Return the nodes on which the pod, or the other first pods of its workload, ran before an import.
+        They count as nominated."""
+        placements = self.world.placements
+        if not placements:
+            return []
+        metadata = pod.document["metadata"]
+        suffix = get(metadata, ("labels", "pod-template-hash"), "")
+        workload = metadata.get("generateName", "").removesuffix("-").removesuffix(f"-{suffix}")
+        return placements.get(pod.key) or placements.get(f"{metadata['namespace']}/{workload}", [])
+
     def assume(self, pod: PodInfo, queued: QueuedPod, choice: Choice, claims: list[Document]) -> None:
         """Count the pod on its node, and bind it when its claims are bound."""
         # A pod that is older than the election was waiting for a leader, so that is a cause as well.
         active_since = max(self.elected_by, self.changed_since(0, self.address))  # or it was resumed
         wait_causes = active_since if active_since > queued.because[:1] else ()
         refusals = summarize_verdicts(choice.verdicts)
-        fact = PodScheduledTo(pod.key, choice.node, choice.table, refusals, self.address, queued.attempts)
+        placements = self.find_placements(pod)
+        is_placed = choice.node in placements
+        if placements:
+            placements.remove(choice.node if is_placed else placements[0])
+        fact = PodScheduledTo(
+            pod.key, choice.node, choice.table, refusals, self.address, queued.attempts, is_placed
+        )
         number = self.record(fact, merge(queued.because, wait_causes))
         decisions = self.volumes.decide(claims, self.snapshot.nodes[choice.node]) if claims else None
         self.snapshot.place(pod, choice.node, is_assumed=True)

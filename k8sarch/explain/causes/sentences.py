@@ -325,6 +325,8 @@ def last_sign_of_life(records: Records, change: Change, child: Change) -> str:
 
 def explain_node_choice(fact: PodScheduledTo) -> str:
     """Explain why the chosen node won, from the table of scores."""
+    if fact.is_placed:
+        return "it ran there before the import"
     count = len(fact.scores)
     if count < 2:
         refused = len(fact.refusals)

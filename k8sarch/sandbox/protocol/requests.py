@@ -283,7 +283,7 @@ class SendVisitors(CommandRequest):
 class AddWorker(Request):
     """Add a worker. Its number is one higher than any before."""
 
-    zone: Annotated[str, Field(min_length=1, max_length=1), WORD]  # a letter
+    zone: Annotated[str, Field(min_length=1, max_length=63), WORD]
     do: Literal["add_worker"] = "add_worker"
 
 

@@ -13,6 +13,7 @@ from ...kernel.clock import ms, seconds
 from ...shell.call import MARK
 from ..image import Image
 
+STAND_IN = "stand-in/"  # how the images of an imported application begin
 WORK_TIME = seconds(2)  # of a container that runs to completion
 # official images that start a shell, which ends at once without a terminal
 SHELL_IMAGES = ("almalinux", "amazonlinux", "archlinux", "eclipse-temurin", "oraclelinux", "photon", "rust")
@@ -23,7 +24,7 @@ def unknown_image(name: str, runs_to_completion: bool) -> Image:
     return Image(
         name,
         size=60_000_000,
-        starts=ms(500),
+        starts=0 if name.startswith(STAND_IN) else ms(500),  # so that no CPU limit delays a stand-in
         exits=WORK_TIME if runs_to_completion else None,
         program=name.rpartition("/")[2],
         prints=(f"{MARK} {assumption(name, runs_to_completion)}",),

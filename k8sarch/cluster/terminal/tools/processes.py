@@ -204,7 +204,7 @@ def free(call: Call) -> int:
     unit = 1_024 ** (3 if "g" in options else 2 if "m" in options else 1)
     rows = [["", "total", "used", "free", "shared", "buff/cache", "available"]]
     for title, sizes in (
-        ("Mem:", [MACHINE_MEMORY, MACHINE_MEMORY - available, available, 0, 0, available]),
+        ("Mem:", [containers.total_memory, containers.total_memory - available, available, 0, 0, available]),
         ("Swap:", [swap, 0, swap]),
     ):
         short = [f"{short_size(size)}i" if size else "0B" for size in sizes]

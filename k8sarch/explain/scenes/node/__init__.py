@@ -13,7 +13,7 @@ from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.controllers.node_lifecycle import MONITOR_GRACE_PERIOD
 from k8sarch.cluster.kubelet.pod_actions import INIT, ContainerWorker
 from k8sarch.cluster.kubelet.volumes import has_token
-from k8sarch.cluster.runtime.containers import MACHINE_MEMORY, SYSTEM_MEMORY, Process
+from k8sarch.cluster.runtime.containers import SYSTEM_MEMORY, Process
 from k8sarch.cluster.runtime.image import MEBIBYTE
 from k8sarch.explain.scenes.node.containers import (
     ContainerRow,
@@ -199,10 +199,11 @@ def measure_machine(subject: Subject) -> UsageTable:
         return {}
     processes = subject.sandbox.processes.values() if subject.sandbox else ()
     used_by_pod = sum(process.used_memory for process in processes if process.uses_memory)
-    used = MACHINE_MEMORY - SYSTEM_MEMORY - subject.containers.available_memory()
+    total = subject.containers.total_memory
+    used = total - SYSTEM_MEMORY - subject.containers.available_memory()
     return {
         "machine": {
-            "total": MACHINE_MEMORY // MEBIBYTE,
+            "total": total // MEBIBYTE,
             "system": SYSTEM_MEMORY // MEBIBYTE,
             "pod": used_by_pod // MEBIBYTE,
             "others": (used - used_by_pod) // MEBIBYTE,

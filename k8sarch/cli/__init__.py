@@ -32,6 +32,7 @@ WITH_BUILD = (*RUNTIME_ONLY, environment.BUILD)
 WITH_TESTS = (*WITH_BUILD, environment.TESTS)
 SITE_COMMANDS = {
     "up": Command("k8sarch.cli.up", WITH_BUILD, "serve the site; --port N, --classroom"),
+    "whatif": Command("k8sarch.cli.whatif", RUNTIME_ONLY, "FILE...: play failures against your manifests"),
     "backup": Command("k8sarch.cli.backup", WITH_BUILD, "FILE: save all data while the site runs"),
     "restore": Command(
         "k8sarch.cli.restore", RUNTIME_ONLY, "FILE: restore such a backup while the site is stopped"

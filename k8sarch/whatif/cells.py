@@ -1,0 +1,226 @@
+"""Judges what a failure did to one workload: how it ended, why, and the recorded steps that led there."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from enum import StrEnum
+from typing import NamedTuple
+
+from k8sarch.cluster import Change, PodUnschedulable
+from k8sarch.cluster.api.document import get
+from k8sarch.cluster.api.pod_state import is_active
+from k8sarch.cluster.api.volumes import reaches
+from k8sarch.cluster.kernel.clock import Duration, seconds
+from k8sarch.explain.causes.chain import chain, find_deciding_links
+from k8sarch.explain.causes.records import Records
+
+from .causes import Cause
+from .monitor import LONG_WAIT, History, Monitor
+from .plan import Failure
+
+# If the nodes are refused for different reasons, the first of these is the one that the workload can change.
+PLUGIN_CAUSES = {
+    "VolumeBinding": Cause.VOLUME,
+    "VolumeZone": Cause.VOLUME,
+    "VolumeRestrictions": Cause.VOLUME,
+    "PodTopologySpread": Cause.HARD_SPREAD,
+    "InterPodAffinity": Cause.ANTI_AFFINITY,
+    "NodeResourcesFit": Cause.NO_CAPACITY,
+    "NodePorts": Cause.HOST_PORT,
+}
+
+
+class Outcome(StrEnum):
+    """How a failure ends for a workload, from good to bad."""
+
+    UNAFFECTED = "unaffected"
+    UNTESTED = "untested"
+    DEGRADED = "degraded"
+    DOWN = "down"
+    BLOCKED = "blocked"
+    STUCK = "stuck"
+
+
+class Step(NamedTuple):
+    """A recorded change, and its time after the start of the failure."""
+
+    after: Duration
+    message: str
+
+    @property
+    def time(self) -> str:
+        return format_duration(self.after) if self.after else "0 s"
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """`label` has a few words, and `summary` one or two sentences. `downtime` is the longest time in which no
+    pod answered, in microseconds. The most important of the `causes` comes first."""
+
+    outcome: Outcome
+    label: str
+    summary: str
+    downtime: Duration = 0
+    causes: tuple[Cause, ...] = ()
+    steps: tuple[Step, ...] = ()
+
+    @property
+    def severity(self) -> tuple[int, Duration]:
+        return list(Outcome).index(self.outcome), self.downtime
+
+    def exceeds(self, max_downtime: Duration = 0) -> bool:
+        """Whether somebody has to act, or the workload was down for longer than this."""
+        return self.outcome in (Outcome.BLOCKED, Outcome.STUCK) or self.downtime > max_downtime
+
+
+def format_duration(duration: Duration) -> str:
+    """Return a time such as "0.4 s", "52 s" or "5 min 55 s"."""
+    if duration < seconds(1):
+        return f"{max(duration / seconds(1), 0.1):.1f} s"
+    minutes, rest = divmod(round(duration / seconds(1)), 60)
+    return " ".join(f"{amount} {unit}" for amount, unit in ((minutes, "min"), (rest, "s")) if amount)
+
+
+class Judge:
+    """Makes the cell of one workload after a failure was played."""
+
+    def __init__(self, monitor: Monitor, records: Records, failure: Failure, history: History) -> None:
+        self.monitor, self.records, self.failure, self.history = monitor, records, failure, history
+        self.workload = history.workload
+        self.stranded = [
+            key for key, pod in history.pods.items() if pod["spec"].get("nodeName") in monitor.lost
+        ]
+        self.waits = [
+            change
+            for since, change in history.unschedulable.values()
+            if monitor.cluster.now - since >= LONG_WAIT
+        ]
+
+    def make_cell(self) -> Cell:
+        history, name = self.history, self.workload.name
+        downtime = history.down.longest.length
+        if history.down.since is not None:
+            downtime = self.monitor.cluster.now - history.down.since
+        pods = f"{history.working} of {history.wanted}"
+        obstacles, exposure = self._list_obstacles(), list(self._list_exposure())
+        if history.blocks_drain:
+            causes = [Cause.BUDGET, *obstacles, *([Cause.ONE_REPLICA] if history.wanted == 1 else exposure)]
+            verdict = Outcome.BLOCKED, "blocks the drain", f"A pod of {name} cannot be evicted."
+            return self._build(*verdict, downtime, causes, history.refusal)
+        if history.is_whole:
+            return self._judge_recovery([*exposure, *obstacles])
+        causes = [*obstacles, *exposure] if obstacles else [*exposure, Cause.NOT_CREATED]
+        if history.down.since is not None:
+            verdict = Outcome.STUCK, "stays down", f"{name} stays down until somebody acts."
+        elif history.working >= history.wanted and history.failing.since is None:
+            verdict = (
+                Outcome.STUCK,
+                "rollout is stuck",
+                f"The old pods of {name} answer, but its rollout never ends.",
+            )
+        elif Cause.STATEFUL in causes and not exposure:
+            # No manifest avoids this, so it is no finding while other replicas answer.
+            verdict = (
+                Outcome.DEGRADED,
+                f"{pods} remain",
+                f"{name} goes on with {pods} pods until somebody acts.",
+            )
+        else:
+            verdict = Outcome.STUCK, f"stuck at {pods}", f"{name} has only {pods} pods until somebody acts."
+        return self._build(*verdict, downtime, causes, self._find_last_word())
+
+    def _judge_recovery(self, causes: list[Cause]) -> Cell:
+        history, name = self.history, self.workload.name
+        outage, errors, shortage = history.down.longest, history.failing.longest, history.short.longest
+        if outage.length:
+            time, count = format_duration(outage.length), len(history.down.periods)
+            summary = (
+                f"{name} is down for {time}."
+                if count == 1
+                else f"{name} is down {count} times, for up to {time}."
+            )
+            return self._build(Outcome.DOWN, f"down {time}", summary, outage.length, causes, outage.end)
+        if not errors.length and not shortage.length:
+            return Cell(Outcome.UNAFFECTED, "unaffected", f"{name} has all its pods at all times.")
+        pods = f"{history.fewest} of {self.workload.replicas}"
+        label = f"{pods}, {format_duration(shortage.length)}"
+        sentences = (
+            [f"{name} has {pods} pods for {format_duration(shortage.length)}."] if shortage.length else []
+        )
+        if errors.length:
+            label = f"errors, {format_duration(errors.length)}"
+            sentences.insert(0, f"Some requests to {name} fail for {format_duration(errors.length)}.")
+        usual = {"drain": Cause.EVICTION, "restart": Cause.ROLLOUT}.get(self.failure.kind, Cause.NODE_TIMEOUT)
+        summary = " ".join(sentences)
+        return self._build(Outcome.DEGRADED, label, summary, 0, [*causes, usual], shortage.end or errors.end)
+
+    def _build(
+        self, outcome: Outcome, label: str, summary: str, downtime: Duration, causes: list[Cause], number: int
+    ) -> Cell:
+        """Return a cell with the steps that led to the change `number`."""
+        links = chain(self.records, number)
+        deciding = [links[index] for index in reversed(find_deciding_links(self.records, links))]
+        steps = tuple(Step(link["at"] - self.monitor.start, link["message"]) for link in deciding)
+        return Cell(outcome, label, summary, downtime, tuple(dict.fromkeys(causes)), steps)
+
+    def _list_exposure(self) -> Iterator[Cause]:
+        """Yield why no pod was left, if that happened."""
+        workload, kind = self.workload, self.failure.kind
+        if not self.history.down.periods and self.history.down.since is None or workload.kind == "Pod":
+            return
+        is_recreated = get(workload.document, "spec.strategy.type") == "Recreate"
+        if kind == "restart" and (workload.kind == "Deployment" or workload.replicas > 1 or is_recreated):
+            yield Cause.STRATEGY
+        elif workload.replicas == 1:
+            yield Cause.ONE_REPLICA
+        elif len(set(workload.nodes)) == 1:
+            yield Cause.SAME_NODE
+        else:
+            yield Cause.NO_BUDGET if kind == "drain" else Cause.SAME_ZONE
+
+    def _list_obstacles(self) -> list[Cause]:
+        """Return what kept pods from being replaced."""
+        history, monitor, kind = self.history, self.monitor, self.workload.kind
+        causes = list(map(find_scheduling_cause, self.waits))
+        if history.is_whole:
+            return causes
+        control_planes = monitor.cluster.spec.control_plane_names()
+        if kind == "Pod":
+            causes.append(Cause.NO_CONTROLLER)
+        elif 2 * sum(name in monitor.lost for name in control_planes) >= len(control_planes):
+            causes.append(Cause.NO_QUORUM)
+        elif kind == "DaemonSet" and self.stranded:
+            causes.append(Cause.PINNED)
+        elif any(is_active(history.pods[key]) for key in self.stranded):
+            causes.append(Cause.NOT_EVICTED)
+        elif kind == "StatefulSet" and self.stranded:
+            causes.append(Cause.STATEFUL)
+        return [Cause.VOLUME, *causes] if self._has_lost_volume() else causes
+
+    def _has_lost_volume(self) -> bool:
+        objects = self.monitor.objects
+        nodes = [
+            objects[f"nodes/{name}"]["metadata"]
+            for name, machine in self.monitor.cluster.world.machines.items()
+            if machine.role == "worker" and machine.power and f"nodes/{name}" in objects
+        ]
+        volumes = (
+            objects.get(f"persistentvolumes/{get(claim, 'spec.volumeName')}")
+            for claim in self.workload.claims
+        )
+        return bool(nodes) and any(
+            not any(reaches(volume, node["name"], node.get("labels", {})) for node in nodes)
+            for volume in filter(None, volumes)
+        )
+
+    def _find_last_word(self) -> int:
+        """Return the change after which nothing helped the workload any more."""
+        marks = self.history.marks
+        numbers = [change.number for change in self.waits] or [
+            marks[key] for key in self.stranded if key in marks
+        ]
+        return max(numbers or marks.values() or self.monitor.lost.values(), default=0)
+
+
+def find_scheduling_cause(change: Change[PodUnschedulable]) -> Cause:
+    plugins = {plugin for _node, plugin, _reason in change.fact.refusals}
+    return next((cause for plugin, cause in PLUGIN_CAUSES.items() if plugin in plugins), Cause.PINNED)

@@ -34,7 +34,6 @@ def run(arguments: list[str]) -> int:
     """Print the report, and return the exit code."""
     options = build_parser().parse_args(arguments)
     messages = Console(stderr=True, markup=False, highlight=False, emoji=False, soft_wrap=True)
-    gc.set_threshold(GC_THRESHOLD)
     try:
         with Progress(console=messages, transient=True, disable=not messages.is_terminal) as progress:
             report, proofs = make_report(options, progress)
@@ -46,7 +45,6 @@ def run(arguments: list[str]) -> int:
         for finding in report.list_findings(round(options.max_downtime * seconds(1)))
         if not is_ignored(finding.workload, options.ignore)
     ]
-    is_tested = any(not is_ignored(workload, options.ignore) for workload in report.plan.workloads)
     if options.json:
         data = report.plain() | {
             "findings": [report.describe_finding(finding) for finding in findings],
@@ -55,7 +53,7 @@ def run(arguments: list[str]) -> int:
         print(orjson.dumps(data, option=orjson.OPT_INDENT_2).decode())
     else:
         print_report(Console(markup=False, highlight=False, emoji=False), report, findings, proofs)
-    if not is_tested:
+    if not report.plan.workloads:
         messages.print("Nothing was tested: no workload became ready, or all are ignored.")
         return BAD_INPUT
     return BEYOND_LIMIT if findings else WITHIN_LIMIT
@@ -104,7 +102,7 @@ def parse_count(text: str) -> int:
 def describe_error(error: Exception) -> str:
     if isinstance(error, OSError) and error.filename:
         return f"{error.filename}: {error.strerror}."
-    if isinstance(error, whatif.TooLarge):
+    if isinstance(error, whatif.TooLarge) and len(error.namespaces) > 1:
         return f"{error} Choose namespaces with -n: {', '.join(error.namespaces)}."
     return str(error)
 
@@ -142,7 +140,10 @@ def make_report(options: argparse.Namespace, progress: Progress) -> tuple[whatif
     # The cells do not depend on the visitors, whom nobody would see here.
     cluster = Cluster(replace(application.spec, service=""), whatif.COMMAND_LIMITS.nodes, keeps_history=False)
     whatif.start_application(application, cluster)
-    report = whatif.Report(whatif.make_plan(cluster), origins=application.origins)
+    plan = whatif.make_plan(cluster)
+    if all(is_ignored(workload, options.ignore) for workload in plan.workloads):
+        plan = replace(plan, workloads=(), failures=())
+    report = whatif.Report(plan, origins=application.origins)
     state, proofs = cluster.checkpoint(), {}
     progress.remove_task(task)
     context = multiprocessing.get_context("spawn")  # the progress bar has a thread, which a fork would break

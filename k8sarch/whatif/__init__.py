@@ -3,8 +3,8 @@
 1. `import_application` turns manifests or an export into the spec of a cluster, without their secrets.
    `start_application` runs that cluster until the application is ready.
 2. `make_plan` lists the workloads and failures of any cluster.
-3. `play_failure` plays one failure in a copy of it. `monitor.py` measures each workload, and `cells.py` says how
-   it ended and why.
+3. `play_failure` plays one failure in a copy of it. `monitor.py` measures each workload, and `cells.py`
+   says how it ended and why.
 4. A `Report` collects these rows. It suggests a `Repair`, and compares the rows after `apply_repair`.
 
 The pages in `k8sarch/sandbox/` run these steps as jobs, and `k8sarch/cli/whatif.py` in a terminal.

@@ -46,6 +46,12 @@ class Cause(Explanation, Enum):
         "Use storage that all zones can reach, or let replicas in other zones keep their own copies.",
         "6.3",
     )
+    ATTACHED = Explanation(
+        "A disk that is attached elsewhere",
+        "The new pod is on another node, and the old pod still holds the disk, which is ReadWriteOnce.",
+        "Roll out with the strategy Recreate. After a node has died, taint it as out of service.",
+        "6.3",
+    )
     ANTI_AFFINITY = Explanation(
         "An affinity rule that cannot be met",
         "A required pod affinity or anti-affinity rules out every node that is left.",

@@ -103,12 +103,17 @@ class Judge:
         pods = f"{history.working} of {history.wanted}"
         obstacles, exposure = self._list_obstacles(), list(self._list_exposure())
         if history.blocks_drain:
-            causes = [Cause.BUDGET, *obstacles, *([Cause.ONE_REPLICA] if history.wanted == 1 else exposure)]
+            allowances = [get(budget, "status.disruptionsAllowed", 0) for budget in self.workload.budgets]
+            # A budget that allowed an eviction at first only waits for a pod that cannot start.
+            causes = obstacles if obstacles and all(allowances) else [Cause.BUDGET, *obstacles]
+            causes += [Cause.ONE_REPLICA] if history.wanted == 1 else exposure
             verdict = Outcome.BLOCKED, "blocks the drain", f"A pod of {name} cannot be evicted."
             return self._build(*verdict, downtime, causes, history.refusal)
         if history.is_whole:
             return self._judge_recovery([*exposure, *obstacles])
-        causes = [*obstacles, *exposure] if obstacles else [*exposure, Cause.NOT_CREATED]
+        causes = [*(obstacles or [Cause.NOT_CREATED]), *exposure]
+        if causes[0] == Cause.PINNED and self.workload.replicas > 1:  # its rule is why they are together
+            causes = [*exposure, *causes]
         if history.down.since is not None:
             verdict = Outcome.STUCK, "stays down", f"{name} stays down until somebody acts."
         elif history.working >= history.wanted and history.failing.since is None:
@@ -194,7 +199,17 @@ class Judge:
             causes.append(Cause.NOT_EVICTED)
         elif kind == "StatefulSet" and self.stranded:
             causes.append(Cause.STATEFUL)
+        if self.workload.has_exclusive_claim and kind != "StatefulSet" and self._list_starting():
+            causes.append(Cause.ATTACHED)
         return [Cause.VOLUME, *causes] if self._has_lost_volume() else causes
+
+    def _list_starting(self) -> list[str]:
+        """Return the pods that have a working node, and are still Pending."""
+        return [
+            key
+            for key, pod in self.history.pods.items()
+            if "nodeName" in pod["spec"] and key not in self.stranded and pod["status"]["phase"] == "Pending"
+        ]
 
     def _has_lost_volume(self) -> bool:
         objects = self.monitor.objects
@@ -214,11 +229,9 @@ class Judge:
 
     def _find_last_word(self) -> int:
         """Return the change after which nothing helped the workload any more."""
-        marks = self.history.marks
-        numbers = [change.number for change in self.waits] or [
-            marks[key] for key in self.stranded if key in marks
-        ]
-        return max(numbers or marks.values() or self.monitor.lost.values(), default=0)
+        writes = [self.history.writes.get(key, 0) for key in self._list_starting() or self.stranded]
+        numbers = [change.number for change in self.waits] or [*filter(None, writes)]
+        return max(numbers or self.monitor.lost.values(), default=0)
 
 
 def find_scheduling_cause(change: Change[PodUnschedulable]) -> Cause:

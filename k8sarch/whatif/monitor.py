@@ -18,7 +18,7 @@ from k8sarch.cluster import (
     PodScheduledTo,
     PodUnschedulable,
     RequestRefused,
-    transitions,
+    has_fact,
 )
 from k8sarch.cluster.api.document import Document, get, key_of
 from k8sarch.cluster.api.pod_state import is_active, is_finished, is_ready
@@ -26,11 +26,15 @@ from k8sarch.cluster.kernel.clock import Duration, Instant, minutes, seconds
 from k8sarch.explain import ClusterView
 from k8sarch.explain.script import Execute, Observer, Runner
 
-from .workloads import Workload, find_workload_key, identify
+from .workloads import RESTARTABLE, Workload, find_workload_key, identify
 
 STEP = seconds(1)
-LONG_WAIT = seconds(30)  # for a node; a shorter wait is part of an ordinary start
-QUIET_TIME = minutes(6)  # without a change of a pod; longer than the longest back-off of a kubelet
+LONG_WAIT = seconds(20)  # for a node; a shorter wait is part of an ordinary start
+REACTION_TIME = seconds(30)  # in which controllers and the scheduler have done what they can
+LONGEST_TIMER = minutes(7)  # a disk is detached by force after six minutes, and a back-off ends after five
+SETTLE_TIMEOUT = minutes(70)
+POD_FACTS = (ContainerStarted, ContainerStopped, PodUnschedulable, PodScheduledTo)
+PROBES = ("startupProbe", "readinessProbe")
 
 
 class Period(NamedTuple):
@@ -64,8 +68,8 @@ class History:
     """What has happened to one workload. Pods are named by their keys.
 
     `down`: no pod answers. `failing`: some pods get requests and do not answer. `short`: fewer pods work than
-    there should be. `unschedulable`: when each pod first found no node, and the last time. `marks`: the change
-    that last marked a pod as unready or for deletion. `refusal`: the last eviction that was refused.
+    there should be. `unschedulable`: when each pod first found no node, and the last time. `writes`: the
+    last change of each pod. `refusal`: the last eviction that was refused.
     """
 
     workload: Workload
@@ -78,7 +82,7 @@ class History:
     failing: Condition = field(default_factory=Condition)
     short: Condition = field(default_factory=Condition)
     unschedulable: dict[str, tuple[Instant, Change[PodUnschedulable]]] = field(default_factory=dict)
-    marks: dict[str, int] = field(default_factory=dict)
+    writes: dict[str, int] = field(default_factory=dict)
     refusal: int = 0
     blocks_drain: bool = False
 
@@ -86,7 +90,7 @@ class History:
     def is_rolling_out(self) -> bool:
         """Whether the controller has pods left to replace."""
         status, kind = self.document.get("status", {}), self.workload.kind
-        if kind not in ("Deployment", "StatefulSet", "DaemonSet") or not rolls_all_pods(self.document):
+        if kind not in RESTARTABLE or not rolls_all_pods(self.document):
             return False
         updated = status.get("updatedNumberScheduled" if kind == "DaemonSet" else "updatedReplicas", 0)
         is_seen = status.get("observedGeneration") == self.document["metadata"].get("generation")
@@ -137,10 +141,10 @@ class Monitor:
         """The commands so far, as lines of a tape."""
         return tuple((at, command.line()) for at, command in self.runner.executed)
 
-    def execute(self, line: str, timeout: Duration = minutes(1)) -> None:
+    def execute(self, line: str) -> None:
         """Execute a line of a script, and wait for its end. Raises CommandError."""
         is_typed = line.startswith("kubectl ")
-        self.runner.play(Execute(line, is_awaited=is_typed, is_polled=is_typed), timeout)
+        self.runner.play(Execute(line, is_awaited=is_typed, is_polled=is_typed))
 
     def wait(self, is_done: Callable[[], bool], timeout: Duration) -> None:
         """Let at least one STEP pass, and then more until something is done, or for `timeout`."""
@@ -150,19 +154,42 @@ class Monitor:
             if is_done() or self.cluster.now >= deadline:
                 return
 
-    def are_whole(self) -> bool:
-        return all(history.is_whole for history in self.histories.values())
-
-    def wait_until_settled(self, timeout: Duration, histories: Iterable[History] = ()) -> None:
-        """Wait until these workloads, or all, are whole, or until no pod has changed for a long time."""
-        wanted = [history for history in histories or self.histories.values() if history.workload.replicas]
+    def settle(self, is_done: Callable[[], bool], timeout: Duration = SETTLE_TIMEOUT) -> None:
+        """Like `wait`, but give up as soon as nothing is under way that could still help."""
         self._changed_at = self.cluster.now
+        self.wait(lambda: is_done() or self._is_quiet(), timeout)
 
-        def is_settled() -> bool:
-            is_quiet = self.cluster.now - self._changed_at > QUIET_TIME
-            return is_quiet or all(history.is_whole for history in wanted)
+    def are_whole(self) -> bool:
+        return all(history.is_whole for history in self.histories.values() if history.workload.replicas)
 
-        self.wait(is_settled, timeout)
+    def _is_quiet(self) -> bool:
+        silence = self.cluster.now - self._changed_at
+        return silence >= REACTION_TIME and all(
+            silence >= self._estimate_wait(history, pod)
+            for history in self.histories.values()
+            for pod in history.pods.values()
+        )
+
+    def _estimate_wait(self, history: History, pod: Document) -> Duration:
+        """Return for how long a pod can stay as it is, and still change by itself."""
+        node, spec = pod["spec"].get("nodeName"), pod["spec"]
+        if node is None or is_finished(pod):
+            return 0
+        if node in self.lost:
+            if not is_active(pod) or (history.is_whole and history.workload.kind == "DaemonSet"):
+                return 0
+            tolerations = [rule.get("tolerationSeconds", 0) for rule in spec.get("tolerations", ())]
+            return LONGEST_TIMER + seconds(max(tolerations, default=0))
+        if not is_active(pod):
+            return REACTION_TIME + seconds(pod["metadata"].get("deletionGracePeriodSeconds", 0))
+        if is_ready(pod):
+            return (
+                0
+                if history.is_whole
+                else REACTION_TIME + seconds(get(history.document, "spec.minReadySeconds", 0))
+            )
+        probes = (container.get(name, {}) for container in spec["containers"] for name in PROBES)
+        return LONGEST_TIMER + seconds(max(probe.get("initialDelaySeconds", 0) for probe in probes))
 
     def _find_owner(self, pod: Document) -> History | None:
         history = self.histories.get(find_workload_key(pod, self.histories))
@@ -179,20 +206,17 @@ class Monitor:
             self.lost[fact.machine] = change.number
             for history in self.histories.values():
                 self._measure(history, change.at, change.number)
-        elif isinstance(fact, RequestRefused):
-            if fact.resource.startswith("pods") and (
-                owner := self._owners.get(f"{fact.namespace}/{fact.name}")
-            ):
+        elif isinstance(fact, RequestRefused) and fact.resource == "pods/eviction":
+            if owner := self._owners.get(f"{fact.namespace}/{fact.name}"):
                 owner.refusal = change.number
-        elif isinstance(fact, ContainerStarted | ContainerStopped | PodUnschedulable | PodScheduledTo):
-            if owner := self._owners.get(fact.pod):
-                self._follow_pod(owner, change)
+        elif isinstance(fact, POD_FACTS) and fact.pod in self._owners:
+            self._follow_pod(self._owners[fact.pod], change)
 
     def _follow_pod(self, history: History, change: Change) -> None:
         fact = change.fact
-        if isinstance(fact, PodUnschedulable):
-            since, _last = history.unschedulable.get(fact.pod, (change.at, None))
-            history.unschedulable[fact.pod] = since, change  # type: ignore[assignment]
+        if has_fact(change, PodUnschedulable):
+            since, _last = history.unschedulable.get(change.fact.pod, (change.at, None))
+            history.unschedulable[change.fact.pod] = since, change
         elif isinstance(fact, PodScheduledTo):
             since, _last = history.unschedulable.get(fact.pod, (change.at, None))
             if change.at - since < LONG_WAIT:
@@ -213,13 +237,13 @@ class Monitor:
         if write.resource != "pods":
             if history := self.histories.get(identify(document)):
                 history.document = document
+                self._measure(history, change.at, change.number)
         elif history := self._find_owner(document):
             self._changed_at = change.at
             history.pods[write.key] = document
             if write.verb == "deleted":
                 del history.pods[write.key]
-            if write.find(transitions.MarkedForDeletion) or write.find(transitions.ReadyChanged):
-                history.marks[write.key] = change.number
+            history.writes[write.key] = change.number
             self._measure(history, change.at, change.number)
 
     def _measure(self, history: History, at: Instant, number: int) -> None:
@@ -228,7 +252,7 @@ class Monitor:
         # kube-proxy uses pods that are being deleted only if there are no others.
         endpoints = list(filter(is_active, ready)) or ready
         answering = list(filter(self._answers, endpoints))
-        history.wanted = workload.replicas
+        history.wanted = get(history.document, "spec.replicas", workload.replicas)  # an autoscaler changes it
         if workload.kind == "DaemonSet":  # it needs no pod on a lost node
             history.wanted -= sum(node in self.lost for node in workload.nodes)
         history.working = sum(map(is_active, answering))

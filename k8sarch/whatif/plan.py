@@ -9,7 +9,16 @@ from k8sarch.cluster.api.pod_state import is_ready
 from k8sarch.cluster.cluster import zone_of
 
 from .monitor import History, Monitor
-from .workloads import BATCH, HOSTNAME, Workload, find_controller, identify, list_workloads, select_kind
+from .workloads import (
+    BATCH,
+    HOSTNAME,
+    NOT_LASTING,
+    Workload,
+    find_controller,
+    identify,
+    list_workloads,
+    select_kind,
+)
 
 NOTES = "configmaps/kube-public/import-notes"  # what an import assumed, and the workloads that it left out
 
@@ -26,8 +35,8 @@ DRAIN = (
 
 @dataclass(frozen=True, slots=True)
 class Failure:
-    """A row of the report. `key`: such as "node/worker-2" or "drain". `machines`: those that lose their power,
-    or are drained."""
+    """A row of the report. `key`: such as "node/worker-2" or "drain". `machines`: those that lose
+    their power, or are drained."""
 
     key: str
     kind: FailureKind
@@ -56,7 +65,7 @@ def make_plan(cluster: Cluster) -> Plan:
     notes = get(objects.get(NOTES, {}), "data", {})
     untested = dict(line.partition(" ")[::2] for line in notes.get("untested", "").splitlines())
     untested |= {
-        identify(document): "It runs to completion, and the report judges only what keeps running."
+        identify(document): NOT_LASTING
         for document in select_kind(objects, *BATCH)
         if not find_controller(document)
     }

@@ -11,15 +11,13 @@ from k8sarch.cluster import Cluster
 from k8sarch.cluster.api.document import Document, get, merged, thawed
 from k8sarch.cluster.api.quantity import quantity_text, thousandths
 from k8sarch.cluster.apiserver.first_objects import NETWORK_STORAGE
-from k8sarch.cluster.kernel.clock import Instant, minutes
+from k8sarch.cluster.kernel.clock import Instant
 from k8sarch.cluster.scheduler.snapshot import ZONE
-from k8sarch.explain import ClusterView
 
 from .causes import Cause
 from .monitor import Monitor
-from .workloads import HOSTNAME, PREFERRED, REQUIRED, Workload, list_workloads
+from .workloads import HOSTNAME, PREFERRED, REQUIRED, Workload, is_zone_label, list_workloads
 
-TIMEOUT = minutes(20)
 PATCHABLE = ("Deployment", "StatefulSet", "ReplicaSet")
 NEW_OBJECTS = "new.yaml"
 
@@ -69,7 +67,7 @@ def suggest_repair(workload: Workload, causes: Collection[Cause], *, has_zones: 
         return None
     writer = _PatchWriter(workload, has_zones)
     # Each pod of a StatefulSet has its own volume. The pods of other workloads would have to share one.
-    has_own_disk = any("ReadWriteMany" not in get(claim, "spec.accessModes", ()) for claim in workload.claims)
+    has_own_disk = workload.has_exclusive_claim
     can_double = workload.kind == "StatefulSet" or not has_own_disk
     is_crowded = Cause.SAME_NODE in causes or Cause.SAME_ZONE in causes
     adds_replica = Cause.ONE_REPLICA in causes and can_double
@@ -87,7 +85,7 @@ def suggest_repair(workload: Workload, causes: Collection[Cause], *, has_zones: 
         writer.spread()
     if Cause.NO_CAPACITY in causes:
         writer.halve_requests()
-    if Cause.VOLUME in causes and workload.kind != "StatefulSet":
+    if (Cause.VOLUME in causes or Cause.ATTACHED in causes) and workload.kind != "StatefulSet":
         writer.replace_claims()
     if Cause.STRATEGY in causes and workload.kind == "Deployment" and can_double:
         writer.roll_gradually()
@@ -104,23 +102,23 @@ def suggest_repair(workload: Workload, causes: Collection[Cause], *, has_zones: 
 def apply_repair(cluster: Cluster, repair: Repair) -> tuple[tuple[Instant, str], ...]:
     """Apply a repair, wait until the workload is ready, and return the commands as lines of a tape.
 
-    The old pods are stopped first, as if the workload had always had the patch. Their rules and their requests
-    could otherwise block the rollout. Raises CommandError.
+    The old pods are stopped first, as if the workload had always had the patch. Their rules and their
+    requests could otherwise block the rollout. Raises CommandError.
     """
     workload = repair.workload
-    target = f"{workload.kind.lower()}/{workload.name} -n {workload.namespace}"
     replicas = get(repair.patch, "spec.replicas", workload.replicas)
     restarts = bool(get(repair.patch, "spec.template"))
     monitor = Monitor(cluster, [workload])
     monitor.runner.files = {NEW_OBJECTS: yaml.safe_dump_all(thawed(repair.objects))}
     if restarts:
-        monitor.execute(f"kubectl scale {target} --replicas=0")
-        monitor.wait(lambda: not monitor.histories[workload.key].pods, TIMEOUT)
+        monitor.execute(f"kubectl scale {workload.argument} --replicas=0")
+        monitor.settle(lambda: not monitor.histories[workload.key].pods)
     for command in repair.commands:
         monitor.execute(command)
     if restarts:
-        monitor.execute(f"kubectl scale {target} --replicas={replicas}")
-    Monitor(cluster, list_workloads(ClusterView(cluster).by_reference())).wait_until_settled(TIMEOUT)
+        monitor.execute(f"kubectl scale {workload.argument} --replicas={replicas}")
+    watcher = Monitor(cluster, list_workloads(monitor.objects))
+    watcher.settle(watcher.are_whole)
     return monitor.lines
 
 
@@ -159,7 +157,7 @@ class _PatchWriter:
 
     def unpin(self) -> None:
         def is_place(key: str) -> bool:
-            return key == HOSTNAME or key.endswith("/zone")
+            return key == HOSTNAME or is_zone_label(key)
 
         patch: Document = {}
         if keys := list(filter(is_place, self.spec.get("nodeSelector", ()))):
@@ -225,15 +223,15 @@ class _PatchWriter:
         volumes = []
         for volume in self.spec.get("volumes", ()):
             if (name := get(volume, "persistentVolumeClaim.claimName")) in claims:
-                spec = {field: claims[name][field] for field in ("accessModes", "resources")}
+                spec = {"accessModes": ["ReadWriteMany"], "resources": claims[name]["resources"]}
                 spec["storageClassName"] = get(NETWORK_STORAGE, "metadata.name")
-                self.create("v1", "PersistentVolumeClaim", f"{name}-regional", spec)
+                self.create("v1", "PersistentVolumeClaim", f"{name}-shared", spec)
                 volumes.append(
-                    {"name": volume["name"], "persistentVolumeClaim": {"claimName": f"{name}-regional"}}
+                    {"name": volume["name"], "persistentVolumeClaim": {"claimName": f"{name}-shared"}}
                 )
         if volumes:
             sentence = (
-                "Use a volume that all zones reach. Name such a class of your cluster, and copy the data."
+                "Use shared file storage, if the program allows it. Name your own class, and copy the data."
             )
             self.change_pods(sentence, {"volumes": volumes})
 

@@ -12,7 +12,7 @@ from .cells import Cell, Outcome
 from .plan import Failure, Plan
 from .repairs import Repair, suggest_repair
 from .rows import Row
-from .workloads import Workload, list_spreading_keys
+from .workloads import Workload, is_zone_label, list_spreading_keys
 
 
 class Finding(NamedTuple):
@@ -81,13 +81,13 @@ class Report:
         return suggest_repair(workload, causes, has_zones=self.plan.zones > 1)
 
     def describe_luck(self, workload: Workload) -> str:
-        """Return a warning if a workload outlasted the loss of nodes or zones only by its placement, or ""."""
+        """Return a warning if only its placement saved a workload from a lost node or zone, or ""."""
         if workload.replicas < 2 or workload.kind == "DaemonSet":
             return ""
         keys = list_spreading_keys(workload.pod_spec)
         has_rule = {
             "node": bool(keys or host_ports(workload.pod_spec)),
-            "zone": any("zone" in key for key in keys),
+            "zone": any(map(is_zone_label, keys)),
         }
         cells = self.list_cells(workload)
         lucky = []
@@ -104,8 +104,8 @@ class Report:
         )
 
     def select_replays(self, workload: Workload, repaired: Plan) -> list[Failure]:
-        """Return the failures that prove a repair: those that hit the workload before, and those that can hit
-        it where its pods are now."""
+        """Return the failures that prove a repair: those that hit the workload before, and those that can
+        hit it where its pods are now."""
         failed = [failure.key for failure, cell in self.list_cells(workload) if cell.exceeds()]
         nodes = {node for other in repaired.workloads if other.key == workload.key for node in other.nodes}
         return [
@@ -141,7 +141,7 @@ class Report:
         has_fewer = len(cells) < sum(cell.exceeds() for _failure, cell in self.list_cells(workload))
         helps = worst.severity[0] < before[0] or (worst.severity[0] == before[0] and has_fewer)
         return (
-            f"The patch {'helps only in part' if helps else 'does not help'}. At worst, {worst.summary}{harm}"
+            f"The patch {'helps only in part' if helps else 'does not help'}. At worst: {worst.summary}{harm}"
         )
 
     def plain(self) -> dict[str, Any]:

@@ -2,23 +2,21 @@
 
 from dataclasses import dataclass
 
-from k8sarch.cluster import Cluster
+from k8sarch.cluster import Cluster, Document, Interrupt, Kubectl
+from k8sarch.cluster.api.document import get
 from k8sarch.cluster.api.pod_state import is_active
-from k8sarch.cluster.kernel.clock import Duration, Instant, minutes, seconds
+from k8sarch.cluster.kernel.clock import Instant, minutes
 from k8sarch.explain.causes.records import Records
 
 from .cells import Cell, Judge, Outcome
 from .monitor import History, Monitor, rolls_all_pods
 from .plan import Failure, Plan
+from .workloads import RESTARTABLE
 
-# After the pods of a dead node are evicted, their disks stay attached to it for six minutes.
-RECOVERY_TIMEOUT = minutes(10)
-TOLERATION_MAX = minutes(60)  # a pod that tolerates a dead node for longer counts as stuck
 CONTROL_PLANE_OUTAGE = minutes(6)
-DRAIN_TIMEOUT = minutes(10)
 MAINTENANCE_TIME = minutes(1)
-DRAIN_FLAGS = f"--ignore-daemonsets --delete-emptydir-data --force --timeout={DRAIN_TIMEOUT // seconds(1)}s"
-RESTARTABLE = ("Deployment", "StatefulSet", "DaemonSet")
+DRAIN_FLAGS = "--ignore-daemonsets --delete-emptydir-data --force"
+NOT_RESTARTED = Cell(Outcome.UNTESTED, "not tested", "kubectl rollout restart does not replace its pods.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,24 +35,22 @@ def play_failure(cluster: Cluster, plan: Plan, failure: Failure) -> Row:
     """Play a failure of the plan in the cluster, which changes it. Raises CommandError."""
     cluster.take_changes()
     monitor = Monitor(cluster, plan.workloads)
-    if failure.kind == "drain":
-        _drain(monitor, failure.machines)
-    elif failure.kind == "restart":
-        _restart(monitor)
+    if failure.kind == "restart":
+        for history in filter(_can_restart, monitor.histories.values()):
+            _restart(monitor, history)
+    elif failure.kind == "drain":
+        for node in failure.machines:
+            _drain(monitor, node)
     else:
         for machine in failure.machines:
             monitor.execute(f"fault power_off machine={machine}")
-        if failure.kind == "control-plane":
-            monitor.wait(lambda: False, CONTROL_PLANE_OUTAGE)
-        else:
-            monitor.wait(monitor.are_whole, _find_longest_toleration(monitor) + RECOVERY_TIMEOUT)
+    if failure.kind == "control-plane":
+        monitor.wait(lambda: False, CONTROL_PLANE_OUTAGE)
+    elif failure.kind != "restart":
+        monitor.settle(monitor.are_whole)
     records = Records(monitor.changes)
     cells = {
-        key: Cell(
-            Outcome.UNTESTED,
-            "not tested",
-            f"kubectl rollout restart does not replace the pods of {history.workload.name}.",
-        )
+        key: NOT_RESTARTED
         if failure.kind == "restart" and not _can_restart(history)
         else Judge(monitor, records, failure, history).make_cell()
         for key, history in monitor.histories.items()
@@ -62,42 +58,35 @@ def play_failure(cluster: Cluster, plan: Plan, failure: Failure) -> Row:
     return Row(failure, cells, monitor.start, cluster.now, monitor.lines)
 
 
-def _find_longest_toleration(monitor: Monitor) -> Duration:
-    tolerations = (
-        toleration.get("tolerationSeconds", 0)
+def _drain(monitor: Monitor, node: str) -> None:
+    """Drain a node, give up if that is blocked, and let the node return."""
+    evictable = [
+        (history, key, pod["metadata"]["uid"])
         for history in monitor.histories.values()
-        for pod in history.pods.values()
-        for toleration in pod["spec"].get("tolerations", ())
-    )
-    return min(seconds(max(tolerations, default=0)), TOLERATION_MAX)
+        for key, pod in history.pods.items()
+        if pod["spec"].get("nodeName") == node and history.workload.kind != "DaemonSet"
+    ]
 
+    def list_remaining() -> list[tuple[History, Document]]:
+        pods = ((history, history.pods.get(key, {}), uid) for history, key, uid in evictable)
+        return [(history, pod) for history, pod, uid in pods if get(pod, "metadata.uid") == uid]
 
-def _drain(monitor: Monitor, nodes: tuple[str, ...]) -> None:
-    for node in nodes:
-        evictable = [
-            (history, key, pod["metadata"]["uid"])
-            for history in monitor.histories.values()
-            for key, pod in history.pods.items()
-            if pod["spec"].get("nodeName") == node and history.workload.kind != "DaemonSet"
-        ]
-        monitor.execute(f"kubectl drain {node} {DRAIN_FLAGS}", DRAIN_TIMEOUT + minutes(1))
-        for history, key, uid in evictable:
-            pod = history.pods.get(key)
-            history.blocks_drain |= pod is not None and pod["metadata"]["uid"] == uid and is_active(pod)
-        monitor.wait(monitor.are_whole, MAINTENANCE_TIME)
-        monitor.execute(f"kubectl uncordon {node}")
-        monitor.wait(monitor.are_whole, MAINTENANCE_TIME)
-    monitor.wait_until_settled(RECOVERY_TIMEOUT)
+    line = f"kubectl drain {node} {DRAIN_FLAGS}"
+    monitor.runner.execute(Kubectl(line))
+    monitor.settle(lambda: not list_remaining())
+    for history, pod in list_remaining():
+        history.blocks_drain |= is_active(pod)
+    if list_remaining():
+        monitor.runner.execute(Interrupt(line))
+    monitor.wait(monitor.are_whole, MAINTENANCE_TIME)
+    monitor.execute(f"kubectl uncordon {node}")
+    monitor.wait(monitor.are_whole, MAINTENANCE_TIME)
 
 
 def _can_restart(history: History) -> bool:
     return history.workload.kind in RESTARTABLE and rolls_all_pods(history.document)
 
 
-def _restart(monitor: Monitor) -> None:
-    for history in filter(_can_restart, monitor.histories.values()):
-        workload = history.workload
-        monitor.execute(
-            f"kubectl rollout restart {workload.kind.lower()}/{workload.name} -n {workload.namespace}"
-        )
-        monitor.wait_until_settled(TOLERATION_MAX, [history])
+def _restart(monitor: Monitor, history: History) -> None:
+    monitor.execute(f"kubectl rollout restart {history.workload.argument}")
+    monitor.settle(lambda: history.is_whole)

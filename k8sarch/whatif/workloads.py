@@ -8,9 +8,12 @@ from k8sarch.cluster.api.selectors import document_selects, has_labels
 from k8sarch.cluster.api.volumes import claim_names
 
 HOSTNAME = "kubernetes.io/hostname"
-CONTROLLERS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController")
+RESTARTABLE = ("Deployment", "StatefulSet", "DaemonSet")
+CONTROLLERS = (*RESTARTABLE, "ReplicaSet", "ReplicationController")
 BATCH = ("CronJob", "Job")
+NOT_LASTING = "It runs to completion, and the report judges only what keeps running."
 SYSTEM_NAMESPACES = ("kube-system", "kube-public", "kube-node-lease")
+SHARED_MODES = ("ReadWriteMany", "ReadOnlyMany")
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
@@ -47,8 +50,23 @@ class Workload:
         return self.document["metadata"]["name"]
 
     @property
+    def argument(self) -> str:
+        """How kubectl names it: "deployment/web -n shop"."""
+        return f"{self.kind.lower()}/{self.name} -n {self.namespace}"
+
+    @property
+    def has_exclusive_claim(self) -> bool:
+        """Whether it has a volume that only one node can use at a time."""
+        return any({*SHARED_MODES}.isdisjoint(claim["spec"]["accessModes"]) for claim in self.claims)
+
+    @property
     def pod_spec(self) -> Document:
         return find_pod_spec(self.document)
+
+
+def is_zone_label(key: str) -> bool:
+    """Whether a label of nodes names their zone. Older releases and storage drivers have labels of their own."""
+    return key.rpartition("/")[2] == "zone"
 
 
 def identify(document: Document) -> str:

@@ -38,6 +38,7 @@ from .facts import ContainerStarted, ContainerStopped, ContainerThrottled, Sandb
 from .image import MEBIBYTE, Image
 from .image_store import FILE as IMAGES
 from .images import image_named
+from .images.unknown import STAND_IN
 from .lookups import Lookup, look_up, names_to_try
 from .messages import (
     ContainerExited,
@@ -384,7 +385,7 @@ class Containers(Component):
             attempt,
             reference=reference,
             config=config,
-            cpu=CpuTime(config.cpu_limit),
+            cpu=CpuTime(0 if image.name.startswith(STAND_IN) else config.cpu_limit),
             earlier=previous and replace(previous, files=None, earlier=None),
         )
         sandbox.processes[container] = process

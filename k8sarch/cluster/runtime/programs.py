@@ -38,6 +38,7 @@ from .container_states import RUNNING
 from .cpu_time import PERIOD
 from .host_paths import HOST
 from .image import Image
+from .images.unknown import STAND_IN
 from .lookups import ANSWER_TIME, ask, names_to_try
 from .messages import START_ERROR, HookEnded
 from .pages import ALL_HEALTHY, HEALTHY, page
@@ -471,7 +472,7 @@ class Programs:
             if process.is_serving and process.image.name == PROXY_IMAGE:
                 request = HttpRequest(host, port, path, method=method, headers=headers)
                 return serve_gateway(Surroundings(self.containers, sandbox, process), request)
-            if process.is_serving and port in (80, 443):
+            if process.is_serving and port in (80, 443) and not process.image.name.startswith(STAND_IN):
                 arguments = (*process.config.command, *process.config.args)
                 if controller := ingress_controller(process.reference, arguments):
                     return serve_ingress(

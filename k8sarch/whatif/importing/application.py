@@ -22,9 +22,9 @@ from k8sarch.explain.script import Observer, Runner
 
 from ..monitor import Monitor
 from ..plan import NOTES
-from ..workloads import SYSTEM_NAMESPACES, find_pod_spec, find_services, identify, list_workloads
+from ..workloads import RESTARTABLE, SYSTEM_NAMESPACES, find_pod_spec, find_services, identify, list_workloads
 from . import cleaning
-from .inventory import NO_EFFECT, OTHER_NAMESPACE, Inventory
+from .inventory import NO_EFFECT, OTHER_NAMESPACE, SYSTEM, Inventory
 from .machines import Machines, Size, copy_nodes, invent_nodes, is_control_plane
 from .reading import File, InputError, read_objects
 from .volumes import ZONAL_STORAGE, Storage, clean_volume
@@ -109,7 +109,8 @@ def start_application(application: Application, cluster: Cluster, *observers: Ob
         if reference not in objects:
             origin = application.origins.get(identify(document), "A stand-in")
             raise InputError(f"{origin}: {refusals.get(reference, f'{reference} could not be created.')}")
-    Monitor(cluster, list_workloads(objects), *observers).wait_until_settled(START_TIMEOUT)
+    monitor = Monitor(cluster, list_workloads(objects), *observers)
+    monitor.settle(monitor.are_whole, START_TIMEOUT)
 
 
 def join_names(names: Sequence[str]) -> str:
@@ -132,6 +133,8 @@ class _Importer:
             "Your programs do not run. Each container is a stand-in that starts at once, passes its probes "
             "and stops when it is asked to. Real programs take longer, so real outages last longer."
         ]
+        if count := sum(inventory.dropped.get(SYSTEM, Counter())[kind] for kind in RESTARTABLE):
+            self.assumed.append(f"The workloads in kube-system are not tested; the input has {count}.")
         self.workloads = self._apply_autoscalers()
         self.machines = self._build_machines(size, is_partial)
         has_zones = any(ZONE in node["metadata"]["labels"] for node in self.machines.workers)
@@ -150,7 +153,7 @@ class _Importer:
         kept = self._describe_kept()
         self._add_stand_ins()
         self.assumed += [
-            f"A volume of {f'the class {name}' if name else 'the default class'} is {reach}."
+            f"A volume of {f'the class {name[:63]!a}' if name else 'the default class'} is {reach}."
             for name, reach in self.storage.assumed.items()
         ]
         self._add_notes()

@@ -14,6 +14,7 @@ from k8sarch.cluster.runtime.images.unknown import STAND_IN
 PLACEHOLDER = "placeholder"
 OPTION = re.compile(r"--[a-z][a-z.-]{0,60}(=|$)")
 SLEEP = re.compile(r"\bsleep (\d{1,4})\b")
+TAG = re.compile(r"\w[\w.-]{0,127}", re.ASCII)
 NOT_A_NAME = re.compile(r"[^a-z0-9]+")
 SYSTEM_ANNOTATION = re.compile(r"([^/]*\.)?(kubernetes|k8s)\.io/")  # Kubernetes validates their values
 PROBES = ("startupProbe", "livenessProbe", "readinessProbe")
@@ -98,6 +99,8 @@ def _clean_volume(volume: Document) -> Document:
 
 def _clean_container(container: Document) -> Document:
     result = pick(container, *CONTAINER_FIELDS) | {"image": name_stand_in(container.get("image", ""))}
+    if result.get("imagePullPolicy") == "Never":  # no machine has the image yet
+        result["imagePullPolicy"] = "IfNotPresent"
     if "volumeMounts" in result:
         result["volumeMounts"] = [pick(mount, "name", "mountPath") for mount in result["volumeMounts"]]
     if words := [*container.get("command", ()), *container.get("args", ())]:
@@ -117,7 +120,7 @@ def name_stand_in(image: str) -> str:
     """Return the image that stands for another: stand-in/web:2 for registry.example.com/team/web:2."""
     name = full_name(image.strip())
     program = NOT_A_NAME.sub("-", name.repository.rpartition("/")[2].lower()).strip("-") or "program"
-    return f"{STAND_IN}{program}:{name.tag or 'pinned'}"
+    return f"{STAND_IN}{program[:100]}:{name.tag if TAG.fullmatch(name.tag) else 'unknown'}"
 
 
 def _clean_argument(word: str) -> str:

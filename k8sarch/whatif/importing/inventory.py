@@ -1,5 +1,6 @@
 """Sorts the objects of the input: which are workloads, whose pods are where, and what is left out."""
 
+import re
 from collections import Counter
 from collections.abc import Sequence
 
@@ -9,7 +10,15 @@ from k8sarch.cluster.api.pod_state import is_active
 from k8sarch.cluster.api.resources import BY_KIND
 from k8sarch.cluster.api.schema import conformed
 
-from ..workloads import BATCH, CONTROLLERS, SYSTEM_NAMESPACES, find_controller, find_workload_key, identify
+from ..workloads import (
+    BATCH,
+    CONTROLLERS,
+    NOT_LASTING,
+    SYSTEM_NAMESPACES,
+    find_controller,
+    find_workload_key,
+    identify,
+)
 from .cleaning import replace_data
 from .reading import InputError, Source
 
@@ -61,7 +70,7 @@ class Inventory:
         return [document for document in self.objects.values() if document["kind"] == kind]
 
     def drop(self, document: Document, reason: str) -> None:
-        self.dropped.setdefault(reason, Counter())[document["kind"][:60]] += 1
+        self.dropped.setdefault(reason, Counter())[_clean_name(document["kind"])] += 1
 
     def _add(self, source: Source) -> None:
         document = source.document
@@ -90,26 +99,26 @@ class Inventory:
         has_pods = any(get(document, ("spec", field)) for field in POD_FIELDS)
         is_template = document["kind"].endswith(("Secret", "Template"))
         if has_pods and not is_template and not self._check_namespace(namespace):
-            key = f"{document['kind']}/{namespace}/{get(document, 'metadata.name')}"[:300]
+            key = "/".join(map(_clean_name, (document["kind"], namespace, get(document, "metadata.name"))))
             self.untested[key] = "An operator creates its pods, and no operator runs here."
             self.origins[key] = source.origin
 
     def _check_namespace(self, namespace: str | None) -> str:
         """Return why the objects of a namespace are left out, or ""."""
-        if namespace in self._namespaces or namespace is None:
-            return ""
-        return SYSTEM if namespace in SYSTEM_NAMESPACES else OTHER_NAMESPACE if self._namespaces else ""
+        if namespace in SYSTEM_NAMESPACES:
+            return SYSTEM
+        return OTHER_NAMESPACE if namespace and self._namespaces and namespace not in self._namespaces else ""
 
     def _sort_controller(self, document: Document) -> None:
         key, owner = identify(document), find_controller(document)
         is_old_revision = document["kind"] == "ReplicaSet" and owner and not get(document, "spec.replicas")
-        if owner in self.workloads or owner in self.untested or is_old_revision:
-            if document["kind"] in ("ReplicaSet", "Job"):
-                self.drop(document, RECREATED)
-                return
+        has_known_owner = owner in self.workloads or owner in self.untested
+        if is_old_revision or (has_known_owner and document["kind"] in ("ReplicaSet", "Job")):
+            self.drop(document, RECREATED)
+            return
         self.untested.pop(owner, None)  # the operator has done its work
         if document["kind"] in BATCH:
-            self.untested[key] = "It runs to completion, and the report judges only what keeps running."
+            self.untested[key] = NOT_LASTING
         else:
             self.workloads[key] = document
 
@@ -120,6 +129,8 @@ class Inventory:
             self.workloads[key] = pod
         else:
             self.drop(pod, RECREATED if key in self.workloads else NO_EFFECT)
+            if not owner and not is_hook and is_active(pod):
+                self.untested[key] = NOT_LASTING
         if not _is_running(pod):
             return
         if key in self.workloads:
@@ -129,6 +140,11 @@ class Inventory:
         if owner and not owner.startswith(("Job/", "Node/")):
             self.untested.setdefault(owner, "The input has its pods, but no controller that runs here.")
             self.origins.setdefault(owner, self.origins[identify(pod)])
+
+
+def _clean_name(name: object) -> str:
+    """Nothing validates the names in a custom object, and they are printed in a terminal."""
+    return re.sub(r"[^\w.:-]", "?", str(name)[:253], flags=re.ASCII)
 
 
 def _is_running(pod: Document) -> bool:

@@ -5,7 +5,7 @@ node had, so that affinities and local volumes still find it.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from string import ascii_lowercase
 from typing import NamedTuple
@@ -19,7 +19,7 @@ from k8sarch.cluster.kubelet.admission import REQUIRED_AFFINITY, pod_requests
 from k8sarch.cluster.scheduler.snapshot import ZONE
 from k8sarch.cluster.spec import CONTROL_PLANES
 
-from ..workloads import HOSTNAME, list_spreading_keys
+from ..workloads import HOSTNAME, is_zone_label, list_spreading_keys
 from .cleaning import pick
 
 OLD_ZONE = "failure-domain.beta.kubernetes.io/zone"
@@ -110,24 +110,24 @@ def invent_nodes(
 ) -> Machines:
     """Return workers of this size, with the labels and devices that the pods and volumes require. `names`:
     the nodes on which pods of the input ran."""
-    demands = [
-        *(
-            spec.get("nodeSelector", {}) | _find_labels(get(spec, REQUIRED_AFFINITY, {}))
-            for spec in pod_specs
-        ),
-        *(_find_labels(get(volume, "spec.nodeAffinity.required", {})) for volume in volumes),
-    ]
-    terms = [
+    affinities = [
         *(get(spec, REQUIRED_AFFINITY, {}) for spec in pod_specs),
         *(get(volume, "spec.nodeAffinity.required", {}) for volume in volumes),
     ]
-    named_zones, named_hosts = (_list_values(key, demands, terms) for key in (ZONE, HOSTNAME))
+    selectors = [spec.get("nodeSelector", {}) for spec in pod_specs] + [{}] * len(volumes)
+    demands = list(map(_find_demand, selectors, affinities))
+    named_zones = [
+        zone for demand in demands for key in filter(is_zone_label, demand) for zone in demand[key]
+    ]
+    named_zones = list(dict.fromkeys(named_zones))
+    named_hosts = [host for demand in demands for host in demand.get(HOSTNAME, ())]
     other_zones = [zone for zone in ascii_lowercase if zone not in named_zones]
     hosts = list(dict.fromkeys([*names, *named_hosts]))
     count = max(size.nodes, len(hosts))
     zones = [*named_zones, *other_zones][: min(max(size.zones, len(named_zones)), count)]
     pools = _group_demands(demands)
-    keys = {key: None for spec in pod_specs for key in list_spreading_keys(spec)}
+    keys = [key for spec in pod_specs for key in list_spreading_keys(spec)]
+    keys += [key for demand in demands for key in filter(is_zone_label, demand)]
     devices = {
         name: str(DEVICES_PER_NODE * max(amount.size // 1000, 1))
         for spec in pod_specs
@@ -140,44 +140,31 @@ def invent_nodes(
     for index in range(count):
         name, zone = f"worker-{index + 1}", zones[index * len(zones) // count]
         host = hosts[index] if index < len(hosts) else name
-        labels = {key: zone if "zone" in key else name for key in keys} | pools[index % len(pools)]
+        labels = {key: zone if is_zone_label(key) else name for key in keys} | pools[index % len(pools)]
         labels |= {HOSTNAME: host[:63].rstrip("-."), ZONE: zone}
         workers.append({"metadata": {"name": name, "labels": labels}, "status": {"capacity": capacity}})
     return Machines(workers, [], {host: f"worker-{number}" for number, host in enumerate(hosts, start=1)})
 
 
-def _list_expressions(required: Document) -> Iterator[Document]:
-    """Yield the expressions of the first term of a node selector. A node has to match only one term."""
-    for term in required.get("nodeSelectorTerms", [])[:1]:
-        yield from term.get("matchExpressions", ())
+def _find_demand(selector: Mapping[str, str], required: Document) -> dict[str, list[str]]:
+    """Return the labels that a nodeSelector and a required node affinity ask for, with the possible values."""
+    demand = {key: [value] for key, value in selector.items()}
+    for term in required.get("nodeSelectorTerms", [])[:1]:  # a node has to match only one
+        for expression in term.get("matchExpressions", ()):
+            if expression.get("operator") == "In" and expression.get("values"):
+                demand[expression["key"]] = expression["values"]
+            elif expression.get("operator") == "Exists" and expression["key"] not in (HOSTNAME, ZONE):
+                demand[expression["key"]] = ["true"]
+    return demand
 
 
-def _find_labels(required: Document) -> dict[str, str]:
-    """Return labels that satisfy a required node affinity."""
-    return {
-        expression["key"]: (expression.get("values") or ["true"])[0]
-        for expression in _list_expressions(required)
-        if expression.get("operator") in ("In", "Exists")
-    }
-
-
-def _list_values(key: str, demands: Iterable[Mapping[str, str]], terms: Iterable[Document]) -> list[str]:
-    """Return all values of a label that selectors and affinities name."""
-    expressions = (expression for term in terms for expression in _list_expressions(term))
-    named = [
-        value
-        for expression in expressions
-        if (expression.get("key"), expression.get("operator")) == (key, "In")
-        for value in expression.get("values", ())
-    ]
-    return list(dict.fromkeys([*named, *(labels[key] for labels in demands if key in labels)]))
-
-
-def _group_demands(demands: Iterable[Mapping[str, str]]) -> list[dict[str, str]]:
+def _group_demands(demands: Iterable[Mapping[str, list[str]]]) -> list[dict[str, str]]:
     """Return the labels of as few node pools as are needed."""
     pools: list[dict[str, str]] = [{}]
     for demand in demands:
-        labels = {key: value for key, value in demand.items() if key not in (ZONE, HOSTNAME)}
+        labels = {
+            key: values[0] for key, values in demand.items() if key != HOSTNAME and not is_zone_label(key)
+        }
         pool = next((pool for pool in pools if pool | labels == labels | pool), None)
         if pool is None:
             pools.append(labels)

@@ -68,8 +68,8 @@ def _read_file(name: str, reader: "_EventReader") -> Iterator[Source]:
 
 
 class _EventReader:
-    """Yields the events of a YAML text with the aliases written out, and adds the key LINE to documents and
-    to the items of their lists. `room`: the size that further events may have."""
+    """Yields the events of a YAML text with the aliases written out, and adds the key LINE to the items of
+    the outermost lists. `room`: the size that further events may have."""
 
     def __init__(self, text: str, room: int) -> None:
         self.text = text
@@ -83,10 +83,10 @@ class _EventReader:
             yield event
             if isinstance(event, yaml.NodeEvent) and not parents:
                 self.document_lines.append(self.line)
-            if isinstance(event, yaml.MappingStartEvent) and parents[-1:] == [yaml.SequenceStartEvent]:
-                if len(parents) <= 2:
-                    yield yaml.ScalarEvent(None, None, (True, False), LINE)
-                    yield yaml.ScalarEvent(None, None, (True, False), str(self.line))
+            is_item = len(parents) <= 2 and parents[-1:] == [yaml.SequenceStartEvent]
+            if is_item and isinstance(event, yaml.MappingStartEvent):
+                yield yaml.ScalarEvent(None, None, (True, False), LINE)
+                yield yaml.ScalarEvent(None, None, (True, False), str(self.line))
             if isinstance(event, yaml.CollectionStartEvent):
                 parents.append(type(event))
             elif isinstance(event, yaml.CollectionEndEvent):
@@ -134,7 +134,7 @@ def _merge_keys(value: Any) -> Any:
 
 
 def _list_items(value: Any, name: str, line: int, defaults: Document) -> Iterator[Source]:
-    """Yield an object, or the items of a list. `defaults`: the kind of the items of a PodList, for example."""
+    """Yield an object, or the items of a list. `defaults` has the kind for the items of a PodList."""
     if value is None:
         return
     if isinstance(value, list):

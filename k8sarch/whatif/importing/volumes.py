@@ -12,6 +12,7 @@ from k8sarch.cluster.api.resources.storageclass import WAIT
 from k8sarch.cluster.api.volumes import IS_DEFAULT, NETWORK_DISK
 from k8sarch.cluster.apiserver.first_objects import DEFAULT_STORAGE, NETWORK_STORAGE
 
+from ..workloads import SHARED_MODES
 from .cleaning import pick
 
 ZONAL_STORAGE = {
@@ -29,7 +30,6 @@ REACH = {LOCAL: "a folder on one node", ZONAL: "a disk in one zone", REGIONAL: "
 # Words in the names of classes, in their provisioners and in their parameters
 LOCAL_WORDS = re.compile(r"local|hostpath|no-provisioner|lvm")
 REGIONAL_WORDS = re.compile(r"nfs|efs|ceph|rbd|file|longhorn|gluster|regional|zrs|network-disk")
-SHARED_MODES = ("ReadWriteMany", "ReadOnlyMany")
 
 
 class Storage:

@@ -16,7 +16,7 @@ from .nginx import NGINX
 from .pause import PAUSE
 from .policy import POLICY
 from .slow_start import SLOW_START
-from .unknown import unknown_image
+from .unknown import STAND_IN, unknown_image
 from .web import WEB
 from .well_known import WELL_KNOWN
 
@@ -54,4 +54,6 @@ def image_named(reference: str, runs_to_completion: bool = False) -> Image:
 
 def why_refused(reference: str) -> str:
     """Return the error of a pull, or "" if the registry has the image."""
+    if reference.startswith(STAND_IN):
+        return ""
     return why_absent(reference, BY_NAME.get(repository_of(reference)))

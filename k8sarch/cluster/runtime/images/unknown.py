@@ -13,7 +13,7 @@ from ...kernel.clock import ms, seconds
 from ...shell.call import MARK
 from ..image import Image
 
-STAND_IN = "stand-in/"  # how the images of an imported application begin
+STAND_IN = "stand-in/"  # how the images of an imported application begin; these need no CPU time
 WORK_TIME = seconds(2)  # of a container that runs to completion
 # official images that start a shell, which ends at once without a terminal
 SHELL_IMAGES = ("almalinux", "amazonlinux", "archlinux", "eclipse-temurin", "oraclelinux", "photon", "rust")
@@ -21,12 +21,13 @@ SHELL_IMAGES = ("almalinux", "amazonlinux", "archlinux", "eclipse-temurin", "ora
 
 def unknown_image(name: str, runs_to_completion: bool) -> Image:
     """Return the behaviour that is assumed for an image."""
+    is_stand_in = name.startswith(STAND_IN)
     return Image(
         name,
         size=60_000_000,
-        starts=0 if name.startswith(STAND_IN) else ms(500),  # so that no CPU limit delays a stand-in
+        starts=0 if is_stand_in else ms(500),
         exits=WORK_TIME if runs_to_completion else None,
-        program=name.rpartition("/")[2],
+        program="stand-in" if is_stand_in else name.rpartition("/")[2],
         prints=(f"{MARK} {assumption(name, runs_to_completion)}",),
         command=("sh",) if name in SHELL_IMAGES else (),
         tools="busybox bash curl",

@@ -99,8 +99,8 @@ class Report:
         if not lucky:
             return ""
         return (
-            f"Only a lucky placement protects {workload.name}: its pods are in different {' and '.join(lucky)} "
-            "now, but no spread constraint or anti-affinity keeps them so."
+            f"Only a lucky placement protects {workload.name}: no spread constraint or anti-affinity "
+            f"distributes its pods over the {' or '.join(lucky)}."
         )
 
     def select_replays(self, workload: Workload, repaired: Plan) -> list[Failure]:

@@ -65,7 +65,7 @@ class Workload:
 
 
 def is_zone_label(key: str) -> bool:
-    """Whether a label of nodes names their zone. Older releases and storage drivers have labels of their own."""
+    """Whether a label of nodes names their zone. Old releases and storage drivers have their own."""
     return key.rpartition("/")[2] == "zone"
 
 

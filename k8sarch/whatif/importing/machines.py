@@ -147,7 +147,7 @@ def invent_nodes(
 
 
 def _find_demand(selector: Mapping[str, str], required: Document) -> dict[str, list[str]]:
-    """Return the labels that a nodeSelector and a required node affinity ask for, with the possible values."""
+    """Return the labels that a nodeSelector and a required node affinity ask for, with their values."""
     demand = {key: [value] for key, value in selector.items()}
     for term in required.get("nodeSelectorTerms", [])[:1]:  # a node has to match only one
         for expression in term.get("matchExpressions", ()):

@@ -176,6 +176,8 @@ async def analyse(tape: Tape, count: int, start: int, end: int, owner: str) -> r
         raise Refused(
             _("Learners cannot add or remove machines. Go back in time, and solve it without that.")
         )
+    if any(line.startswith("visitors ") for _at, line in tape.lines):
+        raise Refused(_("An exercise cannot send the visitors to another Service. Start over without that."))
     try:
         recorded = await sandboxes.jobs.run(recording.analyse_tape, tape, count, start, end, owner=owner)
     except sandboxes.JobError as error:

@@ -43,6 +43,7 @@ MESSAGES = (
     {"do": "inject", "fault": "slow_link", "machine": "worker-1", "delay": "100ms"},
     {"do": "inject", "fault": "kill_process", "machine": "worker-1", "process": "kubelet"},
     {"do": "remove_worker", "machine": "worker-2"},
+    {"do": "send_visitors", "service": "shop/api"},
     {"do": "move", "line": "bind worker-1"},
     {"do": "say", "line": "The network"},
     {"do": "interrupt", "line": "get pods -w"},

@@ -24,7 +24,7 @@ from k8sarch.explain.scenes import routes
 from k8sarch.explain.view import ClusterView
 
 ENDPOINTS_SHOWN = 4
-SERVICES_SHOWN = 12
+SERVICES_SHOWN = 24
 TYPED_PRECEDENCE = seconds(15)  # how long a typed request takes precedence over a visitor's failed request
 TYPED_MAX_AGE = seconds(60)
 FAILURE_SHOWN = seconds(1)  # after its cause has gone

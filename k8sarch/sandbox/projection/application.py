@@ -15,17 +15,25 @@ def get_own_service(tables: Tables) -> str | None:
     return tables["metrics"].get("shop", {}).get("service")
 
 
-def is_counted(tables: Tables, kind: str, key: str) -> bool:
-    """Whether the pods of a workload count. `key` is its own or that of a pod."""
+def is_in_application(tables: Tables, key: str) -> bool:
+    """Whether the object with this "namespace/name" belongs to the application."""
     if get_own_service(tables) is None:
-        return kind == "Deployment" and key.startswith("shop/")
-    return kind in ("Deployment", "StatefulSet", "DaemonSet") and not WITHOUT_SYSTEM_PODS.omits_object(key)
+        return key.startswith("shop/")
+    return not WITHOUT_SYSTEM_PODS.omits_object(key)
 
 
 def list_counted_pods(tables: Tables) -> list[tuple[str, PodRow]]:
     """Return the keys and rows of the pods that count."""
+    pods = tables["pods"].items()
+    if get_own_service(tables) is None:
+        return [
+            (key, row)
+            for key, row in pods
+            if key.startswith("shop/") and row["owner"].startswith("ReplicaSet ")
+        ]
     return [
         (key, row)
-        for key, row in tables["pods"].items()
-        if is_counted(tables, row["owner"].partition(" ")[0].replace("ReplicaSet", "Deployment"), key)
+        for key, row in pods
+        if row["owner"].startswith(("ReplicaSet ", "StatefulSet ", "DaemonSet "))
+        and not WITHOUT_SYSTEM_PODS.omits_object(key)
     ]

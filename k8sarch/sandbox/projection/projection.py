@@ -55,7 +55,7 @@ class Projection:
         self.shapes = dict(SHOP_SHAPES)  # of each application, by namespace and name
         self.first_images: dict[str, str] = {}  # application → the image of its first pod
         self.shop_pods: dict[str, str] = {}  # key of a pod of the application, existing or gone → its name
-        self.set_sizes: dict[tuple[str, str], int] = {}  # kind and key of a StatefulSet or DaemonSet → pods
+        self.set_sizes: dict[tuple[str, str], int] = {}  # StatefulSet or DaemonSet (resource, key) → pods
         # The visitors' requests of the last 10 s: instant, whether it was answered, latency, path.
         self.answers: list[tuple[int, bool, int, tuple[str, ...]]] = []
         self.totals = [0, 0]  # all answered requests, and all failed ones

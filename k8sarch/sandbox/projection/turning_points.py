@@ -74,7 +74,7 @@ from k8sarch.cluster import (
 from k8sarch.explain import STATIC_PODS, component_of, events, without_header
 from k8sarch.explain.events import Event
 from k8sarch.sandbox.limits import LINE_LENGTH_MAX
-from k8sarch.sandbox.projection.application import get_own_service, list_counted_pods
+from k8sarch.sandbox.projection.application import get_own_service, is_in_application
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.rows import Row, truncate
@@ -432,7 +432,7 @@ class TurningPoints:
         self.is_short = run is not None and run["below_since"] is not None
         if self.is_short or not was_short:
             return None
-        pods = list_counted_pods(self.tables)
+        pods = [(key, row) for key, row in self.tables["pods"].items() if is_in_application(self.tables, key)]
         newest = max(((row["born"], f"pods/{key}") for key, row in pods), default=("", ""))
         name = "shop" if get_own_service(self.tables) is None else "application"
         return Point(newest[1], f"All pods of the {name} are ready.")

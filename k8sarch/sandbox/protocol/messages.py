@@ -151,7 +151,7 @@ class ProjectionMessage(ClockState):
     tables: Tables
     at: int  # the instant that is shown
     number: int  # of the last change
-    spec: dict[str, object]  # with `hidden`, pages get only what the cluster can know until the task is done
+    spec: dict[str, object]  # `hidden` and `warm_up`; `system_pods` and `start` unless they are hidden
     faults: list[Fault]
     reading: list[str]  # the ways in which a line of kubectl that changes nothing can begin
     digest: str  # equal histories have equal digests; empty while something is hidden

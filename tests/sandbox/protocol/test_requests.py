@@ -58,6 +58,7 @@ def test_valid_request_is_parsed(content, expected):
         ),
         ({"do": "interrupt", "line": "get pods -w"}, 'interrupt "kubectl get pods -w"'),
         ({"do": "remove_worker", "machine": "worker-3"}, "machine remove worker-3"),
+        ({"do": "send_visitors", "service": "shop/api"}, "visitors shop/api"),
     ],
 )
 def test_request_gives_its_command(content, line):

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8sarch.cluster import Change, Document, Fact, ObjectStored, RoutineStored, find_condition
 from k8sarch.explain import ClusterView
-from k8sarch.sandbox.projection.application import get_own_service, is_counted, list_counted_pods
+from k8sarch.sandbox.projection.application import get_own_service, is_in_application, list_counted_pods
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
 from k8sarch.sandbox.projection.rows import Fold, truncate
 from k8sarch.sandbox.protocol.rows import PodRow, WorkloadRow
@@ -260,10 +260,10 @@ def _set_stored(
 ) -> None:
     """A StatefulSet or a DaemonSet. Only its desired pods are kept."""
     if fact.verb == "deleted":
-        projection.set_sizes.pop((document["kind"], key), None)
+        projection.set_sizes.pop((fact.resource, key), None)
     else:
         scheduled = document.get("status", {}).get("desiredNumberScheduled", 0)
-        projection.set_sizes[document["kind"], key] = document["spec"].get("replicas", scheduled)
+        projection.set_sizes[fact.resource, key] = document["spec"].get("replicas", scheduled)
     update_ready_count(projection)
 
 
@@ -300,9 +300,10 @@ def _slice_stored(
 def update_ready_count(projection: Projection) -> None:
     """Count the desired and the ready pods of the application."""
     tables = projection.tables
-    sizes = {(row["kind"], key): row["desired"] for key, row in tables["workloads"].items()}
-    sizes |= projection.set_sizes
-    desired = sum(size for (kind, key), size in sizes.items() if is_counted(tables, kind, key))
+    sizes = [(key, row["desired"]) for key, row in tables["workloads"].items() if row["kind"] == "Deployment"]
+    if get_own_service(tables) is not None:
+        sizes += [(key, size) for (_, key), size in projection.set_sizes.items()]
+    desired = sum(size for key, size in sizes if is_in_application(tables, key))
     ready = sum(row["ready"] and row["deleting"] is None for _, row in list_counted_pods(tables))
     projection.set("metrics", "shop", desired=desired, ready=ready)
 

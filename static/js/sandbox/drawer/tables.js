@@ -173,7 +173,7 @@ function describeMachine(projection, name, row) {
     name,
     [
       whyButton(`machines/${name}`, name),
-      row.zone ? row.zone.toUpperCase() : '',
+      row.zone.length > 1 ? row.zone : row.zone.toUpperCase(),
       machineState(projection, name, row).word,
       node ? `Ready=${node.ready}` : row.role === 'worker' ? t('no Node yet') : t('it has no Node'),
       node?.taints?.length ? node.taints.join(', ') : t('none'),

@@ -40,7 +40,9 @@ export class ManifestTab {
     this.#page = page;
     this.#editor = new Editor(page, page.part('editor'), {
       name: t('Manifest'),
-      text: readStored(MANIFEST_STORAGE_KEY) ?? buildExample(findOwnService(page.projection) === null ? 'shop' : 'default'),
+      text:
+        readStored(MANIFEST_STORAGE_KEY) ??
+        buildExample(findOwnService(page.projection) === null ? 'shop' : 'default'),
       isManifest: true,
       onChange: (text) => store(MANIFEST_STORAGE_KEY, text),
       save: (text) => this.#apply(text),

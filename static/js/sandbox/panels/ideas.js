@@ -6,6 +6,7 @@ import { t } from '../i18n.js';
 /** @import { Projection } from '../state/projection.js' */
 
 const WEB_PODS = 5;
+const SYSTEM_SERVICE = /^(kube-system\/|default\/kubernetes$)/;
 
 /**
  * The suggestions that make sense now. A machine that is off is switched on before another one is switched off.
@@ -30,7 +31,7 @@ export function draw(projection) {
   }
   if (hasShop(projection) && webPods.length < WEB_PODS)
     buttons.push(drawButton('scale', `scale:${WEB_PODS}`, t('Ask for five web pods')));
-  const service = listUnvisitedServices(projection).find((key) => !key.startsWith('kube-system/'));
+  const service = listUnvisitedServices(projection).find((key) => !SYSTEM_SERVICE.test(key));
   if (service && !machines.users)
     buttons.push(drawButton('visitors', `visitors:${service}`, t('Send visitors to {service}', { service })));
   if (leader && !deadMachine)

@@ -141,6 +141,7 @@ async def test_invalid_messages_get_errors_and_keep_the_socket_open():
             '{"do": "inject"}',
             '{"do": "inject", "fault": "power_off", "machine": "worker-9"}',
             '{"do": "dance"}',
+            '{"do": "send_visitors", "service": "shop/nothing"}',
             '{"do": "remove_worker", "machine": "cp-1"}',
             '{"do": "add_worker", "zone": "z"}',
         ):
@@ -174,6 +175,20 @@ async def test_workers_are_added_and_removed():
         machines = host.worker.sandboxes[record.id].projection.tables["machines"]
 
     assert [name for name in machines if name.startswith("worker-")] == ["worker-2", "worker-3", "worker-4"]
+
+
+@pytest.mark.parametrize("kind", [SandboxRecord.OWN, SandboxRecord.LESSON, SandboxRecord.EXERCISE])
+async def test_visitors_can_be_redirected_only_where_nothing_is_graded(kind):
+    record = await sync_to_async(store.create)(owner="a", kind=kind, lesson="0/x", name="x", spec=SMALL)
+    async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
+        await viewer.send({"do": "hello"})
+        assert "objects" not in (await viewer.receive("projection"))["spec"]
+        await viewer.send({"do": "send_visitors", "service": "shop/api"})
+        await viewer.send({"do": "dance"})  # its error follows the answer to the command
+        is_refused = "only in your own sandbox" in (await viewer.receive("error"))["message"]
+
+    assert is_refused == (kind != SandboxRecord.OWN)
+    assert await TapeLine.objects.filter(line="visitors shop/api").aexists() != is_refused
 
 
 async def test_viewers_share_frames_and_resume_with_the_missed_count():

@@ -5,8 +5,8 @@ import { classes, inSeconds, joinLabel, tag } from '../../stage/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { bottomOf, clamp, port } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
-import { drawComponent, drawMachine } from '../kit/machines.js';
-import { isCandidate, formatZone } from './model.js';
+import { drawComponent, drawMachine, formatZone } from '../kit/machines.js';
+import { isCandidate } from './model.js';
 
 /** @import { IconNode } from 'lucide' */
 /** @import { Box, Point } from '../kit/boxes.js' */

@@ -59,9 +59,6 @@ function computeMemberState(machine, process, row) {
 /** @type {(member: Member) => boolean} */
 export const isCandidate = (member) => member.state === 'running' && /candidate/.test(member.role ?? '');
 
-/** @type {(zone: string) => string} */
-export const formatZone = (zone) => t('Zone {zone}', { zone: zone.toUpperCase() });
-
 /**
  * A size in the units of etcdctl.
  *

@@ -13,9 +13,10 @@ import {
   rightOf,
 } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
+import { formatZone } from '../kit/machines.js';
 import { CHIP_HEIGHT, drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 import { COMPACT_SIZE, drawMember, FULL_SIZE } from './member.js';
-import { isCandidate, formatZone } from './model.js';
+import { isCandidate } from './model.js';
 
 /** @import { Box, Point } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */

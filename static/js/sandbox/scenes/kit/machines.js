@@ -180,3 +180,10 @@ export function drawComponent(canvas, address, box, options = {}) {
     ]);
   }
 }
+
+/**
+ * "Zone A". A name such as us-east-1a is the value of a label, so it keeps its case.
+ *
+ * @param {string} zone
+ */
+export const formatZone = (zone) => t('Zone {zone}', { zone: zone.length > 1 ? zone : zone.toUpperCase() });

@@ -4,7 +4,7 @@ import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
 import { computeBoundingBox, bottomOf, clamp, countColumns, grid, rightOf } from '../kit/boxes.js';
 import { SOFT } from '../kit/canvas.js';
-import { drawMachine } from '../kit/machines.js';
+import { drawMachine, formatZone } from '../kit/machines.js';
 import { drawPodGrid } from '../kit/pods.js';
 import { CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
 import { drawBin, OVERFLOW } from './bins.js';
@@ -22,9 +22,6 @@ const UPRIGHT_WIDTH = 204; // px, at least
 const ZONE_HEIGHT = 28;
 const VERDICT_HEIGHT = 64;
 const CHIP_STEP = CHIP_HEIGHT + 4;
-
-/** @param {string} zone */
-const formatZone = (zone) => t('Zone {zone}', { zone: zone.toUpperCase() });
 
 /**
  * Returns where the nodes end.

@@ -33,7 +33,13 @@ export function draw(projection) {
     buttons.push(drawButton('scale', `scale:${WEB_PODS}`, t('Ask for five web pods')));
   const service = listUnvisitedServices(projection).find((key) => !SYSTEM_SERVICE.test(key));
   if (service && !machines.users)
-    buttons.push(drawButton('visitors', `visitors:${service}`, t('Send visitors to {service}', { service })));
+    buttons.push(
+      drawButton(
+        'visitors',
+        `visitors:${service}`,
+        t('Send visitors to {name}', { name: service.split('/')[1] }),
+      ),
+    );
   if (leader && !deadMachine)
     buttons.push(drawButton('leader', `leader:${leader}`, t('Switch off the etcd leader')));
   return buttons;

@@ -107,7 +107,8 @@ def find_drop_from_rules(context: Context, node: str, service: str, pod: str, nu
 def explain_success(context: Context, change: Change[RequestAnswered]) -> Answer:
     """Explain a successful request: each hop with the rules that chose its endpoint."""
     fact = change.fact
-    rows, node, caller = [], fact.entry, "users"
+    rows: list[list[str]] = []
+    node, caller = fact.entry, "users"
     visited = find_visited_service(context, change.number)
     namespace, _, name = visited.partition("/")
     for pod in fact.path:

@@ -104,7 +104,7 @@ class ClusterSpec:
     @property
     def has_own_app(self) -> bool:
         """Whether the figures of a page count all workloads from the start, and not those of the shop."""
-        return bool(self.service) and not self.is_shop(self.service)
+        return bool(self.service or self.nodes) and not self.is_shop(self.service)
 
     @property
     def shown_system_pods(self) -> str:

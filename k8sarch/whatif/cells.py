@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import NamedTuple
 
-from k8sarch.cluster import Change, PodUnschedulable
 from k8sarch.cluster.api.document import get
 from k8sarch.cluster.api.pod_state import is_active
 from k8sarch.cluster.api.volumes import reaches
@@ -17,15 +16,15 @@ from .causes import Cause
 from .monitor import LONG_WAIT, History, Monitor
 from .plan import Failure
 
-# If the nodes are refused for different reasons, the first of these is the one that the workload can change.
+# Nodes can be refused for different reasons. Those that the workload can change most easily come first.
 PLUGIN_CAUSES = {
-    "VolumeBinding": Cause.VOLUME,
-    "VolumeZone": Cause.VOLUME,
-    "VolumeRestrictions": Cause.VOLUME,
     "PodTopologySpread": Cause.HARD_SPREAD,
     "InterPodAffinity": Cause.ANTI_AFFINITY,
     "NodeResourcesFit": Cause.NO_CAPACITY,
     "NodePorts": Cause.HOST_PORT,
+    "VolumeBinding": Cause.VOLUME,
+    "VolumeZone": Cause.VOLUME,
+    "VolumeRestrictions": Cause.ATTACHED,
 }
 
 
@@ -96,42 +95,61 @@ class Judge:
         ]
 
     def make_cell(self) -> Cell:
-        history, name = self.history, self.workload.name
-        downtime = history.down.longest.length
-        if history.down.since is not None:
-            downtime = self.monitor.cluster.now - history.down.since
-        pods = f"{history.working} of {history.wanted}"
+        history = self.history
         obstacles, exposure = self._list_obstacles(), list(self._list_exposure())
         if history.blocks_drain:
-            allowances = [get(budget, "status.disruptionsAllowed", 0) for budget in self.workload.budgets]
-            # A budget that allowed an eviction at first only waits for a pod that cannot start.
-            causes = obstacles if obstacles and all(allowances) else [Cause.BUDGET, *obstacles]
-            causes += [Cause.ONE_REPLICA] if history.wanted == 1 else exposure
-            verdict = Outcome.BLOCKED, "blocks the drain", f"A pod of {name} cannot be evicted."
-            return self._build(*verdict, downtime, causes, history.refusal)
+            return self._judge_block(obstacles, exposure)
         if history.is_whole:
             return self._judge_recovery([*exposure, *obstacles])
-        causes = [*(obstacles or [Cause.NOT_CREATED]), *exposure]
-        if causes[0] == Cause.PINNED and self.workload.replicas > 1:  # its rule is why they are together
-            causes = [*exposure, *causes]
-        if history.down.since is not None:
-            verdict = Outcome.STUCK, "stays down", f"{name} stays down until somebody acts."
-        elif history.working >= history.wanted and history.failing.since is None:
-            verdict = (
-                Outcome.STUCK,
-                "rollout is stuck",
-                f"The old pods of {name} answer, but its rollout never ends.",
-            )
-        elif Cause.STATEFUL in causes and not exposure:
-            # No manifest avoids this, so it is no finding while other replicas answer.
-            verdict = (
-                Outcome.DEGRADED,
-                f"{pods} remain",
-                f"{name} goes on with {pods} pods until somebody acts.",
-            )
+        return self._judge_standstill(obstacles or [Cause.NOT_CREATED], exposure)
+
+    def review_stateful_set(self, cell: Cell) -> Cell:
+        """Return the cell of a StatefulSet again, after its dead pods were released. It is stuck if even
+        then they find no node. A lost volume does not count, because the other replicas have theirs."""
+        if not self.waits or self._has_lost_volume():
+            return cell
+        label = cell.label.removesuffix(" remain")
+        summary = (
+            f"{self.workload.name} has only {label} pods, even after the node is marked as out of service."
+        )
+        causes = [*self._list_scheduling_causes(), Cause.STATEFUL]
+        return self._build(Outcome.STUCK, f"stuck at {label}", summary, 0, causes, self._find_last_word())
+
+    @property
+    def _downtime(self) -> Duration:
+        down = self.history.down
+        return down.longest.length if down.since is None else self.monitor.cluster.now - down.since
+
+    def _judge_block(self, obstacles: list[Cause], exposure: list[Cause]) -> Cell:
+        workload = self.workload
+        if len(workload.budgets) > 1:
+            causes = [Cause.OVERLAPPING_BUDGETS]
+        elif obstacles and get(workload.budgets[0] if workload.budgets else {}, "status.disruptionsAllowed"):
+            causes = obstacles  # the budget only waits for a pod that cannot start
         else:
-            verdict = Outcome.STUCK, f"stuck at {pods}", f"{name} has only {pods} pods until somebody acts."
-        return self._build(*verdict, downtime, causes, self._find_last_word())
+            causes = [Cause.BUDGET, *obstacles]
+        causes += [Cause.ONE_REPLICA] if workload.replicas == 1 else exposure
+        summary = f"A pod of {workload.name} cannot be evicted."
+        return self._build(
+            Outcome.BLOCKED, "blocks the drain", summary, self._downtime, causes, self.history.refusal
+        )
+
+    def _judge_standstill(self, obstacles: list[Cause], exposure: list[Cause]) -> Cell:
+        history, name = self.history, self.workload.name
+        pods = f"{history.working} of {history.wanted + self.workload.unplaced}"
+        is_pinned_together = obstacles[0] == Cause.PINNED and self.workload.replicas > 1
+        causes = [*exposure, *obstacles] if is_pinned_together else [*obstacles, *exposure]
+        outcome = Outcome.STUCK
+        if history.down.since is not None:
+            label, summary = "stays down", f"{name} stays down until somebody acts."
+        elif history.working >= history.wanted and history.failing.since is None:
+            label, summary = "rollout is stuck", f"The old pods of {name} answer, but its rollout never ends."
+        elif Cause.STATEFUL in causes and not exposure:
+            outcome = Outcome.DEGRADED  # no manifest avoids this, so it is no finding while others answer
+            label, summary = f"{pods} remain", f"{name} goes on with {pods} pods until somebody acts."
+        else:
+            label, summary = f"stuck at {pods}", f"{name} has only {pods} pods until somebody acts."
+        return self._build(outcome, label, summary, self._downtime, causes, self._find_last_word())
 
     def _judge_recovery(self, causes: list[Cause]) -> Cell:
         history, name = self.history, self.workload.name
@@ -145,7 +163,7 @@ class Judge:
             )
             return self._build(Outcome.DOWN, f"down {time}", summary, outage.length, causes, outage.end)
         if not errors.length and not shortage.length:
-            return Cell(Outcome.UNAFFECTED, "unaffected", f"{name} has all its pods at all times.")
+            return Cell(Outcome.UNAFFECTED, "unaffected", f"{name} keeps all its pods.")
         pods = f"{history.fewest} of {self.workload.replicas}"
         label = f"{pods}, {format_duration(shortage.length)}"
         sentences = (
@@ -170,22 +188,33 @@ class Judge:
     def _list_exposure(self) -> Iterator[Cause]:
         """Yield why no pod was left, if that happened."""
         workload, kind = self.workload, self.failure.kind
-        if not self.history.down.periods and self.history.down.since is None or workload.kind == "Pod":
+        if not self._downtime or workload.kind == "Pod":
             return
-        is_recreated = get(workload.document, "spec.strategy.type") == "Recreate"
-        if kind == "restart" and (workload.kind == "Deployment" or workload.replicas > 1 or is_recreated):
+        if kind == "restart" and (workload.kind == "Deployment" or workload.replicas > 1):
             yield Cause.STRATEGY
         elif workload.replicas == 1:
             yield Cause.ONE_REPLICA
         elif len(set(workload.nodes)) == 1:
             yield Cause.SAME_NODE
+        elif kind == "drain":
+            yield Cause.NO_BUDGET
         else:
-            yield Cause.NO_BUDGET if kind == "drain" else Cause.SAME_ZONE
+            yield Cause.SAME_ZONE if {*workload.nodes} <= {*self.failure.machines} else Cause.PREEMPTED
+
+    def _list_scheduling_causes(self) -> list[Cause]:
+        """Return why pods found no node."""
+        if not self.waits:
+            return []
+        plugins = {plugin for change in self.waits for _node, plugin, _reason in change.fact.refusals}
+        causes = [cause for plugin, cause in PLUGIN_CAUSES.items() if plugin in plugins]
+        if Cause.VOLUME in causes and self._has_lost_volume():
+            return [Cause.VOLUME]
+        return causes or [Cause.PINNED]
 
     def _list_obstacles(self) -> list[Cause]:
         """Return what kept pods from being replaced."""
         history, monitor, kind = self.history, self.monitor, self.workload.kind
-        causes = list(map(find_scheduling_cause, self.waits))
+        causes = self._list_scheduling_causes()
         if history.is_whole:
             return causes
         control_planes = monitor.cluster.spec.control_plane_names()
@@ -232,8 +261,3 @@ class Judge:
         writes = [self.history.writes.get(key, 0) for key in self._list_starting() or self.stranded]
         numbers = [change.number for change in self.waits] or [*filter(None, writes)]
         return max(numbers or self.monitor.lost.values(), default=0)
-
-
-def find_scheduling_cause(change: Change[PodUnschedulable]) -> Cause:
-    plugins = {plugin for _node, plugin, _reason in change.fact.refusals}
-    return next((cause for plugin, cause in PLUGIN_CAUSES.items() if plugin in plugins), Cause.PINNED)

@@ -1,9 +1,9 @@
 """What a report tests: the workloads that are ready in a cluster, and the failures that can happen to it."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Literal
 
-from k8sarch.cluster import Cluster, find_condition
+from k8sarch.cluster import Cluster, condition_status, find_condition
 from k8sarch.cluster.api.document import Document, get
 from k8sarch.cluster.api.pod_state import is_ready
 from k8sarch.cluster.cluster import zone_of
@@ -29,7 +29,7 @@ LIMITS = (
 )
 DRAIN = (
     "Drains use --ignore-daemonsets, --delete-emptydir-data and --force. A drained node returns when the "
-    "workloads have recovered, or after a minute."
+    "workloads have recovered, or after a minute. A blocked drain is given up after 45 s without progress."
 )
 
 
@@ -62,6 +62,11 @@ def make_plan(cluster: Cluster) -> Plan:
     monitor = Monitor(cluster, ())
     objects = monitor.objects
     histories = Monitor(cluster, list_workloads(objects)).histories
+    crowded = [_explain_unready(history) for history in histories.values() if _count_unplaced(history)]
+    candidates = [
+        replace(history.workload, unplaced=_count_unplaced(history)) for history in histories.values()
+    ]
+    histories = Monitor(cluster, candidates).histories
     notes = get(objects.get(NOTES, {}), "data", {})
     untested = dict(line.partition(" ")[::2] for line in notes.get("untested", "").splitlines())
     untested |= {
@@ -80,7 +85,7 @@ def make_plan(cluster: Cluster) -> Plan:
     used = {node for workload in workloads if workload.kind != "DaemonSet" for node in workload.nodes}
     workers = {name: node for name, node in nodes.items() if machines[name].role == "worker" or name in used}
     zones = sorted({*map(zone_of, workers.values())} - {""})
-    assumed = [LIMITS, *notes.get("assumed", "").splitlines(), DRAIN]
+    assumed = [LIMITS, *notes.get("assumed", "").splitlines(), DRAIN, *crowded]
     if len(zones) < 2:
         assumed.append(
             "The nodes are not in several zones, so no zone is lost. It would take down everything."
@@ -114,6 +119,13 @@ def _name_node(node: Document) -> str:
     return name if original == name else f"{name} ({original.partition('.')[0]})"
 
 
+def _count_unplaced(history: History) -> int:
+    """Return how many replicas are missing, if some work and the others only lack a node."""
+    unready = [pod for pod in history.pods.values() if not is_ready(pod)]
+    lacks_nodes = unready and all(condition_status(pod, "PodScheduled") == "False" for pod in unready)
+    return max(history.wanted - history.working, 0) if history.working and lacks_nodes else 0
+
+
 def _explain_unready(history: History) -> str:
     workload = history.workload
     if not workload.replicas:
@@ -123,7 +135,7 @@ def _explain_unready(history: History) -> str:
         *(reason for pod in history.pods.values() if not is_ready(pod) for reason in _list_reasons(pod)),
         "A rollout has not finished." if history.is_rolling_out else "",
     ]
-    summary = f"Before any failure, {history.working} of its {history.wanted} pods were ready."
+    summary = f"Before any failure, {workload.name} had {history.working} of {workload.replicas} pods ready."
     return f"{summary} {next(filter(None, reasons), '')}".strip()
 
 

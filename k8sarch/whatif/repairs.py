@@ -138,7 +138,14 @@ class _PatchWriter:
         self.change(sentence, {"template": {"spec": pod_spec}})
 
     def add_replica(self) -> None:
-        self.change("Run two replicas.", {"replicas": 2})
+        sentence = (
+            "Run two replicas, if the program can run twice. With an autoscaler, raise its minReplicas."
+        )
+        if self.workload.kind == "StatefulSet":
+            sentence = (
+                "Run two replicas, but only if the program replicates its data: each gets its own volumes."
+            )
+        self.change(sentence, {"replicas": 2})
 
     def spread(self) -> None:
         constraints = {rule["topologyKey"]: rule for rule in self.spec.get("topologySpreadConstraints", ())}
@@ -244,7 +251,7 @@ class _PatchWriter:
         workload = self.workload
         if not workload.budgets:
             spec = {"maxUnavailable": 1, "selector": workload.document["spec"]["selector"]}
-            self.create("policy/v1", "PodDisruptionBudget", workload.name, spec)
+            self.create("policy/v1", "PodDisruptionBudget", f"{workload.name}-one-at-a-time", spec)
         elif is_needed:
             patch = {"spec": {"minAvailable": None, "maxUnavailable": 1}}
             budgets = (budget for budget in workload.budgets if merged(budget, patch) != budget)

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from k8sarch.cluster.api.pod_spec import host_ports
+from k8sarch.cluster.api.selectors import document_selects
 from k8sarch.cluster.kernel.clock import Duration, seconds
 
 from .causes import Cause
@@ -12,7 +13,7 @@ from .cells import Cell, Outcome
 from .plan import Failure, Plan
 from .repairs import Repair, suggest_repair
 from .rows import Row
-from .workloads import Workload, is_zone_label, list_spreading_keys
+from .workloads import Workload, find_pod_labels, is_zone_label, list_spreading_rules
 
 
 class Finding(NamedTuple):
@@ -75,16 +76,18 @@ class Report:
 
     def find_repair(self, workload: Workload) -> Repair | None:
         """Return one patch against all that is wrong with a workload. It is not proved yet."""
-        causes = {
-            cause for _failure, cell in self.list_cells(workload) if cell.exceeds() for cause in cell.causes
-        }
+        cells = [cell for _failure, cell in self.list_cells(workload) if cell.exceeds()]
+        # Lower requests are a last resort.
+        causes = {cause for cell in cells for cause in cell.causes[1:] if cause != Cause.NO_CAPACITY}
+        causes |= {cell.causes[0] for cell in cells}
         return suggest_repair(workload, causes, has_zones=self.plan.zones > 1)
 
     def describe_luck(self, workload: Workload) -> str:
         """Return a warning if only its placement saved a workload from a lost node or zone, or ""."""
         if workload.replicas < 2 or workload.kind == "DaemonSet":
             return ""
-        keys = list_spreading_keys(workload.pod_spec)
+        labels, rules = find_pod_labels(workload.document), list_spreading_rules(workload.pod_spec)
+        keys = [rule["topologyKey"] for rule in rules if document_selects(rule.get("labelSelector"), labels)]
         has_rule = {
             "node": bool(keys or host_ports(workload.pod_spec)),
             "zone": any(map(is_zone_label, keys)),
@@ -188,6 +191,9 @@ def _describe_cell(cell: Cell) -> dict[str, Any]:
         "label": cell.label,
         "summary": cell.summary,
         "downtime": None if is_open_ended else cell.downtime / seconds(1),
-        "causes": [{"key": cause.name.lower(), **cause.value._asdict()} for cause in cell.causes],
+        "causes": [
+            {"key": cause.name.lower(), "title": cause.title, "text": cause.text, "advice": cause.advice, "lesson": cause.lesson}
+            for cause in cell.causes
+        ],
         "steps": [{"after": step.after / seconds(1), "message": step.message} for step in cell.steps],
     }

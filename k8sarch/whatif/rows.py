@@ -1,6 +1,6 @@
 """Plays one failure in a cluster, which makes one row of the report."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from k8sarch.cluster import Cluster, Document, Interrupt, Kubectl
 from k8sarch.cluster.api.document import get
@@ -8,6 +8,7 @@ from k8sarch.cluster.api.pod_state import is_active
 from k8sarch.cluster.kernel.clock import Instant, minutes
 from k8sarch.explain.causes.records import Records
 
+from .causes import Cause
 from .cells import Cell, Judge, Outcome
 from .monitor import History, Monitor, rolls_all_pods
 from .plan import Failure, Plan
@@ -15,6 +16,7 @@ from .workloads import RESTARTABLE
 
 CONTROL_PLANE_OUTAGE = minutes(6)
 MAINTENANCE_TIME = minutes(1)
+OUT_OF_SERVICE = "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
 DRAIN_FLAGS = "--ignore-daemonsets --delete-emptydir-data --force"
 NOT_RESTARTED = Cell(Outcome.UNTESTED, "not tested", "kubectl rollout restart does not replace its pods.")
 
@@ -55,7 +57,31 @@ def play_failure(cluster: Cluster, plan: Plan, failure: Failure) -> Row:
         else Judge(monitor, records, failure, history).make_cell()
         for key, history in monitor.histories.items()
     }
-    return Row(failure, cells, monitor.start, cluster.now, monitor.lines)
+    row = Row(failure, cells, monitor.start, cluster.now, monitor.lines)
+    return _release_stateful_sets(monitor, row)
+
+
+def _release_stateful_sets(monitor: Monitor, row: Row) -> Row:
+    """Do what an administrator would for the StatefulSets that wait for their dead pods. If that uncovers
+    another obstacle, return the longer run."""
+    cells = row.cells
+    keys = [
+        key for key in cells if cells[key].outcome == Outcome.DEGRADED and Cause.STATEFUL in cells[key].causes
+    ]
+    if not keys:
+        return row
+    monitor.execute(f"kubectl taint nodes {' '.join(row.failure.machines)} {OUT_OF_SERVICE}")
+    monitor.settle(lambda: all(monitor.histories[key].is_whole for key in keys))
+    records = Records(monitor.changes)
+    reviewed = cells | {
+        key: Judge(monitor, records, row.failure, monitor.histories[key]).review_stateful_set(cells[key])
+        for key in keys
+    }
+    return (
+        row
+        if reviewed == cells
+        else replace(row, cells=reviewed, end=monitor.cluster.now, lines=monitor.lines)
+    )
 
 
 def _drain(monitor: Monitor, node: str) -> None:

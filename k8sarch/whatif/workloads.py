@@ -27,6 +27,7 @@ class Workload:
 
     `key`: such as "Deployment/shop/web". `nodes`: the machine of each pod. `services`: the keys of the
     Services that lead to it. `budgets` and `claims`: its PodDisruptionBudgets, and the claims of its pods.
+    `unplaced`: how many of its replicas find no node even without a failure.
     """
 
     key: str
@@ -36,6 +37,7 @@ class Workload:
     services: tuple[str, ...]
     budgets: tuple[Document, ...]
     claims: tuple[Document, ...]
+    unplaced: int = 0
 
     @property
     def kind(self) -> str:
@@ -113,15 +115,15 @@ def find_services(workload: Document, services: Iterable[Document]) -> list[Docu
     ]
 
 
-def list_spreading_keys(pod_spec: Document) -> list[str]:
-    """Return the node labels over which a pod's spread constraints and anti-affinities distribute pods."""
+def list_spreading_rules(pod_spec: Document) -> list[Document]:
+    """Return the spread constraints of a pod and the terms of its anti-affinity."""
     anti_affinity = get(pod_spec, "affinity.podAntiAffinity", {})
     rules = [
         *pod_spec.get("topologySpreadConstraints", ()),
         *anti_affinity.get(REQUIRED, ()),
         *(entry.get("podAffinityTerm", {}) for entry in anti_affinity.get(PREFERRED, ())),
     ]
-    return [rule["topologyKey"] for rule in rules if rule.get("topologyKey")]
+    return [rule for rule in rules if rule.get("topologyKey")]
 
 
 def select_kind(objects: Objects, *kinds: str) -> list[Document]:

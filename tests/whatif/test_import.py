@@ -151,6 +151,15 @@ def test_without_nodes_the_machines_get_what_the_pods_require():
     assert "Stand-ins replace what the input lacks: PriorityClass high, ServiceAccount model." in plan.assumed
 
 
+def test_injected_sidecars_and_disks_named_directly_are_not_lost():
+    web = make_workload("web", 1, volumes=[{"name": "data", "awsElasticBlockStore": {"volumeID": "1"}}])
+    pod = make_pod(web, "web-1", "node")
+    pod["spec"]["containers"] = [*pod["spec"]["containers"], {"name": "proxy", "image": "proxy"}]
+    objects = {document["kind"]: document for document in import_documents([web, pod]).spec.objects}
+    assert len(get(objects["Deployment"], "spec.template.spec.containers")) == 2
+    assert get(objects["PersistentVolumeClaim"], "spec.storageClassName") == "zonal-disk"
+
+
 def test_anchors_json_utf16_and_old_versions_are_read():
     manifest = b"""# comment
 ---

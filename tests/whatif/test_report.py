@@ -134,6 +134,19 @@ def test_lack_of_spare_capacity_is_found_and_repaired():
     assert make_report(cluster, "node/worker-1").list_findings() == []
 
 
+def test_pods_that_never_found_a_node_and_stateful_sets_do_not_hide_their_anti_affinity():
+    def make_apart(name: str, replicas: int, kind: str) -> dict:
+        term = {"labelSelector": select(name), "topologyKey": HOSTNAME}
+        return make_workload(name, replicas, kind, affinity={"podAntiAffinity": {REQUIRED: [term]}})
+
+    documents = [make_apart("crowded", 3, "Deployment"), make_apart("store", 2, "StatefulSet")]
+    report = make_report(start(documents, whatif.Size(2, 1)), "node/worker-1")
+    assert [(finding.cell.label, finding.cell.causes[0]) for finding in report.list_findings()] == [
+        ("stuck at 1 of 3", Cause.ANTI_AFFINITY),
+        ("stuck at 1 of 2", Cause.ANTI_AFFINITY),
+    ]
+
+
 def test_replays_follow_the_pods_to_their_new_nodes():
     cluster = start([make_workload("single", 1)], whatif.Size(3, 1))
     report = make_report(cluster, "node")
@@ -159,6 +172,7 @@ def test_pod_without_a_controller_and_pod_that_is_never_evicted_stay_down():
 def test_workload_that_cannot_be_simulated_is_not_tested():
     database = make_object("Cluster", "db", "postgresql.example/v1", spec={"instances": 3})
     huge = make_workload("huge", container={"resources": {"requests": {"cpu": "64"}}})
+    huge["spec"]["template"]["spec"]["nodeName"] = "node"  # its kubelet would reject one pod after the other
     plan = whatif.make_plan(start([database, huge, make_workload("off", 0)], whatif.Size(1, 1)))
     assert (plan.workloads, plan.failures) == ((), ())
     assert "operator" in plan.untested["Cluster/default/db"]

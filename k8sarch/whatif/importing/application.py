@@ -22,7 +22,15 @@ from k8sarch.explain.script import Observer, Runner
 
 from ..monitor import Monitor
 from ..plan import NOTES
-from ..workloads import RESTARTABLE, SYSTEM_NAMESPACES, find_pod_spec, find_services, identify, list_workloads
+from ..workloads import (
+    HOSTNAME,
+    RESTARTABLE,
+    SYSTEM_NAMESPACES,
+    find_pod_spec,
+    find_services,
+    identify,
+    list_workloads,
+)
 from . import cleaning
 from .inventory import NO_EFFECT, OTHER_NAMESPACE, SYSTEM, Inventory
 from .machines import Machines, Size, copy_nodes, invent_nodes, is_control_plane
@@ -32,6 +40,7 @@ from .volumes import ZONAL_STORAGE, Storage, clean_volume
 START_TIMEOUT = minutes(20)
 WORKER_LABEL = {"k8sarch.io/role": "worker"}
 FRONT_WORDS = re.compile(r"front|web|gateway|\bui\b|proxy|portal")
+DISKS = ("awsElasticBlockStore", "gcePersistentDisk", "azureDisk", "cinder", "vsphereVolume")
 NAMES_SHOWN = 6  # in one sentence
 # Each kind is created after those that it needs. Quotas come last, because they may be exceeded already.
 ORDER = (
@@ -139,7 +148,12 @@ class _Importer:
         self.machines = self._build_machines(size, is_partial)
         has_zones = any(ZONE in node["metadata"]["labels"] for node in self.machines.workers)
         self.volumes = self._select_volumes()
-        self.storage = Storage(inventory.of_kind("StorageClass"), self.volumes, has_zones=has_zones)
+        self.storage = Storage(
+            inventory.of_kind("StorageClass"),
+            self.volumes,
+            inventory.of_kind("PersistentVolumeClaim"),
+            has_zones=has_zones,
+        )
 
     def build(self) -> Application:
         inventory, machines = self.inventory, self.machines
@@ -268,13 +282,16 @@ class _Importer:
     def _apply_autoscalers(self) -> dict[str, Document]:
         """Return the workloads. Those with an autoscaler have its minimum of replicas."""
         workloads, names = dict(self.inventory.workloads), []
-        for autoscaler in self.inventory.of_kind("HorizontalPodAutoscaler"):
-            target = get(autoscaler, "spec.scaleTargetRef", {})
-            key = f"{target.get('kind')}/{autoscaler['metadata']['namespace']}/{target.get('name')}"
-            if key in workloads:
-                replicas = get(autoscaler, "spec.minReplicas", 1)
+        for autoscaler in (
+            *self.inventory.scaled_objects,
+            *self.inventory.of_kind("HorizontalPodAutoscaler"),
+        ):
+            kind, name = (get(autoscaler, ("spec", "scaleTargetRef", field)) for field in ("kind", "name"))
+            key = f"{kind or 'Deployment'}/{get(autoscaler, 'metadata.namespace', 'default')}/{name}"
+            replicas = get(autoscaler, "spec.minReplicas") or get(autoscaler, "spec.minReplicaCount") or 1
+            if key in workloads and isinstance(replicas, int):
                 workloads[key] = merged(workloads[key], {"spec": {"replicas": replicas}})
-                names.append(f"{target['name']} ({replicas})")
+                names.append(f"{name} ({replicas})")
         if names:
             self.assumed.append(f"Autoscaled workloads stay at their minimum: {join_names(names)}.")
         return workloads
@@ -301,24 +318,28 @@ class _Importer:
     def _clean_workload(self, workload: Document) -> Document:
         pod_spec = self._clean_pod_spec(workload)
         if workload["kind"] == "Pod":
-            return {"spec": merged(pod_spec, {"nodeName": None} if "uid" in workload["metadata"] else {})}
+            return {"spec": pod_spec}
         spec = workload["spec"]
         metadata = cleaning.clean_metadata(get(spec, "template.metadata", {}))
         template = {"metadata": cleaning.pick(metadata, "labels", "annotations"), "spec": pod_spec}
         claims = [
-            {"metadata": cleaning.pick(claim.get("metadata", {}), "name"), "spec": self._clean_claim(claim)}
+            {
+                "metadata": cleaning.pick(claim.get("metadata", {}), "name"),
+                "spec": self._clean_claim(claim, spec.get("replicas", 1)),
+            }
             for claim in spec.get("volumeClaimTemplates", ())
         ]
         spec = merged(spec, {"paused": None, "volumeClaimTemplates": claims or None})
         return {"spec": spec | {"template": template}}
 
     def _clean_pod_spec(self, workload: Document) -> Document:
-        original = find_pod_spec(workload)
+        original = self._replace_disks(workload, self._add_sidecars(workload))
         spec = cleaning.clean_pod_spec(original)
         if original.get("schedulerName", "default-scheduler") != "default-scheduler":
             self.assumed.append(f"The default scheduler places {key_of(workload)}, instead of its own.")
-        if "nodeName" in spec:
-            spec["nodeName"] = self.machines.names.get(spec["nodeName"], spec["nodeName"])
+        # A kubelet rejects a pod that does not fit, and its controller would create new ones without end.
+        if (node := spec.pop("nodeName", None)) and workload["kind"] != "Pod":
+            spec["nodeSelector"] = spec.get("nodeSelector", {}) | {HOSTNAME: node[:63].rstrip("-.")}
         tolerations = spec.get("tolerations", ())
         if not self.machines.control_planes and is_tolerated(tolerations, taint_of(CONTROL_PLANE_TAINT)):
             spec["nodeSelector"] = spec.get("nodeSelector", {}) | WORKER_LABEL
@@ -327,8 +348,36 @@ class _Importer:
                 volume["ephemeral"] = {"volumeClaimTemplate": {"spec": self._clean_claim(claim)}}
         return spec
 
-    def _clean_claim(self, claim: Document) -> Document:
-        return self.storage.clean_claim(claim.get("spec", {}))
+    def _add_sidecars(self, workload: Document) -> Document:
+        """Return the pod spec with the containers that a webhook has added to the running pods."""
+        spec = find_pod_spec(workload)
+        for pod in self.inventory.pods.get(identify(workload), [])[:1]:
+            for field in ("containers", "initContainers"):
+                names = [container.get("name") for container in spec.get(field, ())]
+                sidecars = [
+                    cleaning.pick(container, "name", "image", "resources", "restartPolicy")
+                    for container in pod["spec"].get(field, ())
+                    if container.get("name") not in names
+                ]
+                spec = spec | ({field: [*spec.get(field, ()), *sidecars]} if sidecars else {})
+        return spec
+
+    def _replace_disks(self, workload: Document, spec: Document) -> Document:
+        """Return the pod spec with a claim for each disk that it names directly."""
+        volumes = []
+        for volume in spec.get("volumes", ()):
+            claim = {
+                "persistentVolumeClaim": {"claimName": f"{workload['metadata']['name']}-{volume.get('name')}"}
+            }
+            volumes.append(cleaning.pick(volume, "name") | claim if cleaning.pick(volume, *DISKS) else volume)
+        if workload["kind"] != "DaemonSet" and any("hostPath" in volume for volume in volumes):
+            self.assumed.append(
+                f"{key_of(workload)} does not miss the files of its hostPath on another node."
+            )
+        return spec | ({"volumes": volumes} if volumes else {})
+
+    def _clean_claim(self, claim: Document, count: int = 1) -> Document:
+        return self.storage.clean_claim(claim.get("spec", {}), count)
 
     def _clean_other(self, document: Document) -> Document | None:
         """Return the fields of an object that is no workload, or None if it is not created."""

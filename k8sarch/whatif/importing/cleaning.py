@@ -13,6 +13,7 @@ from k8sarch.cluster.runtime.images.unknown import STAND_IN
 
 PLACEHOLDER = "placeholder"
 OPTION = re.compile(r"--[a-z][a-z.-]{0,60}(=|$)")
+CREDENTIAL_OPTION = re.compile(r"-[^=]*(pass|pwd|token|secret|key|auth)[^=]*|-[pa]", re.IGNORECASE)
 SLEEP = re.compile(r"\bsleep (\d{1,4})\b")
 TAG = re.compile(r"\w[\w.-]{0,127}", re.ASCII)
 NOT_A_NAME = re.compile(r"[^a-z0-9]+")
@@ -28,7 +29,7 @@ POD_FIELDS = (
         "priorityClassName",
         "nodeName",
     ),
-    *("restartPolicy", "terminationGracePeriodSeconds", "hostNetwork", "hostname", "subdomain", "os"),
+    *("restartPolicy", "terminationGracePeriodSeconds", "hostNetwork", "hostname", "subdomain"),
     *("serviceAccountName", "automountServiceAccountToken", "resources"),
 )
 CONTAINER_FIELDS = (
@@ -104,7 +105,7 @@ def _clean_container(container: Document) -> Document:
     if "volumeMounts" in result:
         result["volumeMounts"] = [pick(mount, "name", "mountPath") for mount in result["volumeMounts"]]
     if words := [*container.get("command", ()), *container.get("args", ())]:
-        result["args"] = list(map(_clean_argument, words))
+        result["args"] = list(map(_clean_argument, words, ["", *words]))
     if "env" in container:
         result["env"] = [
             pick(variable, "name", "valueFrom") | ({} if "valueFrom" in variable else {"value": PLACEHOLDER})
@@ -123,9 +124,9 @@ def name_stand_in(image: str) -> str:
     return f"{STAND_IN}{program[:100]}:{name.tag if TAG.fullmatch(name.tag) else 'unknown'}"
 
 
-def _clean_argument(word: str) -> str:
+def _clean_argument(word: str, previous: str) -> str:
     """Any word can be a credential, so only the names of long options stay."""
-    option = OPTION.match(word)
+    option = None if CREDENTIAL_OPTION.fullmatch(previous[:80]) else OPTION.match(word)
     return f"{option[0]}{PLACEHOLDER if option[1] else ''}" if option else PLACEHOLDER
 
 

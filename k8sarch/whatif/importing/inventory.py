@@ -33,11 +33,12 @@ READ_KINDS = (
 GENERATED = ("Service/default/kubernetes", "ConfigMap/*/kube-root-ca.crt", "ServiceAccount/*/default")
 GENERATED_SECRETS = ("helm.sh/release.v1", "kubernetes.io/service-account-token")
 # Custom kinds whose controller creates pods. Their pods must not seem to have passed.
-POD_FIELDS = ("replicas", "instances", "template", "nodeSets")
+POD_FIELDS = ("replicas", "instances", "numberOfInstances", "members", "template", "nodeSets")
 
 NO_EFFECT = "They do not decide where pods run, or need a program that does not run here"
 SYSTEM = "The simulated cluster has its own"
 RECREATED = "Their controllers create them again"
+REPEATED = "A later object has the same name, and replaces it"
 OTHER_NAMESPACE = "They are in other namespaces"
 
 
@@ -57,6 +58,7 @@ class Inventory:
         self.other_pods: list[Document] = []
         self.dropped: dict[str, Counter[str]] = {}
         self.untested: dict[str, str] = {}
+        self.scaled_objects: list[Document] = []  # the autoscalers of KEDA, unchecked
         self._namespaces = namespaces
         for source in sources:
             self._add(source)
@@ -90,15 +92,22 @@ class Inventory:
             if kind.kind == "Pod" and _is_running(document):
                 self.other_pods.append(document)
         else:
+            if key in self.objects:
+                self.drop(document, REPEATED)
             self.objects[key], self.origins[key] = document, source.origin
 
     def _add_other(self, source: Source) -> None:
         document = source.document
         self.drop(document, NO_EFFECT)
         namespace = str(get(document, "metadata.namespace", "default"))
-        has_pods = any(get(document, ("spec", field)) for field in POD_FIELDS)
-        is_template = document["kind"].endswith(("Secret", "Template"))
-        if has_pods and not is_template and not self._check_namespace(namespace):
+        if document["kind"] == "ScaledObject":
+            self.scaled_objects.append(document)
+        is_template = document["kind"].endswith(("Secret", "Template", "Definition"))
+        if (
+            _mentions_pods(document.get("spec"), depth=3)
+            and not is_template
+            and not self._check_namespace(namespace)
+        ):
             key = "/".join(map(_clean_name, (document["kind"], namespace, get(document, "metadata.name"))))
             self.untested[key] = "An operator creates its pods, and no operator runs here."
             self.origins[key] = source.origin
@@ -140,6 +149,12 @@ class Inventory:
         if owner and not owner.startswith(("Job/", "Node/")):
             self.untested.setdefault(owner, "The input has its pods, but no controller that runs here.")
             self.origins.setdefault(owner, self.origins[identify(pod)])
+
+
+def _mentions_pods(spec: object, depth: int) -> bool:
+    if not isinstance(spec, dict) or not depth:
+        return False
+    return any(field in POD_FIELDS or _mentions_pods(value, depth - 1) for field, value in spec.items())
 
 
 def _clean_name(name: object) -> str:

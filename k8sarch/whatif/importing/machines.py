@@ -13,13 +13,14 @@ from typing import NamedTuple
 from k8sarch.cluster.api.amounts import pod_amounts
 from k8sarch.cluster.api.conditions import condition_status
 from k8sarch.cluster.api.document import Document, get
+from k8sarch.cluster.api.node_selector import whole
 from k8sarch.cluster.api.quantity import quantity_text, thousandths
 from k8sarch.cluster.kernel.machine import CAPACITY
 from k8sarch.cluster.kubelet.admission import REQUIRED_AFFINITY, pod_requests
 from k8sarch.cluster.scheduler.snapshot import ZONE
 from k8sarch.cluster.spec import CONTROL_PLANES
 
-from ..workloads import HOSTNAME, is_zone_label, list_spreading_keys
+from ..workloads import HOSTNAME, is_zone_label, list_spreading_rules
 from .cleaning import pick
 
 OLD_ZONE = "failure-domain.beta.kubernetes.io/zone"
@@ -126,7 +127,7 @@ def invent_nodes(
     count = max(size.nodes, len(hosts))
     zones = [*named_zones, *other_zones][: min(max(size.zones, len(named_zones)), count)]
     pools = _group_demands(demands)
-    keys = [key for spec in pod_specs for key in list_spreading_keys(spec)]
+    keys = [rule["topologyKey"] for spec in pod_specs for rule in list_spreading_rules(spec)]
     keys += [key for demand in demands for key in filter(is_zone_label, demand)]
     devices = {
         name: str(DEVICES_PER_NODE * max(amount.size // 1000, 1))
@@ -155,6 +156,9 @@ def _find_demand(selector: Mapping[str, str], required: Document) -> dict[str, l
                 demand[expression["key"]] = expression["values"]
             elif expression.get("operator") == "Exists" and expression["key"] not in (HOSTNAME, ZONE):
                 demand[expression["key"]] = ["true"]
+            elif step := {"Gt": 1, "Lt": -1}.get(expression.get("operator")):
+                limit = whole(next(iter(expression.get("values", ())), None))
+                demand[expression["key"]] = [str((limit or 0) + step)]
     return demand
 
 

@@ -38,7 +38,8 @@ def read_objects(files: Sequence[File], size_max: int) -> list[Source]:
             f"The input has more than {size_max >> 20} MB. Export fewer namespaces, with -n NAME "
             "instead of -A."
         )
-    sources, room = [], EXPANSION_MAX * size_max
+    sources: list[Source] = []
+    room = EXPANSION_MAX * size_max
     for name, content in files:
         reader = _EventReader(_decode(content), room)
         sources += _read_file(name, reader)
@@ -97,7 +98,7 @@ class _EventReader:
         unfinished: list[tuple[str, int, list[yaml.Event]]] = []  # anchor, its depth, its events so far
         depth = 0
         for original in yaml.parse(self.text, Loader=yaml.CSafeLoader):
-            self.line = original.start_mark.line + 1
+            self.line = original.start_mark.line + 1 if original.start_mark else self.line
             events: Iterable[yaml.Event] = (original,)
             if isinstance(original, yaml.AliasEvent):
                 if original.anchor not in anchors:
@@ -135,7 +136,7 @@ def _merge_keys(value: Any) -> Any:
 
 def _list_items(value: Any, name: str, line: int, defaults: Document) -> Iterator[Source]:
     """Yield an object, or the items of a list. `defaults` has the kind for the items of a PodList."""
-    if value is None:
+    if value is None or (isinstance(value, dict) and value.keys() == {"Pulled", "Digest"}):  # a note of Helm
         return
     if isinstance(value, list):
         for item in value:

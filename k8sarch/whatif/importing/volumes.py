@@ -5,6 +5,7 @@ on one node, a disk in one zone, or a disk that every node can reach.
 """
 
 import re
+from collections import Counter
 from collections.abc import Mapping, Sequence
 
 from k8sarch.cluster.api.document import Document, get
@@ -35,7 +36,15 @@ REGIONAL_WORDS = re.compile(r"nfs|efs|ceph|rbd|file|longhorn|gluster|regional|zr
 class Storage:
     """Gives claims their stand-ins. `assumed` has the reach of each class that is not in the input."""
 
-    def __init__(self, classes: Sequence[Document], volumes: Sequence[Document], *, has_zones: bool) -> None:
+    def __init__(
+        self,
+        classes: Sequence[Document],
+        volumes: Sequence[Document],
+        claims: Sequence[Document],
+        *,
+        has_zones: bool,
+    ) -> None:
+        bound = {get(claim, "spec.volumeName") for claim in claims}
         self.classes = {storage["metadata"]["name"]: storage for storage in classes}
         self.volumes = {volume["metadata"]["name"]: volume for volume in volumes}
         self.has_zones = has_zones
@@ -48,17 +57,22 @@ class Storage:
             ),
             "",
         )
-        free = (volume for volume in volumes if not get(volume, "spec.claimRef.uid"))
-        self._static_classes = {get(volume, "spec.storageClassName", "") for volume in free}
+        free = (
+            volume
+            for volume in volumes
+            if not get(volume, "spec.claimRef.uid") and get(volume, "metadata.name") not in bound
+        )
+        self._free = Counter(get(volume, "spec.storageClassName", "") for volume in free)
 
-    def clean_claim(self, spec: Document) -> Document:
-        """Return the spec of a claim that the simulated cluster can bind."""
+    def clean_claim(self, spec: Document, count: int) -> Document:
+        """Return the spec of a claim, or of `count` equal ones, that the simulated cluster can bind."""
         name = spec.get("storageClassName", self._default)
         result = pick(spec, "accessModes", "resources")
         if volume := self.volumes.get(spec.get("volumeName", "")):
             storage_class = get(volume, "spec.storageClassName", "")
             return result | {"storageClassName": storage_class, "volumeName": spec["volumeName"]}
-        if name in self._static_classes:
+        if self._free[name] >= count > 0:
+            self._free[name] -= count
             return result | pick(spec, "selector") | {"storageClassName": name}
         return result | {"storageClassName": self._choose_class(name, spec)}
 

@@ -177,6 +177,7 @@ class Prober:
             worker.status_causes = merge(because, worker.status_causes)
             for other in container.probes.values():
                 if other.kind != STARTUP:
-                    self.plan(worker, container, other, 0 if other.kind == READINESS else None)
+                    has_waited = kubelet.now >= container.started_at + other.initial_delay
+                    self.plan(worker, container, other, 0 if other.kind == READINESS and has_waited else None)
         if probe.kind != LIVENESS:
             kubelet.status.write(worker)

@@ -211,6 +211,17 @@ def test_a_startup_probe_gives_it_the_time():
     assert state(small, "slow") == ("Running", True, 0)
 
 
+def test_readiness_probe_keeps_its_initial_delay_after_a_startup_probe():
+    small = Small()
+    probe = {"httpGet": {"port": 80}, "periodSeconds": 5}
+    small.create("late", "nginx:1", startupProbe=probe, readinessProbe={**probe, "initialDelaySeconds": 40})
+
+    small.run(35)
+    assert state(small, "late") == ("Running", False, 0)
+    small.run(20)
+    assert state(small, "late") == ("Running", True, 0)
+
+
 def test_a_pod_that_does_not_fit_is_rejected():
     small = Small()
     small.create("big", "nginx:1", resources={"requests": {"cpu": "5"}})

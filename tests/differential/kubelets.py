@@ -1,10 +1,12 @@
 """Stands in for the kubelets and the local-path provisioner beside a real control plane. It runs nothing.
 
 A container starts after a second. If its command is `[sleep N;] exit CODE` it ends so; CODE may be
-$JOB_COMPLETION_INDEX. A readiness probe that executes `false` never succeeds. The tag `doesnotexist` cannot
-be pulled. A deleted pod ends at once, or after the `sleep` of its preStop hook.
+$JOB_COMPLETION_INDEX. A readiness probe that executes `false` never succeeds, and other probes do in each
+period after their initial delay. The tag `doesnotexist` cannot be pulled. A deleted pod ends at once, or
+after the `sleep` of its preStop hook.
 """
 
+import math
 import re
 import threading
 import time
@@ -37,6 +39,24 @@ def now(form: str = "%Y-%m-%dT%H:%M:%SZ") -> str:
 
 def number_of(node: str) -> str:
     return node.removeprefix("worker-")
+
+
+def find_probe_delay(pod: Document) -> int:
+    """Return after how many seconds on its node all probes of a pod have succeeded."""
+    delays = [0]
+    for container in pod["spec"]["containers"]:
+        for probe in (container.get("startupProbe", {}), container.get("readinessProbe", {})):
+            if delay := probe.get("initialDelaySeconds"):
+                periods = math.ceil((1 + delay) / probe["periodSeconds"]) + probe["successThreshold"] - 1
+                delays.append(periods * probe["periodSeconds"])
+    return max(delays)
+
+
+def find_stop_delay(container: Document) -> int:
+    """Return for how many seconds the preStop hook of a container sleeps."""
+    hook = container.get("lifecycle", {}).get("preStop", {})
+    sleep = re.search(r"sleep (\d+)", " ".join(hook.get("exec", {}).get("command", ())))
+    return int(sleep[1]) if sleep else hook.get("sleep", {}).get("seconds", 0)
 
 
 class Kubelets:
@@ -126,7 +146,7 @@ class Kubelets:
         meta, container = pod["metadata"], pod["spec"]["containers"][0]
         path = path_of("pods", meta["namespace"], meta["name"])
         age = time.monotonic() - memory["seen"]
-        script = " ".join(container.get("command", []) + container.get("args", []))
+        script = " ".join(container.get("command", []) + container.get("args", [])).partition("\n")[0]
         index = meta.get("annotations", {}).get("batch.kubernetes.io/job-completion-index", "0")
         ending = re.search(r"(?:sleep (\d+); *)?exit (\d+)", script.replace("$JOB_COMPLETION_INDEX", index))
         state = memory.get("state")
@@ -140,23 +160,23 @@ class Kubelets:
             else:
                 state = "running"
             if "deletionTimestamp" in meta:
-                delay = container.get("lifecycle", {}).get("preStop", {}).get("sleep", {}).get("seconds", 0)
+                delay = find_stop_delay(container)
                 if time.monotonic() - memory.setdefault("deleted", time.monotonic()) > delay + 0.3:
                     state = (
                         0 if state == "running" and not script else state if isinstance(state, int) else 137
                     )
         ready = next((c["status"] for c in pod["status"].get("conditions", []) if c["type"] == "Ready"), None)
-        is_ready = state == "running" and container.get("readinessProbe", {}).get("exec", {}).get(
-            "command"
-        ) != ["false"]
-        if state != memory.get("state") or (is_ready and ready == "False" and age > memory["written"] + 5):
+        fails_probe = container.get("readinessProbe", {}).get("exec", {}).get("command") == ["false"]
+        is_ready = state == "running" and not fails_probe and age >= find_probe_delay(pod)
+        is_news = (state, is_ready) != (memory.get("state"), memory.get("is_ready"))
+        if is_news or (is_ready and ready == "False" and age > memory["written"] + 5):
             body = {
                 "metadata": {"uid": meta["uid"]},
                 "status": self.status(pod, memory, state, is_ready, ready),
             }
             code, _ = self.api.call("PATCH", path + "/status", body, STRATEGIC)
             if code == 200:
-                memory.update(state=state, written=age)
+                memory.update(state=state, is_ready=is_ready, written=age)
             elif code == 404:  # the watch has missed its deletion
                 self.pods.pop(meta["uid"], None)
         elif isinstance(state, int) and "deletionTimestamp" in meta and not memory.get("removed"):

@@ -30,7 +30,7 @@ from .workloads import RESTARTABLE, Workload, find_workload_key, identify
 
 STEP = seconds(1)
 LONG_WAIT = seconds(20)  # for a node; a shorter wait is part of an ordinary start
-REACTION_TIME = seconds(45)  # in which the controllers have acted; the slowest has a period of 20 s
+REACTION_TIME = seconds(30)  # in which controllers and the scheduler have done what they can
 LONGEST_TIMER = minutes(7)  # a disk is detached by force after six minutes, and a back-off ends after five
 SETTLE_TIMEOUT = minutes(70)
 POD_FACTS = (ContainerStarted, ContainerStopped, PodUnschedulable, PodScheduledTo)

@@ -29,7 +29,7 @@ LIMITS = (
 )
 DRAIN = (
     "Drains use --ignore-daemonsets, --delete-emptydir-data and --force. A drained node returns when the "
-    "workloads have recovered, or after a minute. A blocked drain is given up after 45 s without progress."
+    "workloads have recovered, or after a minute. A blocked drain is given up after 30 s without progress."
 )
 
 

@@ -161,6 +161,24 @@ class Class:
         await learner.connect()
         return learner
 
+    async def join_through(self, server: SiteServer) -> Witness:
+        """Let a server that does not own the class handle the form, so that it broadcasts a notice.
+        In `join`, the form goes to whichever server Caddy asks."""
+
+        def has_given_up_class() -> bool:  # it may have got the class before `taught` placed it
+            log = server.log.read_text()
+            return log.count(f"now serves {self.shard}.") == log.count(f"no longer serves {self.shard}.")
+
+        await until(has_given_up_class)
+        learner = Witness(self.site.address, f"Learner {next(NUMBERS)}")
+        self.learners.append(learner)
+        await learner.browser.get(LESSON)
+        person = learner.browser.cookies["k8sarch_session"].partition(":")[0]
+        self.site.place(f"person/{person}", server)
+        await learner.join(self.code)
+        await learner.connect()
+        return learner
+
     async def console(self) -> HtmxSocket:
         socket = HtmxSocket()
         self.instructor.consoles.append(socket)
@@ -339,7 +357,7 @@ async def test_classes_and_sign_out_work_without_valkey(site):
         console, browser = await room.console(), room.instructor.browser
         site.valkey.stop()
 
-        learner = await room.join()
+        learner = await room.join_through(other)
         assert await learner.click()
         await until(lambda: learner.nickname in console.last)
 
@@ -352,7 +370,7 @@ async def test_classes_and_sign_out_work_without_valkey(site):
 
 
 async def test_processes_resubscribe_after_valkey_restarts(site):
-    owner = site.servers[0]
+    owner, other = site.servers
     site.valkey.stop()
     await asyncio.to_thread(site.valkey.start)
     layer = RedisPubSubChannelLayer(hosts=[site.valkey.url], prefix="k8sarch")
@@ -360,7 +378,7 @@ async def test_processes_resubscribe_after_valkey_restarts(site):
     await layer.group_add("processes", channel)
     async with taught(site, owner=owner) as room:
         console = await room.console()
-        await room.join()
+        await room.join_through(other)
         while (broadcast := await layer.receive(channel))["arguments"][:1] != [room.id]:
             pass
         assert broadcast["type"] == "notice"

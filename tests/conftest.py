@@ -21,6 +21,7 @@ from k8sarch.site.admission import exam_writers
 from tests.support import sampling
 from tests.support.lms import Lms
 from tests.support.servers import Server
+from tests.support.shared_files import shared_migrations
 from tests.support.teardown import database_teardown
 from tests.support.timeouts import TIMEOUT
 
@@ -121,8 +122,10 @@ def pytest_collection_finish() -> None:
 
 
 @pytest.fixture(scope="session")
-def django_db_setup(django_db_setup):
-    """Replace Django's clean-up after each test with transactions."""
+def django_db_setup(request, django_db_modify_db_settings):
+    """Migrate only once for all processes, and replace Django's clean-up after each test with transactions."""
+    with shared_migrations():
+        request.getfixturevalue("django_db_setup")
     with database_teardown():
         yield
 

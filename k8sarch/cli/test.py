@@ -47,7 +47,6 @@ OPTIONS_WITH_A_PATH = ("--basetemp", "--deselect", "--ignore", "--junitxml", "-k
 SELECTIONS = {"all": [], "slow": ["-m", "slow"], "exhaustive": ["--exhaustive"]}
 POSTGRESQL_OPTIONS = [
     "--ds=tests.postgresql_settings",
-    "--reuse-db",  # the whole server is removed at the end
     "--override-ini=cache_dir=.pytest_cache/postgresql",  # it has its own list of what failed last
 ]
 # The tests in which the database can differ: locks, transactions, JSON, binary fields and raw SQL.
@@ -132,10 +131,10 @@ def run(arguments: list[str]) -> int:
     # Install these now, because several test servers start at the same time, and lint runs beside them.
     frontend.install_packages(with_linters=options.selection is not None)
     selection = SELECTIONS.get(options.selection, [])
-    missing = []
     if options.selection is not None:
-        frontend.install_packages(frontend.OIDC_PROVIDER)
-        missing = programs.install(programs.PROGRAMS.values())
+        if not options.postgresql and not pytest_arguments:
+            return run_everything([*selection, *PARALLEL_OPTIONS, "--durations=10"])
+        install_programs()
     if options.postgresql:
         selection = [*POSTGRESQL_OPTIONS, *selection]
     if selects_files(pytest_arguments):
@@ -147,10 +146,13 @@ def run(arguments: list[str]) -> int:
         )
     if options.selection is None:
         return run_quick_tests(pytest_arguments)
-    selection = [*selection, *PARALLEL_OPTIONS, "--durations=10"]
-    if pytest_arguments:
-        return run_pytest([*selection, *pytest_arguments])
-    return run_everything(selection, has_postgresql=programs.POSTGRESQL not in missing)
+    return run_pytest([*selection, *PARALLEL_OPTIONS, "--durations=10", *pytest_arguments])
+
+
+def install_programs() -> list[programs.Program]:
+    """Install what the slow tests need. Return the programs that are still missing."""
+    frontend.install_packages(frontend.OIDC_PROVIDER)
+    return programs.install(programs.PROGRAMS.values())
 
 
 def selects_files(arguments: list[str]) -> bool:
@@ -181,17 +183,20 @@ def run_quick_tests(arguments: list[str]) -> int:
     return exit_code
 
 
-def run_everything(arguments: list[str], *, has_postgresql: bool) -> int:
-    """Run the tests on SQLite, and then lint beside the tests on PostgreSQL. Returns the exit code."""
+def run_everything(arguments: list[str]) -> int:
+    """Run lint, the tests on SQLite, and those on PostgreSQL. Returns the exit code."""
     started_at = time.monotonic()
     environment = dict(os.environ)  # before the settings of the tests change it
     skips = SkipReporter()
-    exit_code = pytest.main(arguments, plugins=[skips])
-    if exit_code == pytest.ExitCode.INTERRUPTED:
-        return int(exit_code)
-    exit_codes = {"the tests on SQLite": int(exit_code)}
     with TemporaryFile("w+", encoding="utf-8") as output:
+        # Lint uses the cores while the installation waits for the network and the disk.
         lint = subprocess.Popen([sys.executable, "manage.py", "lint"], env=environment, stdout=output)
+        has_postgresql = programs.POSTGRESQL not in install_programs()
+        exit_code = pytest.main(arguments, plugins=[skips])
+        if exit_code == pytest.ExitCode.INTERRUPTED:
+            lint.wait()
+            return int(exit_code)
+        exit_codes = {"the tests on SQLite": int(exit_code)}
         if has_postgresql:
             print("── Tests on PostgreSQL", flush=True)
             # A process can load only one settings module.

@@ -71,6 +71,12 @@ def tree(path: Path) -> ast.Module:
     return ast.parse(path.read_text(encoding="utf-8"), str(path))
 
 
+@cache
+def nodes(module: ast.Module) -> tuple[ast.AST, ...]:
+    """All nodes of `module`. Walking a tree takes longer than parsing it."""
+    return tuple(ast.walk(module))
+
+
 def place(path: Path, node: ast.AST) -> str:
     """`file:line`, for a message."""
     return f"{path.relative_to(ROOT)}:{getattr(node, 'lineno', 1)}"
@@ -78,7 +84,7 @@ def place(path: Path, node: ast.AST) -> str:
 
 def imported(module: ast.Module) -> Iterator[tuple[ast.AST, str]]:
     """Every absolute import in `module`, with the first part of its name."""
-    for node in ast.walk(module):
+    for node in nodes(module):
         if isinstance(node, ast.Import):
             for alias in node.names:
                 yield node, alias.name.split(".")[0]
@@ -97,7 +103,7 @@ def is_set(node: ast.expr) -> bool:
 
 def iterated(module: ast.Module) -> Iterator[ast.expr]:
     """Everything that `module` loops over."""
-    for node in ast.walk(module):
+    for node in nodes(module):
         if isinstance(node, ast.For | ast.comprehension):
             yield node.iter
 
@@ -127,7 +133,7 @@ def test_cluster_calls_no_nondeterministic_builtins():
         f"{place(path, node)} calls {node.func.id}"
         for path in python_files("k8sarch/cluster")
         if path.name not in ("__main__.py", "schema.py")
-        for node in ast.walk(tree(path))
+        for node in nodes(tree(path))
         if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in FORBIDDEN_CALLS
     ]
 
@@ -143,7 +149,7 @@ def test_cluster_never_reads_the_wall_clock():
     broken = [
         place(path, node)
         for path in python_files("k8sarch/cluster")
-        for node in ast.walk(tree(path))
+        for node in nodes(tree(path))
         if isinstance(node, ast.Attribute) and node.attr in ("now", "utcnow", "today")
         if isinstance(node.value, ast.Name) and node.value.id in ("datetime", "date")
     ]
@@ -201,7 +207,7 @@ def test_no_class_uses_multiple_inheritance():
         f"{place(path, node)} {node.name}"
         for path in python_files("k8sarch", "courses")
         if not any(map(path.is_relative_to, formats))
-        for node in ast.walk(tree(path))
+        for node in nodes(tree(path))
         if isinstance(node, ast.ClassDef)
         if sum(not ast.unparse(base).startswith("Generic[") for base in node.bases) > 1
     ]
@@ -223,7 +229,7 @@ def test_no_test_module_is_imported():
     broken = [
         place(path, node)
         for path in python_files("tests", "docs")
-        for node in ast.walk(tree(path))
+        for node in nodes(tree(path))
         if isinstance(node, ast.Import | ast.ImportFrom) and re.search(r"[ .]test_", ast.unparse(node))
     ]
 
@@ -246,7 +252,7 @@ def test_only_the_guards_catch_every_exception():
         place(path, node)
         for path in python_files("k8sarch", "courses")
         if path.name not in ("guard.py", "pool.py")  # they guard live clusters, and jobs
-        for node in ast.walk(tree(path))
+        for node in nodes(tree(path))
         if isinstance(node, ast.ExceptHandler)
         if node.type is None
         or (isinstance(node.type, ast.Name) and node.type.id in ("Exception", "BaseException"))
@@ -281,7 +287,7 @@ def neighbours(path: Path) -> set[str]:
     """The names that `path` imports from its own folder: modules, and what stands in them."""
     return {
         name
-        for node in ast.walk(tree(path))
+        for node in nodes(tree(path))
         if isinstance(node, ast.ImportFrom)
         if node.level == 1 or (node.module or "").startswith(".".join(path.relative_to(ROOT).parts[:-1]))
         for name in [(node.module or "").split(".")[-1], *(alias.name for alias in node.names)]
@@ -375,7 +381,7 @@ def facts_declared() -> set[str]:
     return {
         node.name
         for path in python_files("k8sarch/cluster")
-        for node in ast.walk(tree(path))
+        for node in nodes(tree(path))
         if isinstance(node, ast.ClassDef)
         if any(isinstance(base, ast.Name) and base.id == "Fact" for base in node.bases)
     }
@@ -391,7 +397,7 @@ def test_every_fact_has_a_description():
     broken = [
         f"{place(path, node)} {node.name}"
         for path in python_files("k8sarch/cluster")
-        for node in ast.walk(tree(path))
+        for node in nodes(tree(path))
         if isinstance(node, ast.ClassDef)
         if any(isinstance(base, ast.Name) and base.id == "Fact" for base in node.bases)
         if not any(isinstance(part, ast.FunctionDef) and part.name == "describe" for part in node.body)

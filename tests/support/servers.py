@@ -4,7 +4,6 @@ Contract: `Server` runs `manage.py up` on a port of its own choice, with a data 
 It can be killed at any moment and started again on the same folder and port.
 """
 
-import fcntl
 import os
 import shutil
 import socket
@@ -15,6 +14,7 @@ from pathlib import Path
 import psutil
 
 from k8sarch.cli import backup
+from tests.support.shared_files import lock_shared
 from tests.support.timeouts import TIMEOUT
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -35,13 +35,10 @@ def answer_to(port: int, head: str, body: bytes = b"") -> bytes:
 def fill(data: Path) -> None:
     """Put into a new data folder what the first start of a server makes: a database with the demo class,
     secrets, collected static files. That takes ten seconds of computing, so one process makes it for all."""
-    shared = Path(os.environ["TESTS_SHARED"])
-    made = shared / "data-folder"
-    with (shared / "data-folder.lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
+    with lock_shared("data-folder") as made:
         if not made.exists():
-            server = Server(shared / "first-start").launch()
-            (shared / FIRST_START_MEMORY).write_text(str(server.memory))
+            server = Server(made.with_name("first-start")).launch()
+            made.with_name(FIRST_START_MEMORY).write_text(str(server.memory))
             server.stop()
             server.data.rename(made)
     shutil.copytree(made, data, dirs_exist_ok=True)

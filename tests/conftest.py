@@ -80,6 +80,9 @@ def pytest_collection_modifyitems(
             item.add_marker(pytest.mark.needs("Chromium", "Graphviz"))
         elif folder == "system" or Server in vars(item.module).values():
             item.add_marker(pytest.mark.server)
+        sample = item.get_closest_marker("lesson_sample")
+        if sample and item.callspec.params["lesson"].number not in sample.args:
+            item.add_marker(pytest.mark.exhaustive)
         if "lms" in item.fixturenames:
             item.add_marker(pytest.mark.needs("Open edX"))
         has_own_server = item.get_closest_marker("server") and folder != "journeys"
@@ -123,7 +126,7 @@ def pytest_collection_finish() -> None:
 
 @pytest.fixture(scope="session")
 def django_db_setup(request, django_db_modify_db_settings):
-    """Migrate only once for all processes, and replace Django's clean-up after each test with transactions."""
+    """Migrate once for all processes, and replace Django's clean-up after each test with transactions."""
     with shared_migrations():
         request.getfixturevalue("django_db_setup")
     with database_teardown():

@@ -13,6 +13,7 @@ pytestmark = pytest.mark.browser
 PROOF = 240_000  # milliseconds; the server gives it only a share of one core
 
 
+@pytest.mark.exhaustive  # tests/courses/authoring/ has the rules
 def test_from_a_sandbox_to_an_assigned_exercise(page, site, take_pictures):
     def press(name):
         page.get_by_role("button", name=name, exact=True).click()

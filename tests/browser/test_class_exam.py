@@ -44,6 +44,7 @@ def server(tmp_path) -> Iterator[Server]:
     started.stop()
 
 
+@pytest.mark.exhaustive  # tests/courses/exams/ has the rules
 def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_page, take_pictures):
     def look_at(page: Page, name: str) -> None:
         take_pictures(page, f"class-exam-{name}")
@@ -103,14 +104,6 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     expect(second.get_by_role("timer")).to_contain_text(re.compile(r"0:\d\d:\d\d"))
     assert sql(server, "SELECT id, started_at FROM courses_sitting") == sitting
 
-    second.clock.install()
-    second.goto(link)
-    expect(second.get_by_role("timer")).to_contain_text(re.compile(r"0:\d\d:\d\d"))
-    sql(server, "UPDATE courses_sitting SET ends_at = datetime(ends_at, '+2 hours')")
-    second.clock.fast_forward("01:00:00")  # beyond the old deadline
-    expect(second.get_by_role("timer")).to_contain_text(re.compile(r"2:\d\d:\d\d"))
-    assert second.url == link
-
     post(second, f"{server.address}/class/hand/", message="Which namespace?")
     teacher.goto(results)
     expect(teacher.get_by_text("Writing until")).to_be_visible()
@@ -139,7 +132,7 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     look_at(second, "score")
 
 
-def test_each_kind_of_question_is_saved_as_it_is_answered(site, new_page, take_pictures):
+def test_answers_are_saved_at_once_and_the_timer_follows_an_extension(site, new_page, take_pictures):
     teacher, page = new_page(), new_page()
     sign_in(teacher, site)
     post(teacher, f"{site.address}/teach/classes/new/", name="With questions")
@@ -197,11 +190,20 @@ def test_each_kind_of_question_is_saved_as_it_is_answered(site, new_page, take_p
     expect(page.locator("[data-save-status]")).to_contain_text("Not saved yet")
     page.get_by_role("link", name="Quiz").click()
     expect(page.get_by_text("Not answered yet: 3 of 7.")).to_be_visible()
+
+    page.clock.install()
+    page.goto(link)
+    expect(page.get_by_role("timer")).to_contain_text(re.compile(r"0:\d\d:\d\d"))
+    extend = "UPDATE courses_sitting SET ends_at = datetime(ends_at, '+2 hours') WHERE id = ?"
+    sql(site, extend, sitting.split("/")[-2])
+    page.clock.fast_forward("01:00:00")  # beyond the old deadline
+    expect(page.get_by_role("timer")).to_contain_text(re.compile(r"2:\d\d:\d\d"))
+    assert page.url == link
     post(page, f"{sitting}end/")
 
     teacher.goto(results)
     teacher.get_by_role("button", name="Release the results").click(timeout=BACKGROUND_TIMEOUT_MS)
     expect(teacher.get_by_text("The results are released.")).to_be_visible()
-    page.reload()
+    page.goto(sitting)
     for question in ("Whose cache", "How many seconds", "What does the kubelet do?"):
         expect(page.get_by_role("heading", name=question)).to_contain_text("100")

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.axe import axe_violations
@@ -10,6 +11,7 @@ from tests.browser.layout import expect_to_fit
 from tests.browser.stage import WITHOUT_POWER, Stage
 
 
+@pytest.mark.exhaustive  # tests/courses/classroom/faults/ has the rules
 def test_class_fault_reaches_projector_and_learner(classroom, site):
     learner = classroom.open_lesson("Fault Adjoa", viewport=PHONE).page
     console, projector = classroom.open_console(), classroom.open_projector()

@@ -46,7 +46,7 @@ def test_full_server_shows_the_queue_and_admits_the_next_page(
     expect(waiting).to_be_hidden()
 
 
-@pytest.mark.exhaustive  # test_class_exam.py also kills the server of an open page
+@pytest.mark.exhaustive  # test_websocket.py cuts the connection, and tests/system/test_restart.py kills
 def test_page_reconnects_after_its_server_is_killed(small_site: Server, page: Page, take_pictures):
     sent: list[dict] = []
     page.on(

@@ -1,5 +1,6 @@
 """Sliders and design tests play in the picture of a lesson."""
 
+import pytest
 from playwright.sync_api import expect
 
 from courses import catalogue
@@ -39,6 +40,7 @@ def test_slider_drives_the_picture(page, site, take_pictures):
     assert axe_violations(page) == []
 
 
+@pytest.mark.exhaustive  # tests/content/test_challenges.py has the rules
 def test_design_is_tested_improved_and_shared(page, site, take_pictures):
     lesson = Lesson(page, site, f"{catalogue.current().numbered('3.5').url}#design").wait_until_live()
     player = page.locator("[data-run-stage]")

@@ -17,7 +17,7 @@ from tests.support.servers import Server
 pytestmark = pytest.mark.browser
 
 WITH_TASK = [lesson.number for lesson in catalogue.current().lessons if lesson.task and lesson.task.answer]
-SAMPLE = ("1.1", "8.1")  # a question in the picture, and an incident; other files play the other forms
+SAMPLE = ("8.1",)  # an incident; other files play experiments
 WITH_STOP_FOR_DETOUR = ("0.4", "0.5", "3.1")
 RECORD_OUTPUTS = """() => {
   window.outputs = [];

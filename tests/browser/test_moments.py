@@ -53,6 +53,7 @@ def other_site() -> Iterator[list]:
     server.server_close()
 
 
+@pytest.mark.exhaustive  # tests/sandbox/engine/actions/test_moments.py has the rules
 def test_moment_is_shown_replayed_and_continued_in_another_browser(site, page, new_page, take_pictures):
     stage = open_after_power_cut(page, site)
     at = stage.now

@@ -49,6 +49,7 @@ def school(server):
     return f"http://localhost:{server.port}"
 
 
+@pytest.mark.exhaustive  # tests/courses/accounts/test_oidc.py has the rules
 def test_instructor_signs_in_and_the_next_person_is_asked_again(server, school, chromium, take_pictures):
     with chromium.new_context(viewport=DESKTOP, reduced_motion="reduce") as context:
         context.set_default_timeout(1000 * TIMEOUT)

@@ -1,5 +1,6 @@
 """The projector of a class that works alone follows the console, and fits the screens of classrooms."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.axe import axe_violations
@@ -10,6 +11,7 @@ from tests.browser.people import Classroom
 LONG_NAME = "Cloud infrastructure for the second year, Tuesday afternoon"
 
 
+@pytest.mark.exhaustive  # test_tallies.py has the rule, and test_lecture.py checks the size
 def test_predictions_are_shown_before_their_results(site, new_page):
     classroom = Classroom(site, new_page, LONG_NAME, lesson="6.1")
     console, projector, stage = classroom.open_console(), classroom.open_projector(), classroom.open_lesson()

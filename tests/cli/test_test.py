@@ -44,7 +44,9 @@ def test_story_test_exists_under_the_expected_name():
     assert f"def {name}(" in (test.ROOT / path).read_text()
 
 
-def test_postgresql_list_names_existing_files():
-    paths = [name.partition("::")[0] for name in test.POSTGRESQL_TESTS]
+def test_postgresql_list_names_existing_tests():
+    for entry in test.POSTGRESQL_TESTS:
+        path, _, name = entry.partition("::")
 
-    assert [path for path in paths if not (test.ROOT / path).exists()] == []
+        assert (test.ROOT / path).exists(), entry
+        assert not name or f"def {name}(" in (test.ROOT / path).read_text(), entry

@@ -127,7 +127,7 @@ def test_digest_depends_on_the_seed(busy):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("place", sampled(range(len(BUSY.lines)), (2, 7, 9)))
+@pytest.mark.parametrize("place", sampled(range(len(BUSY.lines)), (7,)))
 def test_digest_depends_on_every_command(place, busy, before_each_command):
     without = Tape(SPEC, BUSY.lines[:place] + BUSY.lines[place + 1 :])
     cluster = Cluster.from_checkpoint(before_each_command[place])

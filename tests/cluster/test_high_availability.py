@@ -80,7 +80,7 @@ def take_writes(cluster: Cluster) -> list[ObjectStored]:
 
 
 QUICK = [f"kill_process machine={LEADER} process=etcd", f"freeze machine={LEADER} process=api-server"]
-SLOW = [line for line in list_faults() if line.split()[1] in (f"machine={LEADER}", "machine=worker-1")][::2]
+SLOW = [line for line in list_faults() if line.split()[1] in (f"machine={LEADER}", "machine=worker-1")][::6]
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,8 @@ pytestmark = pytest.mark.slow
 # A minute of computing. With the two kinds of storms below, these are enough for everything rare to happen,
 # most of it more than once. CI plays the first.
 DEFAULT_SEEDS = (8, 10, 15, 19, 21, 40)
-# Seeds of shorter storms with workloads of all kinds. Together every controller has something to do.
+# Seeds of shorter storms with workloads of all kinds. Together every controller has something to do. CI
+# plays the first.
 WORKLOAD_SEEDS, WORKLOAD_STORM = (2, 29), minutes(8)
 NO_KUBELETS_SEED, NO_KUBELETS_STORM = 32, minutes(6)  # with impairments, during which no node is ready
 LONG_RECOVERY = minutes(20)  # of a hunt: longer than every back-off
@@ -95,9 +96,9 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
     else:
         seeds = DEFAULT_SEEDS if sampling.is_exhaustive else DEFAULT_SEEDS[:1]
         runs = [(seed, storm, RECOVERY, (), 1, False, True) for seed in seeds]
+        seeds = WORKLOAD_SEEDS if sampling.is_exhaustive else WORKLOAD_SEEDS[:1]
         runs += [
-            (seed, min(storm, WORKLOAD_STORM), RECOVERY, tuple(KINDS), 1, False, False)
-            for seed in WORKLOAD_SEEDS
+            (seed, min(storm, WORKLOAD_STORM), RECOVERY, tuple(KINDS), 1, False, False) for seed in seeds
         ]
         runs.append((NO_KUBELETS_SEED, min(storm, NO_KUBELETS_STORM), RECOVERY, (), STRIDE, True, False))
     ledger: Counter = Counter()
@@ -122,7 +123,7 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
         )
 
 
-@pytest.mark.parametrize("seed", sampled(FOUND, (1370, 1424)))
+@pytest.mark.parametrize("seed", sampled(FOUND, (1370,)))
 def test_seed_that_once_failed_passes(seed):
     assert run(seed, minutes(FOUND[seed]), RECOVERY, tuple(KINDS), STRIDE).violations == []
 

@@ -1,7 +1,7 @@
 """Every exercise: its solutions pass, and doing nothing and a plausible wrong repair fail.
 
-By default each cause is played in one variant. `--exhaustive` also plays it with other values, and plays
-the general shortcuts in every exercise.
+By default the first cause of every exercise is played, and the later causes of some. `--exhaustive` plays all
+causes, also with other values, and plays the general shortcuts in every exercise.
 """
 
 import pytest
@@ -19,6 +19,7 @@ from tests.support.sampling import sampled
 
 IN_LESSONS = {each.number: each.task for each in catalogue.current().lessons if each.variant}
 WITH_SHORTCUTS = ("publish-on-a-port", "restore-etcd", "rights-for-a-program", "service-does-not-answer")
+WITH_LATER_CAUSES = (*WITH_SHORTCUTS, "pod-does-not-start", "node-not-ready", "8.1", "8.5", "8.10")
 SMALL = """
 cluster: {workers: 1}
 values: {name: [first, second]}
@@ -37,8 +38,8 @@ def practice_cases():
     """Yield the slug and the number of each variant to play."""
     for slug, exercise in exercises.practice().items():
         for number in exercise.samples:
-            is_new_cause = number == 0 or number < len(exercise.causes)
-            yield pytest.param(slug, number, marks=() if is_new_cause else pytest.mark.exhaustive)
+            is_in_sample = number == 0 or (slug in WITH_LATER_CAUSES and number < len(exercise.causes))
+            yield pytest.param(slug, number, marks=() if is_in_sample else pytest.mark.exhaustive)
 
 
 def lesson_cases():
@@ -46,8 +47,8 @@ def lesson_cases():
     0, but not its shortcuts."""
     for lesson_number, task in IN_LESSONS.items():
         for number in sorted({*task.exercise.samples, 4, 5}):
-            is_new_cause = 0 < number < len(task.exercise.causes)
-            yield pytest.param(lesson_number, number, marks=() if is_new_cause else pytest.mark.exhaustive)
+            is_in_sample = lesson_number in WITH_LATER_CAUSES and 0 < number < len(task.exercise.causes)
+            yield pytest.param(lesson_number, number, marks=() if is_in_sample else pytest.mark.exhaustive)
 
 
 def prove_sample(variant, *, plays_shortcuts: bool) -> list[str]:

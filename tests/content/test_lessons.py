@@ -1,5 +1,5 @@
 """Every lesson is played: its answer passes, doing nothing does not, and its wrong answer fails with a
-reason.
+reason. Without `--exhaustive`, the last two are played for some lessons.
 
 The tests also check its predictions, its causal chain, the shapes and hints that it names, and the durations
 in its text. They share the runs of a lesson, so another question costs nothing, but another way does.
@@ -47,6 +47,7 @@ CASES = [
     for lesson in WITH_ANSWER
 ]
 IDLE = ("run 120s",)
+for_some_lessons = pytest.mark.lesson_sample(*QUICK, *NUMBERS[::4])  # these tests need a run of their own
 SEED = "a" * 32
 FORMER_MEASURES = {  # instructors' copies of earlier lessons still name them
     "kubelet_heard_by_watch",
@@ -214,12 +215,14 @@ def test_answer_passes(lesson):
     assert instants == sorted(instants) and len(instants) == len(lesson.task.parts)
 
 
+@for_some_lessons
 def test_doing_nothing_completes_no_part(lesson):
     [first] = played(lesson, IDLE)["parts"]
 
     assert first["state"] in ("todo", "working") and first["message"] and first["at"] is None
 
 
+@for_some_lessons
 def test_wrong_answer_fails_with_a_reason(lesson):
     verdict = played(lesson, lesson.task.wrong)
 
@@ -235,7 +238,7 @@ def test_incident_answer_earns_every_mark(lesson):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", sampled(NUMBERS, NUMBERS[::6]))
+@pytest.mark.parametrize("number", sampled(NUMBERS, NUMBERS[::12]))
 def test_answer_without_its_last_command_fails(number):
     lesson = catalogue.current().numbered(number)
     acts = [index for index, line in enumerate(lesson.task.answer) if not line.startswith("run ")]
@@ -245,12 +248,17 @@ def test_answer_without_its_last_command_fails(number):
     assert not played(lesson, shorter)["passed"]
 
 
+@for_some_lessons
 @pytest.mark.lesson_has("predict")
-def test_answer_measures_every_prediction_and_idling_none(lesson):
+def test_doing_nothing_measures_no_prediction(lesson):
+    assert played(lesson, IDLE)["measured"] == {}
+
+
+@pytest.mark.lesson_has("predict")
+def test_answer_measures_every_prediction(lesson):
     measured = played(lesson, lesson.task.answer)["measured"]
 
     assert set(measured) == {question.kind for question in lesson.predict.questions}
-    assert played(lesson, IDLE)["measured"] == {}
     for found in measured.values():
         assert found["begun"] <= found["at"]
         assert len(found["message"].split()) >= 4
@@ -286,6 +294,7 @@ def test_every_duration_in_a_lesson_without_an_answer_has_a_source():
             assert find_unproven(lesson, ()) == [], lesson.number
 
 
+@for_some_lessons
 @pytest.mark.lesson_has("predict")
 def test_wrong_answer_measures_no_number(lesson):
     measured = played(lesson, lesson.task.wrong)["measured"]
@@ -493,8 +502,13 @@ def test_cards_use_short_names_of_pods(lesson):
 
 
 @pytest.mark.lesson_has("explain")
-def test_cards_are_stable_per_learner_and_need_an_experiment(lesson):
+def test_cards_are_stable_per_learner(lesson):
     assert cards_of(lesson, lesson.task.answer) == cards_of(lesson, lesson.task.answer)
+
+
+@for_some_lessons
+@pytest.mark.lesson_has("explain")
+def test_cards_need_an_experiment(lesson):
     if lesson.module_slug != "on-call":  # there the fault is older than the learner
         assert cards_of(lesson, IDLE) is None
 

@@ -76,7 +76,7 @@ def test_every_path_ends_well(lesson, request):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("lesson", sampled(LESSONS, SAMPLE), ids=lambda lesson: lesson.number)
+@pytest.mark.parametrize("lesson", sampled(LESSONS, SAMPLE[::3]), ids=lambda lesson: lesson.number)
 def test_learner_who_acts_at_the_first_stop_gets_the_result_and_the_cards(lesson):
     """The clock stays paused after the last stop, so everything must have been measured by then."""
     learner = Learner(lesson, read_status_line)

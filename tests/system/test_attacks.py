@@ -166,7 +166,7 @@ def is_alive(socket: ClientConnection) -> bool:
 # Sockets
 
 
-@pytest.mark.parametrize("name", ["home", "sandbox", "lesson"])
+@pytest.mark.parametrize("name", sampled(["home", "sandbox", "lesson"], {"lesson"}))
 def test_malformed_messages_get_errors_and_the_sandbox_keeps_running(name, visitor, sockets):
     with visitor.connect(sockets[name]) as socket:
         assert is_alive(socket)

@@ -5,10 +5,17 @@ from django.dispatch import receiver
 
 from courses.catalogue.lesson import Lesson
 from courses.classroom.faults import class_faults
-from courses.classroom.lectures import lectures
-from courses.learning.signals import lesson_cluster_joined, lesson_cluster_wanted
+from courses.classroom.lectures import credits, lectures
+from courses.learning.signals import lesson_cluster_joined, lesson_cluster_wanted, lesson_page_wanted
 from courses.models import Lecture
 from k8sarch.sandbox import api as sandboxes
+
+
+@receiver(lesson_page_wanted)
+def give_credit_first(owner: str | None, **kwargs: object) -> None:
+    """After a lecture, the page must open at the first step that the class has not done."""
+    if owner is not None:
+        credits.give_due(owner)
 
 
 @receiver(lesson_cluster_wanted)

@@ -21,13 +21,14 @@ from courses.catalogue.tour import tour_of
 from courses.errors import Refused
 from courses.learning import incidents, known, mastery, points, progress, reports, reviews, tries
 from courses.learning.forms import AnswerForm, CardsForm, PredictionForm
+from courses.learning.signals import lesson_page_wanted
 from courses.models import Assignment, QuizAnswer, Step
 from courses.preview import preview
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import ServerBusy
 from k8sarch.sandbox.protocol.requests import RequestError
-from k8sarch.sandbox.web.identity import owner_of
+from k8sarch.sandbox.web.identity import known_owner, owner_of
 from k8sarch.site.htmx import HtmxRequest
 
 GRADED_ASSIGNMENTS = Prepared(
@@ -41,6 +42,7 @@ GRADED_ASSIGNMENTS = Prepared(
 @require_safe
 def lesson(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     course, lesson = catalogue.lesson_or_404(module, slug)
+    lesson_page_wanted.send(None, owner=known_owner(request.session), lesson=lesson)
     context = {
         **strip_context(request, lesson),
         "course": course,

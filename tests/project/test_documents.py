@@ -26,7 +26,7 @@ FOLDERS = (
 # Created by a command, or by the reader
 CREATED = re.compile(
     r"(var|\.venv|node_modules|dist|docs/_build|\.\./my-lessons)/.*"
-    r"|(k8sarch|sim|cut|site|kustomization|NAME)\.yaml|.*(NN-slug\.md|cordon_keeps_pods\.story)"
+    r"|(k8sarch|cluster|sim|cut|site|kustomization|NAME)\.yaml|.*(NN-slug\.md|cordon_keeps_pods\.story)"
 )
 PATH = re.compile(r"(?:[\w.-]+/)*(?:[\w-]+\.(?:py|js|md|toml|txt|in|story|yaml)|[\w.-]+/)")
 NAME = re.compile(r"[A-Za-z_]\w*(?:\.\w+)*")  # also of a package: k8sarch.cluster

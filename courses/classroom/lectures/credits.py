@@ -15,9 +15,12 @@ from courses.learning import progress
 from courses.models import Attendance, Lecture
 
 
-def give_due() -> None:
-    """Give all credits that are due, each in its own transaction. The server calls this regularly."""
+def give_due(owner: str | None = None) -> None:
+    """Give the credits that are due to one learner or to all, each in its own transaction. The server calls
+    this regularly."""
     due = Attendance.objects.filter(is_credit_due=True)
+    if owner is not None:
+        due = due.filter(membership__learner=owner)
     for attendance_id in list(due.values_list("pk", flat=True)):
         started = time.thread_time()
         with transaction.atomic():

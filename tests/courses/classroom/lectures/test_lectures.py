@@ -409,6 +409,14 @@ def test_tour_has_no_cluster_and_counts_at_its_end(room, follow, show, signed_in
     assert not SandboxRecord.objects.exists()
 
 
+def test_lesson_page_does_not_wait_for_the_credit_that_is_due(lecture, amara, choice_lesson):
+    lectures.save_results(lecture.pk, is_passed=True)
+
+    amara.get(choice_lesson.url)
+
+    assert TaskPass.objects.exists()
+
+
 def test_merged_learner_keeps_the_credit_that_is_due(room, lecture, amara, join):
     source, target = amara.session["owner"], join(room, "Amara again").session["owner"]
     lectures.save_results(lecture.pk, is_passed=True)

@@ -34,6 +34,11 @@ class CoursesPolicy:
         return attempts.url_of(record) if record.kind == record.EXERCISE else reports.lesson_url_of(record)
 
     @staticmethod
+    def find_lesson(number: str) -> tuple[str, str] | None:
+        lesson = catalogue.current().numbered(number)
+        return (lesson.title, lesson.url) if lesson else None
+
+    @staticmethod
     def define_term(term: str) -> str:
         return _read_definitions().get(term, "")
 

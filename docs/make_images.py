@@ -1,6 +1,6 @@
 """Make the images in `docs/images/` from a running site.
 
-    .venv/bin/python -m docs.make_images [recording] [class] [overview] [grades] [diagrams] [scenes]
+    .venv/bin/python -m docs.make_images [recording] [class] [overview] [grades] [report] [diagrams] [scenes]
 
 Run `manage.py test --all` once before, which installs Pillow and Chromium. Look at the images before
 you commit.
@@ -181,6 +181,24 @@ def make_grades_screenshot(browser: Browser, site: Server) -> None:
     page.close()
 
 
+def make_report_screenshot(browser: Browser, site: Server) -> None:
+    """Take the failure report of the example shop, with the proof of a patch."""
+    page = browser.new_page(viewport={"width": 1366, "height": 650}, reduced_motion="reduce")
+    page.set_default_timeout(TIMEOUT_MS)
+    page.goto(f"{site.address}/sandboxes/import/")
+    page.get_by_role("button", name="Try the manifests of a shop").click()
+    page.get_by_label("Name of the sandbox").fill("My shop")
+    page.get_by_role("button", name="Create the sandbox").click()
+    expect(page.get_by_role("link", name="Download")).to_be_visible()
+    page.get_by_role("link", name="blocks the drain").click()
+    expect(page.locator("#detail")).to_contain_text("cannot be evicted")
+    page.get_by_role("link", name="Try the patch").click()
+    expect(page.get_by_text("The patch helps")).to_be_visible()
+    page.evaluate("document.activeElement.blur(); scrollTo(0, 0)")
+    screenshot(page).save(IMAGES / "failure-report.png", optimize=True)
+    page.close()
+
+
 def make_scene_screenshots(browser: Browser, site: Server) -> None:
     """Take two lessons at a stop."""
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "tests.settings")
@@ -212,6 +230,7 @@ MAKERS: dict[str, Callable[[Browser, Server], None]] = {
     "class": make_class_screenshots,
     "overview": make_overview_screenshot,
     "grades": make_grades_screenshot,
+    "report": make_report_screenshot,
     "diagrams": make_diagrams,
     "scenes": make_scene_screenshots,  # last: later commands would inherit the settings of the tests
 }

@@ -31,7 +31,7 @@ from k8sarch.sharding.router import Router  # noqa: E402
 from k8sarch.site.asgi_types import Application, Receive, Scope, Send  # noqa: E402
 from k8sarch.site.entrance import Entrance, limit_held_bodies, limit_sockets  # noqa: E402
 from k8sarch.site.handlers import Pages, StaticFiles  # noqa: E402
-from k8sarch.site.limits import WEB_BODY_BYTES_MAX  # noqa: E402
+from k8sarch.site.limits import IMPORT_BODY_BYTES_MAX, IMPORT_PATH, WEB_BODY_BYTES_MAX  # noqa: E402
 from k8sarch.site.monitoring import with_monitoring  # noqa: E402
 from k8sarch.site.socket_language import with_language  # noqa: E402
 
@@ -46,6 +46,8 @@ def body_refusal(path: str) -> tuple[str, bytes]:
     if path.startswith(CLIENTS):
         return "application/json", too_large_status(CLIENT_BODY_BYTES_MAX)
     why = f"a form has {WEB_BODY_BYTES_MAX // 1024} KiB at most"
+    if path == IMPORT_PATH:
+        why = f"an import has {IMPORT_BODY_BYTES_MAX >> 20} MB at most, so export fewer namespaces"
     return "text/plain; charset=utf-8", f"This request cannot be read: {why}. Nothing was changed.\n".encode()
 
 

@@ -13,5 +13,6 @@ RESOURCES = PACKAGE if IS_INSTALLED else ROOT
 STATIC = RESOURCES / "static"
 COLLECTED_STATIC = RESOURCES / "collected-static"  # the result of `collectstatic`; only the image has it
 TEMPLATES = RESOURCES / "templates"
+EXAMPLES = PACKAGE / "examples"  # applications for `whatif` and the page that imports them
 PROGRAM = "k8sarch" if IS_INSTALLED else "python3 manage.py"  # what the user types before a command
 IS_PREBUILT = not (RESOURCES / "esbuild.config.js").exists()

@@ -32,7 +32,7 @@ from csp.constants import NONE, SELF
 from platformdirs import user_data_path
 
 from k8sarch import paths
-from k8sarch.site import env, identity_providers
+from k8sarch.site import env, identity_providers, limits
 
 BASE_DIR = paths.ROOT
 DEFAULT_DATA_DIR = user_data_path("k8sarch", appauthor=False) if paths.IS_INSTALLED else BASE_DIR / "var"
@@ -355,6 +355,7 @@ CONTENT_SECURITY_POLICY = {
 # Limit for the fields of a form, without its file. A megabyte took a quarter of a second and 3 MB of memory.
 # The largest form is a pasted roster of 1,000 learners.
 DATA_UPLOAD_MAX_MEMORY_SIZE = 192 * 1024
+FILE_UPLOAD_MAX_MEMORY_SIZE = limits.IMPORT_BODY_BYTES_MAX  # so that no upload is written to the disk
 
 LANGUAGE_CODE = "en"
 LANGUAGES = [("en", "English")]

@@ -23,6 +23,7 @@ from k8sarch import whatif
 from k8sarch.cli.whatif_table import print_report
 from k8sarch.cluster import Cluster, seconds
 from k8sarch.paths import PROGRAM
+from k8sarch.whatif.html import render_html
 
 WITHIN_LIMIT, BEYOND_LIMIT, BAD_INPUT = 0, 1, 2
 SUFFIXES = (".yaml", ".yml", ".json")
@@ -38,6 +39,9 @@ def run(arguments: list[str]) -> int:
     try:
         with Progress(console=messages, transient=True, disable=not messages.is_terminal) as progress:
             report, proofs = make_report(options, progress)
+        if options.html:
+            page = render_html(report, proofs, errors={}, name=", ".join(options.files))
+            options.html.write_text(page, encoding="utf-8", errors="replace")
     except (whatif.InputError, OSError) as error:
         messages.print(describe_error(error))
         return BAD_INPUT
@@ -70,6 +74,7 @@ def build_parser() -> argparse.ArgumentParser:
     add = parser.add_argument
     add("files", nargs="+", metavar="FILE", help="manifests, an export or a folder; - is standard input")
     add("--json", action="store_true", help="print JSON instead of a table")
+    add("--html", type=Path, metavar="FILE", help="also write the report as one HTML file")
     add("--max-downtime", type=parse_seconds, default=0, metavar="SECONDS", help="of one outage (0)")
     add(
         "--ignore",

@@ -240,7 +240,7 @@ CATCH_UP_CPU_SECONDS_MAX = 0.25
 # What one person can store
 
 SANDBOXES_PER_PERSON = 3  # besides those for the home page and the lessons
-HELP_COPIES_PER_PERSON = 6  # copies that a helper keeps: one for each learner helped in a quarter of an hour
+COPIES_PER_PERSON = 6  # of each kind; a helper has one for each learner helped in a quarter of an hour
 EXERCISES_KEPT = 32  # sandboxes of exercises that one person has; twice those of an exam
 TAPE_LINES_MAX = 2_000  # so that replaying a tape stays quick; after that the learner has to start over
 VISITOR_COMMANDS_MAX = 5_000  # in all clusters of a visitor who is in no class: 10 MB at most
@@ -305,6 +305,9 @@ FINISHED_JOBS_MAX = 1000
 RUN_FRAMES_MAX = 30  # of the experiment of a slider or a design test
 SLIDER_TIMEOUT = 0.4  # real seconds that a request waits for an experiment before it shows the progress
 JOB_REQUEST_TIMEOUT = 5.0  # real seconds that a request waits for another job before it shows the progress
+# Microseconds after the last command at which a failure report begins, at the earliest. The clock may be
+# paused, and the command would then take effect in the middle of each failure.
+REPORT_SETTLING_TIME = 30_000_000
 
 # The Kubernetes API of the gateway
 

@@ -41,6 +41,9 @@ class SandboxPolicy(Protocol):
         """Return the URL of the page that a sandbox belongs to, or "". Its owner's commands go to the
         WebSocket of that page."""
 
+    def find_lesson(self, number: str) -> tuple[str, str] | None:
+        """Return the title and the URL of the lesson with a number such as "6.1", or None."""
+
     def define_term(self, term: str) -> str:
         """Return the sentence that explains a term, or "". Unlike the others, it must not query."""
 

@@ -2,7 +2,9 @@
 
 from django.urls import path
 
-from k8sarch.sandbox.web import drawing_views, embeds, moment_views, views
+from k8sarch.sandbox.web import drawing_views, embeds, import_views, moment_views, report_views, views
+
+REPORT = "sandboxes/<uuid:sandbox_id>/report/<int:branch_id>-<int:commands>-<int:at>/"
 
 app_name = "sandbox"
 urlpatterns = [
@@ -15,6 +17,12 @@ urlpatterns = [
     path("sandboxes/<uuid:sandbox_id>/graph/", drawing_views.graph, name="graph"),
     path("sandboxes/<uuid:sandbox_id>/delete/", views.delete, name="delete"),
     path("sandboxes/<uuid:sandbox_id>/start-over/", views.start_over, name="start_over"),
+    path("sandboxes/import/", import_views.preview, name="import"),
+    path("sandboxes/import/create/", import_views.create, name="import_create"),
+    path("sandboxes/<uuid:sandbox_id>/report/", report_views.ask, name="ask_report"),
+    path(REPORT, report_views.show, name="report"),
+    path(f"{REPORT}file/", report_views.download, name="report_file"),
+    path(f"{REPORT}watch/", report_views.watch, name="report_watch"),
     path("moments/<str:token>/", moment_views.show, name="moment"),
     path("moments/<str:token>/embed/", embeds.embed, name="moment_embed"),
     path("moments/<str:token>/embed/live/", embeds.embed, {"is_live": True}, name="moment_live"),

@@ -26,7 +26,13 @@ from whitenoise.middleware import WhiteNoiseMiddleware
 
 from k8sarch.site.admission import FairQueue, slot_releaser
 from k8sarch.site.asgi_types import Message, Receive, Scope, Send
-from k8sarch.site.limits import FORM_PARTS_MAX, SIGN_IN_TIMEOUT, VISITOR_TIMEOUT
+from k8sarch.site.limits import (
+    FORM_PARTS_MAX,
+    IMPORT_PARTS_MAX,
+    IMPORT_PATH,
+    SIGN_IN_TIMEOUT,
+    VISITOR_TIMEOUT,
+)
 
 PAGES_AT_ONCE = 4  # threads; more would only wait for Python's interpreter lock and for each other's writes
 # A learner on a new device is a visitor until these pages know them. So they have their own threads.
@@ -167,8 +173,9 @@ class Pages(ASGIHandler):
                 content_type += b'; boundary="%b"' % boundary[1]
                 parts = body_file.read().count(b"--" + boundary[1]) - 1
                 body_file.seek(0)
-                if parts > FORM_PARTS_MAX:
-                    why = f"A form has {FORM_PARTS_MAX} parts at most. Nothing was changed.\n"
+                parts_max = IMPORT_PARTS_MAX if scope["path"] == IMPORT_PATH else FORM_PARTS_MAX
+                if parts > parts_max:
+                    why = f"A form has {parts_max} parts at most. Nothing was changed.\n"
                     return None, HttpResponseBadRequest(why, content_type="text/plain; charset=utf-8")
             headers.append((b"content-type", content_type))
         return super().create_request({**scope, "headers": headers}, body_file)

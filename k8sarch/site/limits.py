@@ -25,8 +25,13 @@ SHORT_PAUSE = 0.05  # seconds between two batches
 # seconds, in which a client would fill the memory.
 MESSAGES_WAITING_MAX = 64
 WAITING_BYTES_MAX = MESSAGE_BYTES_READ_MAX  # total size of those messages after decompression
-WEB_BODY_BYTES_MAX = 1088 * 1024  # the largest form of the site uploads a tape file
+WEB_BODY_BYTES_MAX = 1088 * 1024  # a form that uploads a tape file
 FORM_PARTS_MAX = 20  # in a multipart form; parsing the headers of one part can take 1 ms
+# Only the form that imports an application may be larger. It can have secrets, so it stays in memory.
+IMPORT_PATH = "/sandboxes/import/"
+IMPORT_BODY_BYTES_MAX = (5 * 1024 + 128) * 1024
+IMPORT_PARTS_MAX = 120  # Django takes 100 files
+IMPORTS_AT_ONCE_MAX = 20  # that are still arriving: about 100 MiB at most
 # Twisted needs as long for a chunk of one byte as for one of 10 kB. Clients send chunks of some kilobytes,
 # and proxies may split them into packets.
 CHUNK_BYTES_MIN = 256  # on average

@@ -17,6 +17,7 @@ The sockets that show a cluster are compressed (RFC 7692) if the client offers i
 import time
 from collections import deque
 from collections.abc import Callable, Iterable
+from io import BytesIO
 from itertools import islice
 from typing import Any
 
@@ -39,6 +40,9 @@ from k8sarch.site.limits import (
     FRAMES_BURST,
     FRAMES_IN_A_ROW,
     IDLE_CONNECTIONS_MAX,
+    IMPORT_BODY_BYTES_MAX,
+    IMPORT_PATH,
+    IMPORTS_AT_ONCE_MAX,
     MESSAGE_BYTES_READ_MAX,
     MESSAGES_WAITING_MAX,
     REFUSED_BYTES_MAX,
@@ -64,6 +68,12 @@ class Request(WebRequest):
     def __init__(self, channel: HTTPChannel, queued: object) -> None:
         super().__init__(channel, queued, parsePOSTFormSubmission=False)
         self.chunks = 0
+
+    def gotLength(self, length: int | None) -> None:
+        if self.channel.is_import:  # Twisted would write its secrets to a temporary file
+            self.content = BytesIO()
+        else:
+            super().gotLength(length)
 
     def handleContentChunk(self, data: bytes) -> None:
         """Store a part of the body. Raises SmallChunks."""
@@ -135,6 +145,14 @@ class Connection(HTTPChannel):
         self.chunked_bytes = 0
         self.refused_bytes: int | None = None  # bytes that arrived after a refusal
 
+    @property
+    def is_import(self) -> bool:
+        return self._path == IMPORT_PATH.encode()
+
+    @property
+    def body_bytes_max(self) -> int:
+        return IMPORT_BODY_BYTES_MAX if self.is_import else self.factory.server.body_bytes_max
+
     def connectionMade(self) -> None:
         super().connectionMade()
         self.factory.idle.add(self)
@@ -142,6 +160,7 @@ class Connection(HTTPChannel):
     def connectionLost(self, reason: Failure = connectionDone) -> None:
         self.factory.idle.discard(self)
         self.factory.sending.discard(self)
+        self.factory.importing.discard(self)
         self.factory.server.unsent.discard(self.transport)
         super().connectionLost(reason)
 
@@ -166,17 +185,19 @@ class Connection(HTTPChannel):
         # Daphne raises an exception if this header is not ASCII.
         if not b"".join(headers.getRawHeaders(b"sec-websocket-protocol", [])).isascii():
             headers.removeHeader(b"sec-websocket-protocol")
-        if self.length is not None and self.length > self.factory.server.body_bytes_max:
+        if self.length is not None and self.length > self.body_bytes_max:
             self.refuse_body()
             return
         super().allHeadersReceived()
         if self.length is None or self.length > SMALL_BODY_BYTES:  # None: a chunked body
             self.factory.idle.discard(self)
-            self.factory.sending.add(self)
+            queue = self.factory.importing if self.is_import else self.factory.sending
+            queue.add(self)
 
     def allContentReceived(self) -> None:
         self.factory.idle.discard(self)
         self.factory.sending.discard(self)
+        self.factory.importing.discard(self)
         super().allContentReceived()
 
     def requestDone(self, request: Request) -> None:
@@ -191,7 +212,7 @@ class Connection(HTTPChannel):
             return
         if self.length is None:  # a chunked body is arriving
             self.chunked_bytes += len(data)
-            if self.chunked_bytes > self.factory.server.body_bytes_max:
+            if self.chunked_bytes > self.body_bytes_max:
                 self.refuse_body()
                 return
         try:
@@ -261,6 +282,7 @@ class ConnectionFactory(HTTPFactory):
         super().__init__(server)
         self.idle = Oldest(IDLE_CONNECTIONS_MAX)
         self.sending = Oldest(BODIES_AT_ONCE_MAX)
+        self.importing = Oldest(IMPORTS_AT_ONCE_MAX)
 
     def buildProtocol(self, address: Any) -> Connection:
         connection = super().buildProtocol(address)

@@ -16,6 +16,7 @@ type HtmxRequestEvent = CustomEvent<{
   serverResponse: string;
   shouldSwap: boolean;
   successful: boolean;
+  xhr: XMLHttpRequest;
 }>;
 
 /** An event of https://htmx.org/extensions/ws/. Our sockets come from sandbox/connection/heartbeat.js. */
@@ -28,6 +29,7 @@ interface HTMLElementEventMap {
   'htmx:afterRequest': HtmxRequestEvent;
   'htmx:afterSwap': CustomEvent<Partial<HtmxRequestEvent['detail']>>;
   'htmx:beforeSwap': HtmxRequestEvent;
+  'htmx:configRequest': CustomEvent<{ formData: FormData }>;
   'htmx:responseError': HtmxRequestEvent;
   'htmx:sendError': HtmxRequestEvent;
   'htmx:wsBeforeMessage': CustomEvent<{ message: string }>;

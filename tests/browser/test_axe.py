@@ -25,6 +25,10 @@ pytestmark = pytest.mark.browser
 # Pages that need a longer set-up, and the file that checks each.
 ELSEWHERE = {
     "sandboxes/<uuid:sandbox_id>/": "test_accessibility",
+    **{
+        f"sandboxes/<uuid:sandbox_id>/report/{page}": "test_report"
+        for page in ("", *(f"<int:branch_id>-<int:commands>-<int:at>/{end}" for end in ("", "file/", "watch/")))
+    },
     "lessons/<slug:module>/<slug:slug>/": "test_headline",
     "practice/tasks/<slug:exercise>/": "test_exercise",
     "teach/classes/<int:class_id>/gradebook/": "test_gradebook",

@@ -22,7 +22,7 @@ def test_assistant_is_invited_and_removed(classroom, new_page: Callable[..., Pag
     expect(lead.get_by_text("Copied")).to_be_visible()
     take_pictures(lead, "people-invited", "#team")
 
-    second.goto(lead.locator(".one-time-link code").inner_text())
+    second.goto(lead.locator(".copyable code").inner_text())
     assert not axe_violations(second)
     take_pictures(second, "people-invitation")
     second.get_by_label("Username").fill("nora")

@@ -37,11 +37,14 @@ from courses.models import (
     Submission,
     TaskPass,
 )
-from k8sarch.cluster import Tape
+from k8sarch.cluster import Tape, parse_spec, release
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.experiments import Recording
 from k8sarch.sandbox.engine.jobs.pool import keep_result
 from k8sarch.sandbox.engine.jobs.runs import record_run
+from k8sarch.sandbox.engine.jobs.reports import Baseline
+from k8sarch.sandbox.web.reports import Reporter, Results, keep_in_memory
+from k8sarch.whatif import Plan
 from tests.support.authoring import published
 
 PERSONS = ("anonymous", "learner", "stranger", "account", "instructor", "assistant", "outsider", "staff")
@@ -213,6 +216,22 @@ def played_slider() -> str:
     arguments = Tape(spec), 0, slider.plan_run(experiment, lesson.scene, lesson.focus)
     keep_result(record_run(*arguments), "personal", record_run, *arguments)
     return slider.name
+
+
+def keep_empty_report(world: Any) -> int:
+    """Keep a report on Amara's sandbox, so that a request leaves no job behind. Return its instant."""
+    spec = parse_spec(world.sandbox.spec)
+    tape = Tape(spec, release=release(), end=spec.arrival)
+    baseline = Baseline(tape, b"", Plan((), {}, (), (), nodes=0, zones=0))
+    keep_in_memory(Reporter(world.sandbox.id, tape, "").key, Results(baseline, {}, {}))
+    return tape.end
+
+
+OF_REPORT = {
+    "branch_id": lambda world: world.sandbox.branches.first().id,
+    "commands": lambda world: 0,
+    "at": keep_empty_report,
+}
 
 
 def toured() -> Lesson:
@@ -487,6 +506,12 @@ PAGES: dict[str, Page] = {
     "gateway:connect": Page(post=HERS),
     "gateway:disconnect": Page(post=HERS),
     "sandbox:bring": Page(post=EVERYBODY),
+    "sandbox:import": Page(get=EVERYBODY, post=EVERYBODY),
+    "sandbox:import_create": Page(post=EVERYBODY),
+    "sandbox:ask_report": Page(get=SEEN_BY_HER_TEACHERS),
+    "sandbox:report": Page(get=SEEN_BY_HER_TEACHERS, fills=OF_REPORT),
+    "sandbox:report_file": Page(get=SEEN_BY_HER_TEACHERS, fills=OF_REPORT),
+    "sandbox:report_watch": Page(post=SEEN_BY_HER_TEACHERS, fills=OF_REPORT),
     "sandbox:playing": Page(get=NOBODY),
     "sandbox:moment": Page(get=EVERYBODY),
     "sandbox:moment_embed": Page(get=EVERYBODY),

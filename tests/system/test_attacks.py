@@ -32,6 +32,8 @@ from k8sarch.site.limits import (
     MESSAGE_BYTES_READ_MAX,
     MESSAGES_WAITING_MAX,
     OPEN_FILES,
+    IMPORT_BODY_BYTES_MAX,
+    IMPORT_PATH,
     WEB_BODY_BYTES_MAX,
 )
 from k8sarch.site.open_files import allow_open_files
@@ -485,6 +487,16 @@ def test_oversized_body_is_refused_before_it_is_read(method, path, server):
 
     for response in (announced, in_chunks):  # although neither body is complete
         assert response.startswith(b"HTTP/1.1 413 ") and b"1088 KiB" in response
+
+
+def test_only_an_import_may_be_larger(server):
+    head = f"POST {IMPORT_PATH} HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\nContent-Length: "
+
+    largest = answer_to(server.port, f"{head}{IMPORT_BODY_BYTES_MAX}\r\n", bytes(IMPORT_BODY_BYTES_MAX))
+    too_large = answer_to(server.port, f"{head}{IMPORT_BODY_BYTES_MAX + 1}\r\n")
+
+    assert largest.startswith(b"HTTP/1.1 403 ")  # Django has read it, and misses the CSRF token
+    assert too_large.startswith(b"HTTP/1.1 413 ") and b"5 MB" in too_large
 
 
 def test_large_body_for_a_cluster_is_refused_with_a_status(server):

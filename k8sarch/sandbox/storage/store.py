@@ -16,6 +16,7 @@ from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.limits import (
     BRANCHES_PER_ATTEMPT,
     COMMAND_ROW_BYTES,
+    COPIES_PER_PERSON,
     LINE_LENGTH_MAX,
     MANIFESTS_TOTAL_LENGTH_MAX,
     MEMBER_ATTEMPTS_MAX,
@@ -208,7 +209,19 @@ def load_shown_tape(sandbox_id: UUID) -> Tape | None:
     if record is None:
         return None
     histories = [history for history in _load_histories(record, record.attempt) if not history.row.dropped]
-    row, lines = next((history for history in histories if history.row.letter == record.branch), histories[0])
+    shown = next((history for history in histories if history.row.letter == record.branch), histories[0])
+    return _build_whole_tape(record, shown)
+
+
+def load_tape_of_branch(record: SandboxRecord, branch_id: int) -> Tape | None:
+    """Like `load_shown_tape`, for any branch that is still kept. Unlike a letter, an ID is never reused."""
+    branch = record.branches.filter(id=branch_id).first()
+    histories = _load_histories(record, branch.attempt) if branch else []
+    return next((_build_whole_tape(record, history) for history in histories if history.row == branch), None)
+
+
+def _build_whole_tape(record: SandboxRecord, history: History) -> Tape:
+    row, lines = history
     last_command_at = lines[-1][0] if lines else 0
     spec = parse_spec(record.spec)
     return Tape(spec, lines, record.release, end=max(spec.arrival, row.end, last_command_at))
@@ -255,6 +268,16 @@ def create_from_tape(
             for index, (at, line) in enumerate(tape.lines)
         )
         return record
+
+
+def make_room_for_copy(owner: str, kind: str, *, kept: UUID | None = None) -> list[UUID]:
+    """Delete the copies that were used longest ago until one more fits, and return their IDs. The sandbox
+    `kept` neither counts nor is deleted."""
+    copies = SandboxRecord.objects.filter(owner=owner, kind=kind).exclude(id=kept).order_by("-used_at")
+    deleted = list(copies.values_list("id", flat=True)[COPIES_PER_PERSON - 1 :])
+    for sandbox_id in deleted:
+        delete(sandbox_id)
+    return deleted
 
 
 def _count_bytes(line: str) -> int:

@@ -1,8 +1,11 @@
 """The forms on the pages of the sandboxes."""
 
+from typing import Any
+
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from k8sarch import paths, whatif
 from k8sarch.cluster import LATEST_PATCHES, ClusterSpec, Tape, TapeError
 from k8sarch.sandbox.limits import TAPE_FILE_BYTES_MAX
 from k8sarch.sandbox.storage.tape_files import make_size_error, parse_tape_file
@@ -71,3 +74,57 @@ class TapeFileForm(forms.Form):
             return parse_tape_file(upload.read())
         except TapeError as error:
             raise forms.ValidationError(str(error)) from error
+
+
+class ApplicationForm(forms.Form):
+    """An application to import. `cleaned_data` has its files as "input", and its "size".
+
+    The page sends pasted text as a file, because a field may not be that long.
+    """
+
+    text = forms.CharField(
+        label=_("Or paste YAML"),
+        required=False,
+        strip=False,
+        # A browser would send it to a spelling service, and save it with the tab.
+        widget=forms.Textarea({"rows": 4, "spellcheck": "false", "autocomplete": "off"}),
+    )
+    example = forms.ChoiceField(required=False, choices=[(name, name) for name in ("shop", "export")])
+    nodes = forms.IntegerField(label=_("Nodes"), min_value=1, max_value=whatif.SANDBOX_LIMITS.nodes)
+    zones = forms.IntegerField(label=_("Zones"), min_value=1, max_value=3)
+    cpu = forms.IntegerField(label=_("CPUs per node"), min_value=1, max_value=512)
+    memory = forms.IntegerField(label=_("GiB per node"), min_value=1, max_value=4096)
+
+    def __init__(self, *args: Any) -> None:
+        super().__init__(*args, initial=whatif.Size()._asdict())
+        self.namespaces: list[str] = args[0].getlist("namespace") if args else []
+        for name in whatif.Size._fields:
+            self.fields[name].required = False
+
+    def list_size_fields(self) -> list[forms.BoundField]:
+        return [self[name] for name in whatif.Size._fields]
+
+    def describe_errors(self) -> str:
+        sentences = [f"{field.label}: {error}" for field in self for error in field.errors]
+        return " ".join([*sentences, *map(str, self.non_field_errors())])
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        files = [(upload.name, upload.read()) for upload in self.files.getlist("files")]
+        if data.get("text", "").strip():
+            files.append(("pasted", data["text"].encode()))
+        if data.get("example"):
+            path = paths.EXAMPLES / f"{data['example']}.yaml"
+            files = [(path.name, path.read_bytes())]
+        if not files:
+            raise forms.ValidationError(_("Choose a file, or paste some YAML."))
+        size = whatif.Size(**{name: data[name] for name in whatif.Size._fields if data.get(name)})
+        return data | {"input": files, "size": size}
+
+
+class KeepApplicationForm(forms.Form):
+    """Turns the preview with this `token` into a sandbox. It `replaces` one that the owner gives up."""
+
+    token = forms.CharField(widget=forms.HiddenInput)
+    name = forms.CharField(label=_("Name of the sandbox"), max_length=80, initial=_("My application"))
+    replaces = forms.UUIDField(required=False)

@@ -8,9 +8,11 @@ this affects nobody else. `drive`: everything.
 from uuid import UUID
 
 from django.contrib.auth.models import AnonymousUser, User
+from django.utils.translation import gettext as _
 
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.policy import get_policy
+from k8sarch.sandbox.projection.disclosure import disclosure_of
 from k8sarch.sandbox.protocol.requests import Right
 from k8sarch.site.devices import Device
 
@@ -38,3 +40,11 @@ def find_device_refusal(sandbox_id: UUID, owner: str | None, device: Device) -> 
     """Return why `owner` cannot use their sandbox on this device, or "". It is "" for everybody else."""
     record = SandboxRecord.objects.filter(id=sandbox_id, owner=owner or "-").first()
     return get_policy().device_refusal(record, device) if record else ""
+
+
+def find_report_refusal(record: SandboxRecord) -> str:
+    """Return why a sandbox has no failure report, or ""."""
+    is_hidden = disclosure_of(record.spec.get("hidden", ""), is_revealed=record.is_revealed).hides
+    if is_hidden or record.kind == SandboxRecord.EXERCISE:
+        return _("This cluster belongs to a task, and a failure report could give its answer away.")
+    return get_policy().export_refusal(record)

@@ -7,6 +7,7 @@ from django.conf import settings
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods, require_POST, require_safe
@@ -18,7 +19,7 @@ from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.forms import DEFAULT_NAME, DEFAULT_SPEC, NewSandboxForm, TapeFileForm
 from k8sarch.sandbox.web.identity import known_owner, owner_of
-from k8sarch.sandbox.web.rights import DRIVE, right_to
+from k8sarch.sandbox.web.rights import DRIVE, find_report_refusal, right_to
 from k8sarch.site.devices import Device
 
 
@@ -31,6 +32,7 @@ def open_latest(request: HttpRequest) -> HttpResponse:
         return redirect("sandbox:show", sandbox_id=record.id)
     sandbox = {"name": DEFAULT_NAME, "spec": DEFAULT_SPEC}
     context = {"sandbox": sandbox, "drives": True, "is_own": True, "socket": ""}
+    context["report_url"] = "report/"  # relative, because the sandbox gets its ID after the page has loaded
     return render(request, "sandbox/show.html", context)
 
 
@@ -88,6 +90,9 @@ def show(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     page = get_policy().page_url(record) if right == DRIVE else ""
     if page and get_policy().export_refusal(record):  # this page offers what would be refused
         return redirect(page)
+    report_url = "" if find_report_refusal(record) else reverse("sandbox:ask_report", args=[sandbox_id])
+    if record.kind == SandboxRecord.RUN and request.GET.get("report", "").startswith("/sandboxes/"):
+        report_url = request.GET["report"]  # the one that this run belongs to
     return render(
         request,
         "sandbox/show.html",
@@ -97,6 +102,7 @@ def show(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
             "drives": right == DRIVE,
             "is_own": right == DRIVE and not page,
             "page": page,
+            "report_url": report_url,
             "socket": f"/ws{page or request.path}",
         },
     )

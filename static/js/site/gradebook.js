@@ -3,11 +3,9 @@
  * One listener serves all cells, because there are thousands.
  */
 
-export {};
+import { moveWithArrowKeys } from './arrow_keys.js';
 
 const table = /** @type {HTMLTableElement | null} */ (document.querySelector('table.grades'));
-/** @type {Record<string, number[]>} */
-const MOVES = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
 
 const getSelectedCell = () =>
   /** @type {HTMLElement | null} */ (document.querySelector('a.grade[aria-current]'));
@@ -42,18 +40,12 @@ document.body.addEventListener('htmx:afterSwap', (event) => {
   revealSelectedGrade();
 });
 
+if (table) moveWithArrowKeys(table, 'a.grade');
 table?.addEventListener('keydown', (event) => {
-  const cell = findTargetCell(event)?.closest('td');
-  const row = cell?.closest('tr');
-  if (!cell || !row || event.altKey || event.metaKey) return;
-  if (event.key === 'Tab' && !event.shiftKey && cell.contains(getSelectedCell())) {
-    event.preventDefault();
-    document.getElementById('made-of')?.focus();
-  } else if (event.key in MOVES) {
-    event.preventDefault();
-    const [down, right] = MOVES[event.key];
-    table.rows[row.rowIndex + down]?.cells[cell.cellIndex + right]?.querySelector('a')?.focus();
-  }
+  if (event.key !== 'Tab' || event.shiftKey || event.altKey || event.metaKey) return;
+  if (!findTargetCell(event)?.closest('td')?.contains(getSelectedCell())) return;
+  event.preventDefault();
+  document.getElementById('made-of')?.focus();
 });
 
 document.querySelector('.grades-side')?.addEventListener('click', (event) => {

@@ -18,7 +18,7 @@ from k8sarch.sandbox.engine.core.frames import describe_branches
 from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.engine.jobs.pool import Destination, Job, jobs
 from k8sarch.sandbox.engine.jobs.replays import Replay, replay_to_checkpoint
-from k8sarch.sandbox.limits import HELP_COPIES_PER_PERSON, SANDBOXES_PER_PERSON
+from k8sarch.sandbox.limits import SANDBOXES_PER_PERSON
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import received_branches
@@ -69,10 +69,7 @@ def start_copy(
 
     def save(replay: Replay) -> tuple[list[UUID], str]:
         with transaction.atomic():
-            copies = SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.HELP).order_by("-used_at")
-            deleted = [record.id for record in copies[HELP_COPIES_PER_PERSON - 1 :]]
-            for sandbox_id in deleted:
-                store.delete(sandbox_id)
+            deleted = store.make_room_for_copy(owner, SandboxRecord.HELP)
             record = store.create_from_tape(
                 owner=owner,
                 kind=SandboxRecord.HELP,

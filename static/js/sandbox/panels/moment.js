@@ -32,7 +32,7 @@ export async function open(message) {
           'p',
           null,
           t(
-            'Anyone with the link can look at your cluster at {at} and ask why. It includes the commands that you gave.',
+            'Anyone with the link can look at your cluster at {at} and ask why. The link and its tape reveal everything that you typed, and the names, labels, images and sizes of an imported application.',
             { at },
           ),
         ),

@@ -142,7 +142,7 @@ async def test_oldest_copy_is_deleted_above_the_limit_per_person():
     record = await sandbox_after(until=40)
     made = [
         (await open_copy(record, Position(1, "A", (31 + number) * SECOND))).id
-        for number in range(limits.HELP_COPIES_PER_PERSON)
+        for number in range(limits.COPIES_PER_PERSON)
     ]
     other = (await open_copy(record, Position(1, "A", 35 * SECOND), owner="user-2")).id
     remaining = await sync_to_async(list)(

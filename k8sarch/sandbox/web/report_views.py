@@ -3,6 +3,7 @@
 The URL of a report names a branch, a number of commands and an instant, so the report never changes.
 """
 
+import re
 from dataclasses import replace
 from typing import Any
 from uuid import UUID
@@ -35,6 +36,7 @@ from k8sarch.whatif import Cell, Outcome, Row
 from k8sarch.whatif.html import render_html
 
 Context = dict[str, Any]
+SPACE_IN_TIME = re.compile(r" (?=min\b|s\b)|(?<=min) ")  # a line must not break there
 
 
 def _load_record(request: HtmxRequest, sandbox_id: UUID) -> SandboxRecord:
@@ -147,17 +149,20 @@ def _describe_selection(reporter: Reporter, results: Results, cell_id: str) -> C
     }
 
 
+def _describe_cell(cells: dict[str, Cell], cell_id: str) -> Context | None:
+    if cell := cells.get(cell_id):
+        return {"id": cell_id, "outcome": cell.outcome, "label": SPACE_IN_TIME.sub("\u00a0", cell.label)}
+    return None
+
+
 def _render_report(request: HtmxRequest, context: Context, results: Results | None) -> HttpResponse:
     if results is not None:
         plan, cells = results.baseline.plan, context.get("cells", {})
-        ids = [
-            [f"{row}-{column}" for column in range(len(plan.workloads))] for row in range(len(plan.failures))
-        ]
         context |= {
             "plan": plan,
             "grid": [
-                (failure, [(cell_id, cells.get(cell_id)) for cell_id in row])
-                for failure, row in zip(plan.failures, ids, strict=True)
+                (failure, [_describe_cell(cells, f"{row}-{column}") for column in range(len(plan.workloads))])
+                for row, failure in enumerate(plan.failures)
             ],
             "has_namespaces": len({workload.namespace for workload in plan.workloads}) > 1,
             "unplayed": [
@@ -166,7 +171,7 @@ def _render_report(request: HtmxRequest, context: Context, results: Results | No
                 if failure.key in results.errors
             ],
             "untested_count": len(plan.untested) + len(results.errors),
-            "lucky": list(filter(None, map(results.report.describe_luck, plan.workloads))),
+            "lucky": list(filter(results.report.describe_luck, plan.workloads)),
         }
     if cell := context.get("cell"):
         context["causes"] = [(cause, get_policy().find_lesson(cause.lesson)) for cause in cell.causes]

@@ -121,9 +121,12 @@ async def test_full_list_of_sandboxes_gives_up_only_the_chosen_one():
 
 async def test_secret_is_not_stored_cached_or_logged(caplog):
     caplog.set_level("DEBUG")
+    cache.writer.submit(int).result()  # earlier tests may still be writing
+    files = set(cache.folder.path.glob("*"))
     client = await client_of("a")
     await preview(client, write_web() + f"key: [{SECRET}")
     record, _url = await import_web(client)
+    cache.writer.submit(int).result()
     rows = await sync_to_async(lambda: [list(model.objects.values()) for model in apps.get_models()])()
     tape = await sync_to_async(store.load_shown_tape)(record.id)
     restored = await sync_to_async(checkpoints.load)(record.id, tape, record.position)
@@ -133,6 +136,7 @@ async def test_secret_is_not_stored_cached_or_logged(caplog):
     kept = [dict(cache.memory), [(job.result, job.error) for job in jobs.finished.values()]]
     assert SECRET not in repr(kept)
     assert SECRET.encode() not in pickle.dumps(restored.cluster)
+    assert set(cache.folder.path.glob("*")) == files
 
 
 async def test_report_stays_is_proved_and_opens_its_runs():
@@ -181,7 +185,7 @@ async def test_row_that_fails_is_not_tested_and_says_why():
         assert "not tested" in text and "no-such-machine" in text and "<i>" not in text
 
 
-@pytest.mark.parametrize("options", [{"kind": SandboxRecord.EXERCISE}, {"hidden": "cause"}], ids=str)
+@pytest.mark.parametrize("options", [{"kind": SandboxRecord.EXERCISE}, {"hidden": "machines"}], ids=str)
 async def test_task_has_no_report(options):
     client, record = await client_of("a"), await create_sandbox(**options)
     url = reverse("sandbox:report", args=[record.id, (await record.branches.aget()).id, 0, SMALL.arrival])

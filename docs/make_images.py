@@ -195,7 +195,7 @@ def make_report_screenshot(browser: Browser, site: Server) -> None:
     page.get_by_role("link", name="Try the patch").click()
     expect(page.get_by_text("The patch helps")).to_be_visible()
     page.evaluate("document.activeElement.blur(); scrollTo(0, 0)")
-    screenshot(page).save(IMAGES / "failure-report.png", optimize=True)
+    save_screenshot(page, "failure-report")
     page.close()
 
 

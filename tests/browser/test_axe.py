@@ -27,7 +27,10 @@ ELSEWHERE = {
     "sandboxes/<uuid:sandbox_id>/": "test_accessibility",
     **{
         f"sandboxes/<uuid:sandbox_id>/report/{page}": "test_report"
-        for page in ("", *(f"<int:branch_id>-<int:commands>-<int:at>/{end}" for end in ("", "file/", "watch/")))
+        for page in (
+            "",
+            *(f"<int:branch_id>-<int:commands>-<int:at>/{end}" for end in ("", "file/", "watch/")),
+        )
     },
     "lessons/<slug:module>/<slug:slug>/": "test_headline",
     "practice/tasks/<slug:exercise>/": "test_exercise",

@@ -20,7 +20,9 @@ def manifest(tmp_path):
 
 @pytest.mark.slow
 def test_finding_has_its_line_and_a_proved_patch(manifest, capsys):
-    assert whatif.run([str(manifest.parent), *TWO_NODES, "--prove"]) == 1
+    page = manifest.with_name("report.html")
+    assert whatif.run([str(manifest.parent), *TWO_NODES, "--prove", "--html", str(page)]) == 1
+    assert f"({manifest}:2)" in page.read_text() and "The patch helps" in page.read_text()
     output = " ".join(capsys.readouterr().out.split())
     assert f"{manifest}:2: web is down for " in output
     assert "The patch helps: no failure takes web down" in output

@@ -41,8 +41,8 @@ from k8sarch.cluster import Tape, parse_spec, release
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.experiments import Recording
 from k8sarch.sandbox.engine.jobs.pool import keep_result
-from k8sarch.sandbox.engine.jobs.runs import record_run
 from k8sarch.sandbox.engine.jobs.reports import Baseline
+from k8sarch.sandbox.engine.jobs.runs import record_run
 from k8sarch.sandbox.web.reports import Reporter, Results, keep_in_memory
 from k8sarch.whatif import Plan
 from tests.support.authoring import published

@@ -28,12 +28,12 @@ from k8sarch.site.limits import (
     CHUNKS_UNCHECKED,
     FORM_PARTS_MAX,
     IDLE_CONNECTIONS_MAX,
+    IMPORT_BODY_BYTES_MAX,
+    IMPORT_PATH,
     LOG_LINES_BURST,
     MESSAGE_BYTES_READ_MAX,
     MESSAGES_WAITING_MAX,
     OPEN_FILES,
-    IMPORT_BODY_BYTES_MAX,
-    IMPORT_PATH,
     WEB_BODY_BYTES_MAX,
 )
 from k8sarch.site.open_files import allow_open_files

@@ -50,7 +50,7 @@ BRANCH = Prepared(
 LINES = Prepared(lambda branch: TapeLine.objects.filter(branch=branch).values_list("at", "line"))
 COMMAND_COUNT = Prepared(
     lambda owner: (
-        SandboxRecord.objects.filter(owner=owner).values("owner").annotate(count=Count("branches__lines"))
+        SandboxRecord.objects.filter(owner=owner).values("kind").annotate(count=Count("branches__lines"))
     )
 )
 STUCK = Prepared(lambda sandbox: StuckStep.objects.filter(sandbox=sandbox))
@@ -329,16 +329,24 @@ def _get_command_limit(record: SandboxRecord) -> int:
     return VISITOR_COMMANDS_MAX if _is_of_visitor(record) else MEMBER_COMMANDS_MAX
 
 
+def _list_kinds_counted_with(record: SandboxRecord) -> list[str]:
+    """Copies of runs repeat the commands of their source, so they have limits of their own."""
+    return [kind for kind, _label in record.KINDS if (kind == record.RUN) == (record.kind == record.RUN)]
+
+
 def _has_reached_command_limit(record: SandboxRecord) -> bool:
     """Whether the owner's clusters have as many commands as they may have."""
-    count = sum(count for _owner, count in COMMAND_COUNT.rows(owner=record.owner))
+    kinds = _list_kinds_counted_with(record)
+    count = sum(count for kind, count in COMMAND_COUNT.rows(owner=record.owner) if kind in kinds)
     # Most owners have few commands. For them, the limit is not queried.
     return count >= min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) and count >= _get_command_limit(record)
 
 
 def _count_manifest_characters(record: SandboxRecord) -> int:
     """Count the characters of all long commands in the owner's clusters."""
-    lines = TapeLine.objects.filter(branch__sandbox__owner=record.owner).annotate(letters=Length("line"))
+    lines = TapeLine.objects.filter(
+        branch__sandbox__owner=record.owner, branch__sandbox__kind__in=_list_kinds_counted_with(record)
+    ).annotate(letters=Length("line"))
     return lines.filter(letters__gt=LINE_LENGTH_MAX).aggregate(all=Sum("letters"))["all"] or 0
 
 

@@ -14,7 +14,7 @@ from django.test import AsyncClient
 from django.urls import reverse
 
 from k8sarch import paths, whatif
-from k8sarch.cluster import parse_command, seconds
+from k8sarch.cluster import Tape, parse_command, seconds
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs.pool import jobs
@@ -207,3 +207,17 @@ async def test_report_needs_a_branch_and_an_instant_of_its_sandbox():
     for branch_id, at in ((foreign, SMALL.arrival), (10**30, SMALL.arrival), (own, 10**30), (own, 0)):
         url = reverse("sandbox:report", args=[record.id, branch_id, 0, at])
         assert (await client.get(url)).status_code == 404
+
+
+async def test_copies_of_runs_do_not_use_up_the_commands_of_other_sandboxes():
+    tape = Tape(SMALL, ((1, "kubectl get pods"),) * limits.VISITOR_COMMANDS_MAX)
+    await sync_to_async(store.create_from_tape)(owner="a", kind="run", name="Copy", tape=tape, position=1)
+    sandbox = await host.open((await create_sandbox()).id)
+
+    await host.execute(sandbox.id, parse_command("kubectl get pods"))
+
+    assert len(sandbox.tape.lines) == 1
+
+
+async def test_main_path_ends_with_an_invitation():
+    assert IMPORT_PATH in (await AsyncClient().get("/paths/architecture/")).text

@@ -16,13 +16,14 @@ def test_pasted_export_gets_a_report_whose_runs_can_be_watched(site: Server, pag
     page.get_by_label("Drop or choose files").set_input_files(
         {"name": "bad.yaml", "mimeType": "text/yaml", "buffer": b"kind: [Pod"}
     )
-    longer_than_a_field = f"{(paths.EXAMPLES / 'export.yaml').read_text()}#{'-' * 200_000}"
+    longer_than_a_field = (paths.EXAMPLES / "export.yaml").read_text() + f"# {'€' * 70}\n" * 1000
     page.get_by_label("Or paste YAML").evaluate("(field, text) => (field.value = text)", longer_than_a_field)
     page.get_by_role("button", name="Preview").click()
     expect(page.get_by_role("alert")).to_contain_text("bad.yaml:")
     page.get_by_label("Drop or choose files").set_input_files([])
     page.get_by_role("button", name="Preview").click()
     expect(page.locator("#result")).to_contain_text("2 workloads are ready")
+    page.get_by_label("Or paste YAML").clear()
     problems = axe_violations(page)
     take_pictures(page, "import", phone_at="#result")
 

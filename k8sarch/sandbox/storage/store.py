@@ -273,8 +273,9 @@ def create_from_tape(
 def make_room_for_copy(owner: str, kind: str, *, kept: UUID | None = None) -> list[UUID]:
     """Delete the copies that were used longest ago until one more fits, and return their IDs. The sandbox
     `kept` neither counts nor is deleted."""
-    copies = SandboxRecord.objects.filter(owner=owner, kind=kind).exclude(id=kept).order_by("-used_at")
-    deleted = list(copies.values_list("id", flat=True)[COPIES_PER_PERSON - 1 :])
+    copies = SandboxRecord.objects.filter(owner=owner, kind=kind).order_by("-used_at")
+    others = [sandbox_id for sandbox_id in copies.values_list("id", flat=True) if sandbox_id != kept]
+    deleted = others[COPIES_PER_PERSON - 1 :]
     for sandbox_id in deleted:
         delete(sandbox_id)
     return deleted

@@ -3,6 +3,7 @@
 from typing import Any
 
 from django import forms
+from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
 from k8sarch import paths, whatif
@@ -87,7 +88,7 @@ class ApplicationForm(forms.Form):
         required=False,
         strip=False,
         # A browser would send it to a spelling service, and save it with the tab.
-        widget=forms.Textarea({"rows": 4, "spellcheck": "false", "autocomplete": "off"}),
+        widget=forms.Textarea({"rows": 4, "wrap": "off", "spellcheck": "false", "autocomplete": "off"}),
     )
     example = forms.ChoiceField(required=False, choices=[(name, name) for name in ("shop", "export")])
     nodes = forms.IntegerField(label=_("Nodes"), min_value=1, max_value=whatif.SANDBOX_LIMITS.nodes)
@@ -95,9 +96,9 @@ class ApplicationForm(forms.Form):
     cpu = forms.IntegerField(label=_("CPUs per node"), min_value=1, max_value=512)
     memory = forms.IntegerField(label=_("GiB per node"), min_value=1, max_value=4096)
 
-    def __init__(self, *args: Any) -> None:
-        super().__init__(*args, initial=whatif.Size()._asdict())
-        self.namespaces: list[str] = args[0].getlist("namespace") if args else []
+    def __init__(self, data: QueryDict | None = None, files: Any = None) -> None:
+        super().__init__(data, files, initial=whatif.Size()._asdict())
+        self.namespaces = data.getlist("namespace") if data else []
         for name in whatif.Size._fields:
             self.fields[name].required = False
 

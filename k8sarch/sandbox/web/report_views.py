@@ -96,7 +96,7 @@ async def show(request: HtmxRequest, **position: Any) -> HttpResponse:
     record, reporter = await _load_reporter(request, **position)
     results = reporter.find_results()
     context: Context = {"sandbox": record, "results": results, "at": reporter.tape.end // 1_000_000}
-    if results is not None and results.count:
+    if results is not None and results.finished:
         context |= _describe_selection(reporter, results, request.GET.get("cell", ""))
     try:
         if results is None or not results.is_complete:
@@ -109,7 +109,7 @@ async def show(request: HtmxRequest, **position: Any) -> HttpResponse:
         context["is_waiting"] = True
     except JobFailed as error:
         context |= {"error": str(error), "is_pending": False, "is_proving": False}
-    state = f"{results.count if results else ''}-{'is_waiting' in context}"
+    state = f"{results.finished if results else ''}-{'is_waiting' in context}"
     if context.get("is_pending") and request.GET.get("seen") == state:
         return HttpResponse(status=204)
     query = {name: request.GET[name] for name in ("cell", "prove") if name in request.GET}
@@ -120,7 +120,7 @@ async def show(request: HtmxRequest, **position: Any) -> HttpResponse:
 def _list_cells(results: Results) -> dict[str, Cell]:
     """Return the known cells by their IDs, such as "2-0" for the first of the third row."""
     plan, cells = results.baseline.plan, {}
-    for row, failure in enumerate(plan.failures[: results.count]):
+    for row, failure in enumerate(plan.failures[: results.finished]):
         for column, workload in enumerate(plan.workloads):
             if failure.key in results.errors:
                 cells[f"{row}-{column}"] = Cell(Outcome.UNTESTED, "not tested", results.errors[failure.key])

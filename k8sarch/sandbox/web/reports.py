@@ -30,12 +30,13 @@ class Results(NamedTuple):
         return Report(self.baseline.plan, self.rows)
 
     @property
-    def count(self) -> int:
+    def finished(self) -> int:
+        """The number of failures that were tried. They are the first ones of the plan."""
         return len(self.rows) + len(self.errors)
 
     @property
     def is_complete(self) -> bool:
-        return self.count == len(self.baseline.plan.failures)
+        return self.finished == len(self.baseline.plan.failures)
 
 
 class Proof(NamedTuple):
@@ -87,7 +88,7 @@ class Reporter:
             results = Results(await job.compute(prepare_baseline, self.tape, checkpoint), {}, {})
             keep_in_memory(self.key, results)
         # One at a time: a client gets one slot, and its other jobs would wait behind all rows.
-        for failure in results.baseline.plan.failures[results.count :]:
+        for failure in results.baseline.plan.failures[results.finished :]:
             try:
                 row = await job.compute(play_row, results.baseline, failure)
                 results = results._replace(rows=results.rows | {failure.key: row})

@@ -21,6 +21,7 @@ from k8sarch.site.admission import exam_writers
 from tests.support import sampling
 from tests.support.lms import Lms
 from tests.support.servers import Server
+from tests.support.shared_files import shared_migrations
 from tests.support.teardown import database_teardown
 from tests.support.timeouts import TIMEOUT
 
@@ -79,6 +80,9 @@ def pytest_collection_modifyitems(
             item.add_marker(pytest.mark.needs("Chromium", "Graphviz"))
         elif folder == "system" or Server in vars(item.module).values():
             item.add_marker(pytest.mark.server)
+        sample = item.get_closest_marker("lesson_sample")
+        if sample and item.callspec.params["lesson"].number not in sample.args:
+            item.add_marker(pytest.mark.exhaustive)
         if "lms" in item.fixturenames:
             item.add_marker(pytest.mark.needs("Open edX"))
         has_own_server = item.get_closest_marker("server") and folder != "journeys"
@@ -121,8 +125,10 @@ def pytest_collection_finish() -> None:
 
 
 @pytest.fixture(scope="session")
-def django_db_setup(django_db_setup):
-    """Replace Django's clean-up after each test with transactions."""
+def django_db_setup(request, django_db_modify_db_settings):
+    """Migrate once for all processes, and replace Django's clean-up after each test with transactions."""
+    with shared_migrations():
+        request.getfixturevalue("django_db_setup")
     with database_teardown():
         yield
 

@@ -253,6 +253,7 @@ class Monitor:
         endpoints = list(filter(is_active, ready)) or ready
         answering = list(filter(self._answers, endpoints))
         history.wanted = get(history.document, "spec.replicas", workload.replicas)  # an autoscaler changes it
+        history.wanted -= workload.unplaced
         if workload.kind == "DaemonSet":  # it needs no pod on a lost node
             history.wanted -= sum(node in self.lost for node in workload.nodes)
         history.working = sum(map(is_active, answering))

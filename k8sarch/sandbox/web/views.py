@@ -100,7 +100,7 @@ def show(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
             "sandbox": record,
             "right": right,
             "drives": right == DRIVE,
-            "is_own": right == DRIVE and not page,
+            "is_own": right == DRIVE and not page and record.kind != SandboxRecord.RUN,
             "page": page,
             "report_url": report_url,
             "socket": f"/ws{page or request.path}",

@@ -16,6 +16,7 @@ from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.limits import (
     BRANCHES_PER_ATTEMPT,
     COMMAND_ROW_BYTES,
+    COPIES_PER_PERSON,
     LINE_LENGTH_MAX,
     MANIFESTS_TOTAL_LENGTH_MAX,
     MEMBER_ATTEMPTS_MAX,
@@ -49,7 +50,7 @@ BRANCH = Prepared(
 LINES = Prepared(lambda branch: TapeLine.objects.filter(branch=branch).values_list("at", "line"))
 COMMAND_COUNT = Prepared(
     lambda owner: (
-        SandboxRecord.objects.filter(owner=owner).values("owner").annotate(count=Count("branches__lines"))
+        SandboxRecord.objects.filter(owner=owner).values("kind").annotate(count=Count("branches__lines"))
     )
 )
 STUCK = Prepared(lambda sandbox: StuckStep.objects.filter(sandbox=sandbox))
@@ -208,7 +209,19 @@ def load_shown_tape(sandbox_id: UUID) -> Tape | None:
     if record is None:
         return None
     histories = [history for history in _load_histories(record, record.attempt) if not history.row.dropped]
-    row, lines = next((history for history in histories if history.row.letter == record.branch), histories[0])
+    shown = next((history for history in histories if history.row.letter == record.branch), histories[0])
+    return _build_whole_tape(record, shown)
+
+
+def load_tape_of_branch(record: SandboxRecord, branch_id: int) -> Tape | None:
+    """Like `load_shown_tape`, for any branch that is still kept. Unlike a letter, an ID is never reused."""
+    branch = record.branches.filter(id=branch_id).first()
+    histories = _load_histories(record, branch.attempt) if branch else []
+    return next((_build_whole_tape(record, history) for history in histories if history.row == branch), None)
+
+
+def _build_whole_tape(record: SandboxRecord, history: History) -> Tape:
+    row, lines = history
     last_command_at = lines[-1][0] if lines else 0
     spec = parse_spec(record.spec)
     return Tape(spec, lines, record.release, end=max(spec.arrival, row.end, last_command_at))
@@ -255,6 +268,17 @@ def create_from_tape(
             for index, (at, line) in enumerate(tape.lines)
         )
         return record
+
+
+def make_room_for_copy(owner: str, kind: str, *, kept: UUID | None = None) -> list[UUID]:
+    """Delete the copies that were used longest ago until one more fits, and return their IDs. The sandbox
+    `kept` neither counts nor is deleted."""
+    copies = SandboxRecord.objects.filter(owner=owner, kind=kind).order_by("-used_at")
+    others = [sandbox_id for sandbox_id in copies.values_list("id", flat=True) if sandbox_id != kept]
+    deleted = others[COPIES_PER_PERSON - 1 :]
+    for sandbox_id in deleted:
+        delete(sandbox_id)
+    return deleted
 
 
 def _count_bytes(line: str) -> int:
@@ -306,16 +330,24 @@ def _get_command_limit(record: SandboxRecord) -> int:
     return VISITOR_COMMANDS_MAX if _is_of_visitor(record) else MEMBER_COMMANDS_MAX
 
 
+def _list_kinds_counted_with(record: SandboxRecord) -> list[str]:
+    """Copies of runs repeat the commands of their source, so they have limits of their own."""
+    return [kind for kind, _label in record.KINDS if (kind == record.RUN) == (record.kind == record.RUN)]
+
+
 def _has_reached_command_limit(record: SandboxRecord) -> bool:
     """Whether the owner's clusters have as many commands as they may have."""
-    count = sum(count for _owner, count in COMMAND_COUNT.rows(owner=record.owner))
+    kinds = _list_kinds_counted_with(record)
+    count = sum(count for kind, count in COMMAND_COUNT.rows(owner=record.owner) if kind in kinds)
     # Most owners have few commands. For them, the limit is not queried.
     return count >= min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) and count >= _get_command_limit(record)
 
 
 def _count_manifest_characters(record: SandboxRecord) -> int:
     """Count the characters of all long commands in the owner's clusters."""
-    lines = TapeLine.objects.filter(branch__sandbox__owner=record.owner).annotate(letters=Length("line"))
+    lines = TapeLine.objects.filter(
+        branch__sandbox__owner=record.owner, branch__sandbox__kind__in=_list_kinds_counted_with(record)
+    ).annotate(letters=Length("line"))
     return lines.filter(letters__gt=LINE_LENGTH_MAX).aggregate(all=Sum("letters"))["all"] or 0
 
 

@@ -20,13 +20,14 @@ from rich.console import Console
 from rich.progress import Progress
 
 from k8sarch import whatif
-from k8sarch.cli.whatif_table import print_report
+from k8sarch.cli.whatif_table import print_list, print_report
 from k8sarch.cluster import Cluster, seconds
 from k8sarch.paths import PROGRAM
 from k8sarch.whatif.html import render_html
 
 WITHIN_LIMIT, BEYOND_LIMIT, BAD_INPUT = 0, 1, 2
 SUFFIXES = (".yaml", ".yml", ".json")
+LOG_WIDTH = 120  # of the output in a file or a pipe
 PROCESSES_MAX = 8  # each has a copy of the cluster
 GC_THRESHOLD = 100_000  # a running cluster makes next to no cycles
 
@@ -37,7 +38,10 @@ def run(arguments: list[str]) -> int:
     messages = Console(stderr=True, markup=False, highlight=False, emoji=False, soft_wrap=True)
     try:
         with Progress(console=messages, transient=True, disable=not messages.is_terminal) as progress:
-            report, proofs = make_report(options, progress)
+            size = whatif.Size(options.nodes, options.zones, options.cpu, options.memory)
+            files = list(read_files(options.files))
+            application = whatif.import_application(files, size, whatif.COMMAND_LIMITS, options.namespace)
+            report, proofs = make_report(application, options, progress)
         if options.html:
             page = render_html(report, proofs, errors={}, name=", ".join(options.files))
             options.html.write_text(page, encoding="utf-8", errors="replace")
@@ -53,10 +57,14 @@ def run(arguments: list[str]) -> int:
         data = report.plain() | {
             "findings": [report.describe_finding(finding) for finding in findings],
             "proofs": proofs,
+            "dropped": application.dropped,
         }
         print(orjson.dumps(data, option=orjson.OPT_INDENT_2).decode())
     else:
-        print_report(Console(markup=False, highlight=False, emoji=False), report, findings, proofs)
+        width = None if sys.stdout.isatty() else LOG_WIDTH
+        console = Console(markup=False, highlight=False, emoji=False, width=width)
+        print_report(console, report, findings, proofs)
+        print_list(console, "Left out", application.dropped)
     if not report.plan.workloads:
         messages.print("Nothing was tested: no workload became ready, or all are ignored.")
         return BAD_INPUT
@@ -136,12 +144,11 @@ def read_files(names: Sequence[str]) -> Iterator[whatif.File]:
                 yield str(file), stream.read(size)
 
 
-def make_report(options: argparse.Namespace, progress: Progress) -> tuple[whatif.Report, dict[str, str]]:
-    """Return the report, and what the replays have shown of each patch. Raises InputError, OSError."""
+def make_report(
+    application: whatif.Application, options: argparse.Namespace, progress: Progress
+) -> tuple[whatif.Report, dict[str, str]]:
+    """Return the report, and what the replays have shown of each patch. Raises InputError."""
     task = progress.add_task("Starting the application", total=None)
-    size = whatif.Size(options.nodes, options.zones, options.cpu, options.memory)
-    files = list(read_files(options.files))
-    application = whatif.import_application(files, size, whatif.COMMAND_LIMITS, options.namespace)
     # The cells do not depend on the visitors, whom nobody would see here.
     cluster = Cluster(replace(application.spec, service=""), whatif.COMMAND_LIMITS.nodes, keeps_history=False)
     whatif.start_application(application, cluster)

@@ -40,8 +40,13 @@ def print_report(
             console.print(f"{locate(report, workload.key)}{luck}", soft_wrap=True)
     for key, reason in plan.untested.items():
         console.print(f"{locate(report, key)}{key} was not tested. {reason}", soft_wrap=True)
-    console.print("\nAssumed", style="bold")
-    for sentence in plan.assumed:
+    print_list(console, "Assumed", plan.assumed)
+
+
+def print_list(console: Console, title: str, sentences: Sequence[str]) -> None:
+    if sentences:
+        console.print(f"\n{title}", style="bold")
+    for sentence in sentences:
         print_indented(console, sentence, "dim")
 
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from k8sarch.cluster.api.document import get
 from k8sarch.cluster.api.pod_state import is_active
 from k8sarch.cluster.api.volumes import reaches
-from k8sarch.cluster.kernel.clock import Duration, seconds
+from k8sarch.cluster.kernel.clock import Duration, minutes, seconds
 from k8sarch.explain.causes.chain import chain, find_deciding_links
 from k8sarch.explain.causes.records import Records
 
@@ -75,8 +75,13 @@ def format_duration(duration: Duration) -> str:
     """Return a time such as "0.4 s", "52 s" or "5 min 55 s"."""
     if duration < seconds(1):
         return f"{max(duration / seconds(1), 0.1):.1f} s"
-    minutes, rest = divmod(round(duration / seconds(1)), 60)
-    return " ".join(f"{amount} {unit}" for amount, unit in ((minutes, "min"), (rest, "s")) if amount)
+    amounts = divmod(round(duration / seconds(1)), 60)
+    return " ".join(f"{amount} {unit}" for amount, unit in zip(amounts, ("min", "s"), strict=True) if amount)
+
+
+def format_roughly(duration: Duration) -> str:
+    """Like `format_duration`, but long times are rounded to minutes, so that they fit into a cell."""
+    return format_duration(duration) if duration < minutes(2) else f"{round(duration / minutes(1))} min"
 
 
 class Judge:
@@ -161,16 +166,23 @@ class Judge:
                 if count == 1
                 else f"{name} is down {count} times, for up to {time}."
             )
-            return self._build(Outcome.DOWN, f"down {time}", summary, outage.length, causes, outage.end)
+            return self._build(
+                Outcome.DOWN,
+                f"down {format_roughly(outage.length)}",
+                summary,
+                outage.length,
+                causes,
+                outage.end,
+            )
         if not errors.length and not shortage.length:
             return Cell(Outcome.UNAFFECTED, "unaffected", f"{name} keeps all its pods.")
         pods = f"{history.fewest} of {self.workload.replicas}"
-        label = f"{pods}, {format_duration(shortage.length)}"
+        label = f"{pods} for {format_roughly(shortage.length)}"
         sentences = (
             [f"{name} has {pods} pods for {format_duration(shortage.length)}."] if shortage.length else []
         )
         if errors.length:
-            label = f"errors, {format_duration(errors.length)}"
+            label = f"errors, {format_roughly(errors.length)}"
             sentences.insert(0, f"Some requests to {name} fail for {format_duration(errors.length)}.")
         usual = {"drain": Cause.EVICTION, "restart": Cause.ROLLOUT}.get(self.failure.kind, Cause.NODE_TIMEOUT)
         summary = " ".join(sentences)
@@ -182,7 +194,9 @@ class Judge:
         """Return a cell with the steps that led to the change `number`."""
         links = chain(self.records, number)
         deciding = [links[index] for index in reversed(find_deciding_links(self.records, links))]
-        steps = tuple(Step(link["at"] - self.monitor.start, link["message"]) for link in deciding)
+        steps = tuple(
+            Step(link["at"] - self.monitor.start, _credit_report(link["message"])) for link in deciding
+        )
         return Cell(outcome, label, summary, downtime, tuple(dict.fromkeys(causes)), steps)
 
     def _list_exposure(self) -> Iterator[Cause]:
@@ -261,3 +275,8 @@ class Judge:
         writes = [self.history.writes.get(key, 0) for key in self._list_starting() or self.stranded]
         numbers = [change.number for change in self.waits] or [*filter(None, writes)]
         return max(numbers or self.monitor.lost.values(), default=0)
+
+
+def _credit_report(message: str) -> str:
+    """The sentence of a command begins with "You", but the report gave it."""
+    return f"The report {message.removeprefix('You ')}" if message.startswith("You ") else message

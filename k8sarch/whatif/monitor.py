@@ -143,7 +143,7 @@ class Monitor:
 
     def execute(self, line: str) -> None:
         """Execute a line of a script, and wait for its end. Raises CommandError."""
-        is_typed = line.startswith("kubectl ")
+        is_typed = not line.startswith("fault ")
         self.runner.play(Execute(line, is_awaited=is_typed, is_polled=is_typed))
 
     def wait(self, is_done: Callable[[], bool], timeout: Duration) -> None:

@@ -19,7 +19,6 @@ from .monitor import Monitor
 from .workloads import HOSTNAME, PREFERRED, REQUIRED, Workload, is_zone_label, list_workloads
 
 PATCHABLE = ("Deployment", "StatefulSet", "ReplicaSet")
-NEW_OBJECTS = "new.yaml"
 
 
 @dataclass(slots=True)
@@ -35,15 +34,15 @@ class Repair:
 
     @property
     def commands(self) -> list[str]:
-        """The kubectl commands that make the changes. The new objects are in the file NEW_OBJECTS."""
+        """The lines for a shell that make the changes."""
         workload = self.workload
         patches = {f"pdb/{name}": patch for name, patch in self.budget_patches.items()}
         if self.patch:
             patches[f"{workload.kind.lower()}/{workload.name}"] = self.patch
         return [
-            *([f"kubectl apply -f {NEW_OBJECTS}"] if self.objects else []),
+            *(f"echo {_quote(document)} | kubectl apply -f -" for document in self.objects),
             *(
-                f"kubectl patch {name} -n {workload.namespace} -p {shlex.quote(orjson.dumps(patch).decode())}"
+                f"kubectl patch {name} -n {workload.namespace} -p {_quote(patch)}"
                 for name, patch in patches.items()
             ),
         ]
@@ -109,7 +108,6 @@ def apply_repair(cluster: Cluster, repair: Repair) -> tuple[tuple[Instant, str],
     replicas = get(repair.patch, "spec.replicas", workload.replicas)
     restarts = bool(get(repair.patch, "spec.template"))
     monitor = Monitor(cluster, [workload])
-    monitor.runner.files = {NEW_OBJECTS: yaml.safe_dump_all(thawed(repair.objects))}
     if restarts:
         monitor.execute(f"kubectl scale {workload.argument} --replicas=0")
         monitor.settle(lambda: not monitor.histories[workload.key].pods)
@@ -262,6 +260,10 @@ class _PatchWriter:
     def create(self, version: str, kind: str, name: str, spec: Document) -> None:
         metadata = {"name": name, "namespace": self.workload.namespace}
         self.repair.objects.append({"apiVersion": version, "kind": kind, "metadata": metadata, "spec": spec})
+
+
+def _quote(document: Document) -> str:
+    return shlex.quote(orjson.dumps(document).decode())
 
 
 def _combine(first: Document, second: Document) -> Document:

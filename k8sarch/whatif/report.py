@@ -178,8 +178,7 @@ class Report:
             "origin": self.origins.get(workload.key, ""),
             "replicas": workload.replicas,
             "luck": self.describe_luck(workload),
-            "repair": repair
-            and {"changes": repair.changes, "commands": repair.commands, "objects": repair.objects},
+            "repair": repair and {"changes": repair.changes, "commands": repair.commands},
             "cells": {failure.key: _describe_cell(cell) for failure, cell in self.list_cells(workload)},
         }
 
@@ -192,7 +191,13 @@ def _describe_cell(cell: Cell) -> dict[str, Any]:
         "summary": cell.summary,
         "downtime": None if is_open_ended else cell.downtime / seconds(1),
         "causes": [
-            {"key": cause.name.lower(), "title": cause.title, "text": cause.text, "advice": cause.advice, "lesson": cause.lesson}
+            {
+                "key": cause.name.lower(),
+                "title": cause.title,
+                "text": cause.text,
+                "advice": cause.advice,
+                "lesson": cause.lesson,
+            }
             for cause in cell.causes
         ],
         "steps": [{"after": step.after / seconds(1), "message": step.message} for step in cell.steps],

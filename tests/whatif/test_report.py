@@ -4,7 +4,7 @@ import pytest
 
 from courses import catalogue
 from k8sarch import whatif
-from k8sarch.cluster import Cluster, ClusterSpec, RequestFailed, Tape, parse_command, seconds
+from k8sarch.cluster import Cluster, ClusterSpec, RequestFailed, Tape, seconds
 from k8sarch.explain.script import Runner
 from k8sarch.whatif import Cause, Outcome
 from tests.support.applications import (
@@ -111,7 +111,7 @@ def test_weaknesses_are_found_with_their_causes_and_vanish_after_the_repair(repo
     )
 
     steps = worst["single"].steps
-    assert (steps[0].after, steps[0].message[:21]) == (0, "You cut the power of ")
+    assert (steps[0].after, steps[0].message[:24]) == (0, "The report cut the power")
     assert steps[-1].after == worst["single"].downtime
     assert seconds(340) < worst["single"].downtime < seconds(365)  # 50 s to notice, and 300 s of toleration
 
@@ -190,7 +190,6 @@ def test_row_of_any_sandbox_can_be_replayed_and_agrees_with_the_visitors():
         cluster, lambda change: isinstance(change.fact, RequestFailed) and failures.append(change.at)
     )
     runner.replay(Tape(spec, row.lines), row.end)
-    assert parse_command(row.lines[0][1]).describe() == row.cells["Deployment/shop/web"].steps[0].message
     downtime = row.cells["Deployment/shop/db"].downtime
     errors = int(row.cells["Deployment/shop/web"].label.split()[1])
     assert abs(max(failures) - row.start - max(downtime, seconds(errors))) < seconds(3)

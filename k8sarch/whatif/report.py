@@ -77,9 +77,9 @@ class Report:
     def find_repair(self, workload: Workload) -> Repair | None:
         """Return one patch against all that is wrong with a workload. It is not proved yet."""
         cells = [cell for _failure, cell in self.list_cells(workload) if cell.exceeds()]
-        # Lower requests are a last resort.
-        causes = {cause for cell in cells for cause in cell.causes[1:] if cause != Cause.NO_CAPACITY}
-        causes |= {cell.causes[0] for cell in cells}
+        causes = {cause for cell in cells for cause in cell.causes}
+        if not any(cell.causes[0] == Cause.NO_CAPACITY for cell in cells):  # lower requests are a last resort
+            causes.discard(Cause.NO_CAPACITY)
         return suggest_repair(workload, causes, has_zones=self.plan.zones > 1)
 
     def describe_luck(self, workload: Workload) -> str:

@@ -183,7 +183,7 @@ def make_grades_screenshot(browser: Browser, site: Server) -> None:
 
 def make_report_screenshot(browser: Browser, site: Server) -> None:
     """Take the failure report of the example shop, with the proof of a patch."""
-    page = browser.new_page(viewport={"width": 1366, "height": 650}, reduced_motion="reduce")
+    page = browser.new_page(viewport={"width": 1366, "height": 720}, reduced_motion="reduce")
     page.set_default_timeout(TIMEOUT_MS)
     page.goto(f"{site.address}/sandboxes/import/")
     page.get_by_role("button", name="Try the manifests of a shop").click()

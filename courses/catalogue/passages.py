@@ -91,6 +91,10 @@ def list_passages(catalogue: Catalogue) -> Iterator[Passage]:
     if catalogue.course.what_next:
         yield from _list_what_next(catalogue.course.what_next)
     yield from _list_simplifications()
+    yield Passage(
+        Page(_("Page"), "Test your own application", reverse("sandbox:import")),
+        "Import your manifests or an export of your cluster, and get a failure report.",
+    )
 
 
 def link_to_answer(question: str) -> Page:

@@ -56,9 +56,10 @@ describe('metrics', () => {
 });
 
 test('a machine that is off is suggested to be switched on, and no other to be switched off', () => {
-  const suggest = (power) => {
+  const suggest = (power, others = ['cp-2', 'cp-3']) => {
     const machines = {
       'cp-1': { role: 'control-plane', power },
+      ...Object.fromEntries(others.map((name) => [name, { role: 'control-plane', power: true }])),
       'worker-1': { role: 'worker', power: true },
     };
     const components = { 'cp-1/etcd': { machine: 'cp-1', program: 'etcd', leads: true } };
@@ -68,6 +69,7 @@ test('a machine that is off is suggested to be switched on, and no other to be s
 
   assert.deepEqual(suggest(true), ['idea-off:worker-1', 'idea-leader:cp-1']);
   assert.deepEqual(suggest(false), ['idea-on:cp-1']);
+  assert.deepEqual(suggest(true, []), ['idea-off:worker-1'], 'a lone member has no successor');
 });
 
 test('the fault menu does not reveal a hidden fault', () => {

@@ -1,5 +1,6 @@
 """The forms on the pages of the sandboxes."""
 
+from pathlib import PurePath
 from typing import Any
 
 from django import forms
@@ -105,6 +106,11 @@ class ApplicationForm(forms.Form):
     def list_size_fields(self) -> list[forms.BoundField]:
         return [self[name] for name in whatif.Size._fields]
 
+    def suggest_name(self) -> str:
+        """Return a name for the sandbox: that of the first file, so that two imports can be told apart."""
+        name, _content = self.cleaned_data["input"][0]
+        return str(_("My application")) if name == "pasted" else PurePath(name).stem[:80]
+
     def describe_errors(self) -> str:
         sentences = [f"{field.label}: {error}" for field in self for error in field.errors]
         return " ".join([*sentences, *map(str, self.non_field_errors())])
@@ -127,5 +133,5 @@ class KeepApplicationForm(forms.Form):
     """Turns the preview with this `token` into a sandbox. It `replaces` one that the owner gives up."""
 
     token = forms.CharField(widget=forms.HiddenInput)
-    name = forms.CharField(label=_("Name of the sandbox"), max_length=80, initial=_("My application"))
+    name = forms.CharField(label=_("Name of the sandbox"), max_length=80)
     replaces = forms.UUIDField(required=False)

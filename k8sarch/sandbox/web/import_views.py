@@ -57,9 +57,8 @@ async def preview(request: HtmxRequest) -> HttpResponse:
     token = uuid4().hex
     keep_in_memory(make_key("preview", owner, token), result)
     await process.claim(f"{PERSON}{owner}")  # a new visitor must come back to this process
-    return await _render_page(
-        request, form=form, preview=result, keep=KeepApplicationForm(initial={"token": token})
-    )
+    keep = KeepApplicationForm(initial={"token": token, "name": form.suggest_name()})
+    return await _render_page(request, form=form, preview=result, keep=keep)
 
 
 @require_POST

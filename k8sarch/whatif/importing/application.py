@@ -18,6 +18,7 @@ from k8sarch.cluster.kernel.clock import minutes, seconds
 from k8sarch.cluster.scheduler.snapshot import ZONE
 from k8sarch.cluster.spec import WORKERS_HARD_MAX, WORKERS_MAX, ZONES_MAX
 from k8sarch.explain import ClusterView
+from k8sarch.explain.causes.words import counted
 from k8sarch.explain.script import Observer, Runner
 
 from ..monitor import Monitor
@@ -32,7 +33,7 @@ from ..workloads import (
     list_workloads,
 )
 from . import cleaning
-from .inventory import NO_EFFECT, OTHER_NAMESPACE, SYSTEM, Inventory
+from .inventory import NO_EFFECT, SYSTEM, Inventory
 from .machines import Machines, Size, copy_nodes, invent_nodes, is_control_plane
 from .reading import File, InputError, read_objects
 from .volumes import ZONAL_STORAGE, Storage, clean_volume
@@ -222,8 +223,9 @@ class _Importer:
             machines = invent_nodes(size, names, specs, inventory.of_kind("PersistentVolume"))
             zones = {node["metadata"]["labels"][ZONE] for node in machines.workers}
             self.assumed.append(
-                f"The input has no worker Nodes. Assumed: nodes {len(machines.workers)}, zones {len(zones)}, "
-                f"each node with {size.cpu} CPUs, {size.memory} GiB and the labels that the pods require."
+                f"The input has no worker Nodes, so the cluster has {counted(len(machines.workers), 'node')} "
+                f"in {counted(len(zones), 'zone')}. Each node has {counted(size.cpu, 'CPU')}, "
+                f"{size.memory} GiB and the labels that the pods require."
             )
         else:
             if is_partial and len(workers) > self.limits.nodes:
@@ -231,7 +233,7 @@ class _Importer:
             machines = copy_nodes(workers, list(filter(is_control_plane, nodes)), inventory.other_pods)
             if inventory.other_pods:
                 self.assumed.append(
-                    "Pods that are not imported keep their room: the nodes are smaller by it."
+                    "The nodes are smaller by the requests of the pods that are not imported."
                 )
         if not machines.control_planes:
             self.assumed.append(
@@ -305,7 +307,7 @@ class _Importer:
             if "uid" not in claim or key in self.inventory.objects:
                 volumes.append(volume)
             else:
-                self.inventory.drop(volume, OTHER_NAMESPACE)
+                self.inventory.drop(volume, "Their claims are not imported")
         return volumes
 
     def _keep(self, document: Document, fields: Document) -> None:

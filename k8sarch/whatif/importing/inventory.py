@@ -36,7 +36,7 @@ GENERATED_SECRETS = ("helm.sh/release.v1", "kubernetes.io/service-account-token"
 POD_FIELDS = ("replicas", "instances", "numberOfInstances", "members", "template", "nodeSets")
 
 NO_EFFECT = "They do not decide where pods run, or need a program that does not run here"
-SYSTEM = "The simulated cluster has its own"
+SYSTEM = "They belong to Kubernetes itself, and the simulated cluster has its own"
 RECREATED = "Their controllers create them again"
 REPEATED = "A later object has the same name, and replaces it"
 OTHER_NAMESPACE = "They are in other namespaces"

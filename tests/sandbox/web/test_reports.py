@@ -103,6 +103,7 @@ async def test_large_input_offers_its_namespaces():
 
     assert re.findall(r'name="namespace"\s+value="(\w+)"', refused.text) == ["large", "small"]
     assert "1 workload is ready" in chosen.text
+    assert chosen.context["keep"].initial["name"] == "web"
 
 
 async def test_full_list_of_sandboxes_gives_up_only_the_chosen_one():

@@ -40,7 +40,8 @@ export function draw(projection) {
         t('Send visitors to {name}', { name: service.split('/')[1] }),
       ),
     );
-  if (leader && !deadMachine)
+  const hasSuccessor = names.filter((name) => machines[name].role === 'control-plane').length > 2;
+  if (leader && hasSuccessor && !deadMachine)
     buttons.push(drawButton('leader', `leader:${leader}`, t('Switch off the etcd leader')));
   return buttons;
 }

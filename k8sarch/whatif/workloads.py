@@ -27,6 +27,7 @@ class Workload:
 
     `key`: such as "Deployment/shop/web". `nodes`: the machine of each pod. `services`: the keys of the
     Services that lead to it. `budgets` and `claims`: its PodDisruptionBudgets, and the claims of its pods.
+    `entrance`: one of its Services to which visitors can be sent, or "".
     `unplaced`: how many of its replicas find no node even without a failure.
     """
 
@@ -37,6 +38,7 @@ class Workload:
     services: tuple[str, ...]
     budgets: tuple[Document, ...]
     claims: tuple[Document, ...]
+    entrance: str
     unplaced: int = 0
 
     @property
@@ -115,6 +117,10 @@ def find_services(workload: Document, services: Iterable[Document]) -> list[Docu
     ]
 
 
+def has_cluster_ip(service: Document) -> bool:
+    return bool(service["spec"].get("ports")) and service["spec"].get("clusterIP") != "None"
+
+
 def list_spreading_rules(pod_spec: Document) -> list[Document]:
     """Return the spread constraints of a pod and the terms of its anti-affinity."""
     anti_affinity = get(pod_spec, "affinity.podAntiAffinity", {})
@@ -152,6 +158,7 @@ def list_workloads(objects: Objects) -> list[Workload]:
         references = {
             f"persistentvolumeclaims/{namespace}/{name}" for pod in own_pods for name in claim_names(pod)
         }
+        own_services = find_services(document, services)
         is_daemon = document["kind"] == "DaemonSet"
         workloads.append(
             Workload(
@@ -159,7 +166,8 @@ def list_workloads(objects: Objects) -> list[Workload]:
                 document,
                 replicas=get(document, "status.desiredNumberScheduled" if is_daemon else "spec.replicas", 1),
                 nodes=tuple(filter(None, (pod["spec"].get("nodeName") for pod in own_pods))),
-                services=tuple(map(key_of, find_services(document, services))),
+                services=tuple(map(key_of, own_services)),
+                entrance=next((key_of(service) for service in own_services if has_cluster_ip(service)), ""),
                 budgets=tuple(
                     budget
                     for budget in budgets

@@ -197,12 +197,16 @@ async def download(request: HtmxRequest, **position: Any) -> HttpResponse:
 
 @require_POST
 async def watch(request: HtmxRequest, **position: Any) -> HttpResponse:
-    """Open the run of a `failure` in a copy of the sandbox. `cell` is selected on the way back."""
+    """Open the run of a `failure` in a copy of the sandbox. The visitors go to the workload of `cell`."""
     record, reporter = await _load_reporter(request, **position)
     url = f"{reverse('sandbox:report', kwargs=position)}?{urlencode({'cell': request.POST.get('cell', '')})}"
     results = reporter.find_results()
     if results is None or (row := results.rows.get(request.POST.get("failure", ""))) is None:
         return _redirect_to_expired(request, url)
+    column = request.POST.get("cell", "").partition("-")[2]
+    for index, workload in enumerate(results.baseline.plan.workloads):
+        if str(index) == column and workload.entrance:  # visitors do not change what happens to the pods
+            row = replace(row, lines=((row.start, f"visitors {workload.entrance}"), *row.lines))
     try:
         copy, deleted = await sync_to_async(_save_run)(reporter.owner, record, results.baseline, row)
     except store.TooMany as error:

@@ -29,6 +29,7 @@ from ..workloads import (
     SYSTEM_NAMESPACES,
     find_pod_spec,
     find_services,
+    has_cluster_ip,
     identify,
     list_workloads,
 )
@@ -471,7 +472,7 @@ class _Importer:
             service
             for workload in self.workloads.values()
             for service in find_services(workload, services)
-            if "clusterIP" not in service["spec"] and service["spec"]["ports"]
+            if has_cluster_ip(service)
         ]
 
         def rank(service: Document) -> tuple[bool, ...]:

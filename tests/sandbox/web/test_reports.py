@@ -15,6 +15,7 @@ from django.urls import reverse
 
 from k8sarch import paths, whatif
 from k8sarch.cluster import Tape, parse_command, seconds
+from k8sarch.explain import ClusterView
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs.pool import jobs
@@ -38,6 +39,11 @@ spec:
   template:
     metadata: {labels: {app: web}}
     spec: {containers: [{name: web, image: web, env: [{name: KEY, value: %(secret)s}]}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web, namespace: %(namespace)s}
+spec: {selector: {app: web}, ports: [{port: 80}]}
 ---
 """
 
@@ -160,6 +166,11 @@ async def test_report_stays_is_proved_and_opens_its_runs():
     cluster = results.baseline.tape.play(copy.now)
     assert whatif.play_failure(cluster, results.baseline.plan, failure) == results.rows[failure.key]
     assert copy.tape.play(copy.branch.end).digest == cluster.digest
+    await client.post(f"{url}watch/", {"failure": failure.key, "cell": "0-0"})
+    copy = await host.open(await SandboxRecord.objects.values_list("id", flat=True).alatest("created_at"))
+    assert copy.tape.lines[0][1] == "visitors blog/web"
+    visited = copy.tape.play(copy.branch.end)
+    assert ClusterView(visited).objects("pods") == ClusterView(cluster).objects("pods")
 
     sandbox = await host.open(record.id)
     await host.execute(record.id, parse_command("kubectl scale deployment web --replicas=2 -n blog"))

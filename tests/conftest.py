@@ -86,7 +86,8 @@ def pytest_collection_modifyitems(
         if "lms" in item.fixturenames:
             item.add_marker(pytest.mark.needs("Open edX"))
         has_own_server = item.get_closest_marker("server") and folder != "journeys"
-        if folder in SLOW_FOLDERS or has_own_server or item.get_closest_marker("needs"):
+        is_in_slow_folder = any(item.path.is_relative_to(TESTS / name) for name in SLOW_FOLDERS)
+        if is_in_slow_folder or has_own_server or item.get_closest_marker("needs"):
             item.add_marker(pytest.mark.slow)
         has_fixture = not {"db", "transactional_db"}.isdisjoint(item.fixturenames)
         if folder == "postgresql" or has_fixture or item.get_closest_marker("django_db"):

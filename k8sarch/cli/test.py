@@ -41,7 +41,12 @@ PARALLEL_OPTIONS = [
     "--no-loadscope-reorder",  # tests/conftest.py puts the longest files first
     "--quiet",
 ]
-SLOW_FOLDERS = ("browser", "differential", "fuzz", "system")
+# The first four need servers or programs. The others are the server's tests that take longest.
+SLOW_FOLDERS = (
+    *("browser", "differential", "fuzz", "system", "content", "sandbox/engine", "sandbox/timeline"),
+    *("courses/accounts", "courses/authoring", "courses/classroom", "courses/exams", "courses/gradebook"),
+    *("courses/identity", "courses/insights", "courses/lti", "courses/term"),
+)
 QUICK_OPTIONS = ["-m", "not slow", *(f"--ignore=tests/{folder}" for folder in SLOW_FOLDERS)]
 OPTIONS_WITH_A_PATH = ("--basetemp", "--deselect", "--ignore", "--junitxml", "-k")
 SELECTIONS = {"all": [], "slow": ["-m", "slow"], "exhaustive": ["--exhaustive"]}

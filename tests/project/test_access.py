@@ -174,6 +174,7 @@ async def test_remaining_cells_match_the_matrix():
     assert await sync_to_async(list)(wrong_cells(world, is_further_visitor)) == []
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 def test_admin_requires_staff():
     world = create_world_without_moment()
@@ -200,6 +201,7 @@ def plain(route: str) -> str:
     return route.split("^")[0].split("(")[0]
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 async def test_every_form_requires_a_csrf_token():
     world = await create_world()
@@ -248,6 +250,7 @@ def opens_new_cluster(row: Who, person: str) -> bool:
     return row[person] == row["stranger"] == DRIVE
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize(
     "with_new_clusters", [False, pytest.param(True, marks=pytest.mark.slow)], ids=["guarded", "public"]
@@ -286,6 +289,7 @@ async def refused(socket: WebsocketCommunicator) -> set[str]:
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("person", ["learner", "instructor", "assistant"])
 async def test_messages_match_the_matrix(person, monkeypatch):
@@ -301,6 +305,7 @@ async def test_messages_match_the_matrix(person, monkeypatch):
     assert asked_too_much == (drives if right == WATCH else set())
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 async def test_learner_cannot_drive_another_learners_sandbox():
     world = await sync_to_async(create_world_without_moment)()

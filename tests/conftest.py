@@ -126,6 +126,12 @@ def pytest_collection_finish() -> None:
 
 
 @pytest.fixture(scope="session")
+def django_db_keepdb() -> bool:
+    """A process starts with a copy of a migrated database. It is removed with its folder or its server."""
+    return True
+
+
+@pytest.fixture(scope="session")
 def django_db_setup(request, django_db_modify_db_settings):
     """Migrate once for all processes, and replace Django's clean-up after each test with transactions."""
     with shared_migrations():

@@ -33,7 +33,7 @@ from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 from tests.courses.sockets import open_socket
 from tests.support import sampling
-from tests.support.access import MESSAGES, PAGES, SOCKETS, Page
+from tests.support.access import MESSAGES, OF_REPORT, PAGES, SOCKETS, Page
 from tests.support.access_world import World, copy_client, create_world, fill_route, url_patterns
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.gateway import fetch_kubeconfig, request
@@ -149,7 +149,9 @@ def page_leaks(world: World, records: dict[Lesson, SandboxRecord]) -> Iterator[s
                 for person in ("learner", "account") if with_account else ("learner",):
                     with transaction.atomic():
                         # Without its own `fills`, which would solve the incident.
-                        address = fill_route(route, Page() if is_of_lesson else page, of_lesson)
+                        address = fill_route(
+                            route, Page(fills=OF_REPORT) if is_of_lesson else page, of_lesson
+                        )
                         client = copy_client(world.clients[person])
                         if verb == "get":
                             responses = [client.get(address + QUERY)]

@@ -7,11 +7,11 @@ from k8sarch.cluster import Cluster, condition_status, find_condition
 from k8sarch.cluster.api.document import Document, get
 from k8sarch.cluster.api.pod_state import is_ready
 from k8sarch.cluster.cluster import zone_of
+from k8sarch.cluster.scheduler.plugins.pod_topology_spread import HOSTNAME
 
 from .monitor import History, Monitor
 from .workloads import (
     BATCH,
-    HOSTNAME,
     NOT_LASTING,
     Workload,
     find_controller,

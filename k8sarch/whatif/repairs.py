@@ -1,4 +1,4 @@
-"""Suggests a patch for the causes that a workload has, and applies it to a cluster."""
+"""Suggests a patch for the weaknesses of a workload, and applies it to a cluster."""
 
 import shlex
 from collections.abc import Collection
@@ -12,11 +12,12 @@ from k8sarch.cluster.api.document import Document, get, merged, thawed
 from k8sarch.cluster.api.quantity import quantity_text, thousandths
 from k8sarch.cluster.apiserver.first_objects import NETWORK_STORAGE
 from k8sarch.cluster.kernel.clock import Instant
+from k8sarch.cluster.scheduler.plugins.pod_topology_spread import HOSTNAME
 from k8sarch.cluster.scheduler.snapshot import ZONE
 
 from .causes import Cause
 from .monitor import Monitor
-from .workloads import HOSTNAME, PREFERRED, REQUIRED, Workload, is_zone_label, list_workloads
+from .workloads import PREFERRED, REQUIRED, Workload, is_zone_label, list_workloads
 
 PATCHABLE = ("Deployment", "StatefulSet", "ReplicaSet")
 

@@ -62,8 +62,8 @@ def play_failure(cluster: Cluster, plan: Plan, failure: Failure) -> Row:
 
 
 def _release_stateful_sets(monitor: Monitor, row: Row) -> Row:
-    """Do what an administrator would for the StatefulSets that wait for their dead pods. If that uncovers
-    another obstacle, return the longer run."""
+    """Mark the dead nodes as out of service, so that StatefulSets replace their pods. If such a pod then
+    finds no node, return a row that includes this step."""
     cells = row.cells
     keys = [
         key for key in cells if cells[key].outcome == Outcome.DEGRADED and Cause.STATEFUL in cells[key].causes

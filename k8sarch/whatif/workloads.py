@@ -7,7 +7,6 @@ from k8sarch.cluster.api.document import Document, get, key_of
 from k8sarch.cluster.api.selectors import document_selects, has_labels
 from k8sarch.cluster.api.volumes import claim_names
 
-HOSTNAME = "kubernetes.io/hostname"
 RESTARTABLE = ("Deployment", "StatefulSet", "DaemonSet")
 CONTROLLERS = (*RESTARTABLE, "ReplicaSet", "ReplicationController")
 BATCH = ("CronJob", "Job")

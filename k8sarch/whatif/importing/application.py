@@ -15,6 +15,7 @@ from k8sarch.cluster.api.resources import BY_KIND
 from k8sarch.cluster.api.taints import is_tolerated, taint_of
 from k8sarch.cluster.installation.configuration import CONTROL_PLANE_TAINT
 from k8sarch.cluster.kernel.clock import minutes, seconds
+from k8sarch.cluster.scheduler.plugins.pod_topology_spread import HOSTNAME
 from k8sarch.cluster.scheduler.snapshot import ZONE
 from k8sarch.cluster.spec import WORKERS_HARD_MAX, WORKERS_MAX, ZONES_MAX
 from k8sarch.explain import ClusterView
@@ -24,7 +25,6 @@ from k8sarch.explain.script import Observer, Runner
 from ..monitor import Monitor
 from ..plan import NOTES
 from ..workloads import (
-    HOSTNAME,
     RESTARTABLE,
     SYSTEM_NAMESPACES,
     find_pod_spec,
@@ -142,7 +142,7 @@ class _Importer:
         self.objects: dict[str, Document] = {}
         self.assumed = [
             "Your programs do not run. Each container is a stand-in that starts at once, passes its probes "
-            "and stops when it is asked to. Real programs take longer, so real outages last longer."
+            "and stops when it is asked to. With real programs, outages usually last longer."
         ]
         if count := sum(inventory.dropped.get(SYSTEM, Counter())[kind] for kind in RESTARTABLE):
             self.assumed.append(f"The workloads in kube-system are not tested; the input has {count}.")
@@ -271,7 +271,7 @@ class _Importer:
                     yield node, key_of(workload).removesuffix(f"-{suffix}")
 
     def _interleave(self, nodes: list[str]) -> list[str]:
-        """Return the nodes so that the zones take turns. Otherwise a spread constraint would refuse some."""
+        """Order the nodes by alternating zones, because a spread constraint may refuse another order."""
         zones = {
             get(node, "metadata.name"): node["metadata"]["labels"].get(ZONE) for node in self.machines.workers
         }
@@ -446,7 +446,7 @@ class _Importer:
         self.objects[identify(ZONAL_STORAGE)] = ZONAL_STORAGE
 
     def _add_notes(self) -> None:
-        """Put what the report must know about the import into the cluster, so that its tape has it."""
+        """Store the assumptions and the untested workloads in a ConfigMap, where the report reads them."""
         namespace, name = NOTES.split("/")[1:]
         untested = "\n".join(f"{key} {reason}" for key, reason in self.inventory.untested.items())
         document = {"kind": "ConfigMap", "metadata": {"name": name, "namespace": namespace}}

@@ -167,7 +167,7 @@ def _is_running(pod: Document) -> bool:
 
 
 def _decode(source: Source) -> Document:
-    """Return an object in the current version of its kind, with known fields of the right types only."""
+    """Convert an object to the current API version, and drop unknown fields. Raises InputError."""
     document, kind = source.document, BY_KIND[source.document["kind"]]
     if kind.kind in ("ConfigMap", "Secret"):
         document = replace_data(document)

@@ -17,10 +17,11 @@ from k8sarch.cluster.api.node_selector import whole
 from k8sarch.cluster.api.quantity import quantity_text, thousandths
 from k8sarch.cluster.kernel.machine import CAPACITY
 from k8sarch.cluster.kubelet.admission import REQUIRED_AFFINITY, pod_requests
+from k8sarch.cluster.scheduler.plugins.pod_topology_spread import HOSTNAME
 from k8sarch.cluster.scheduler.snapshot import ZONE
 from k8sarch.cluster.spec import CONTROL_PLANES
 
-from ..workloads import HOSTNAME, is_zone_label, list_spreading_rules
+from ..workloads import is_zone_label, list_spreading_rules
 from .cleaning import pick
 
 OLD_ZONE = "failure-domain.beta.kubernetes.io/zone"

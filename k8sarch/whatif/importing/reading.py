@@ -11,7 +11,7 @@ from k8sarch.cluster.api.yaml_documents import build_documents, yaml_error
 
 EXPANSION_MAX = 4  # times the size of the largest input, when aliases are written out
 EVENT_SIZE = 10  # what each key, value and collection counts for, besides its text
-LINE = " line"  # the key under which a mapping that may be an object has its line
+LINE = " line"  # an extra key that holds the line number of a list item
 MERGE = "<<"
 
 File = tuple[str, bytes]

@@ -34,7 +34,7 @@ REGIONAL_WORDS = re.compile(r"nfs|efs|ceph|rbd|file|longhorn|gluster|regional|zr
 
 
 class Storage:
-    """Gives claims their stand-ins. `assumed` has the reach of each class that is not in the input."""
+    """Chooses a simulated class for each claim. `assumed` describes the choice for each original class."""
 
     def __init__(
         self,

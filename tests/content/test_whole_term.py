@@ -33,6 +33,7 @@ from courses.catalogue.lesson import Lesson
 from courses.catalogue.point import Point
 from courses.exams import background
 from courses.learning import points, progress, reviews
+from courses.limits import GRADEBOOK_PAGE_SIZE
 from courses.lti import links, scores
 from courses.models import (
     Assignment,
@@ -318,6 +319,7 @@ class Term:
             return len(queries)
 
         of_all = list(map(count, urls))
+        of_all[0] -= len(self.students) > GRADEBOOK_PAGE_SIZE  # it looks for refused scores on other pages
         kept = [self.students[0], *self.those("gone")]
         self.room.memberships.exclude(pk__in=[student.member.pk for student in kept]).delete()
         assert list(map(count, urls)) == of_all and all(of_all)

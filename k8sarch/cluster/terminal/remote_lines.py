@@ -22,8 +22,9 @@ READ_ONLY_COMMANDS = (
 )
 READING = re.compile(rf"({READ_ONLY_COMMANDS}|\[|for|done|fi)( |$)")
 REMOTE = re.compile(r"\b(ssh|scp)\s")
+# A snapshot counts, because it can overwrite the backup from which etcd is restored.
 CHANGES_ETCD = re.compile(
-    r"\s(compact(ion)?|defrag|del|disarm|move-leader|put|member (add|promote|remove))\b"
+    r"\s(compact(ion)?|defrag|del|disarm|move-leader|put|member (add|promote|remove)|snapshot save)\b"
 )
 SSH = re.compile(r"ssh (?:-[nqtT] )*[^-\s]\S* (?:-M?S \w+ )?(.+)", re.DOTALL)
 IN_SESSION = re.compile(r"ssh (\S+) -S \w+ (.+)", re.DOTALL)

@@ -180,6 +180,7 @@ def test_no_line_runs_for_ever(cluster, line, monkeypatch):
         ("curl -s localhost:8001/api", True),
         ("curl -s -X DELETE localhost:8001/api/v1/namespaces/a", False),
         ("kubectl create -f x.yaml", False),
+        ("etcdctl snapshot save backup.db", False),
         ("ssh cp-1 kubeadm certs check-expiration", True),
         ("ssh cp-1 kubeadm certs renew all", False),
     ],

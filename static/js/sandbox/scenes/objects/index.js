@@ -52,13 +52,17 @@ export function draw(input) {
     Boolean(root || namespaces),
     root && model.byReference.get(`object/namespaces/${root.namespace}`),
   );
-  if (absent && input.tables?.objects && !canvas.isPhone)
-    drawChip(canvas, 'absent', [area.x + 240, top], t('There is no namespace {name}', { name: absent }), {
+  if (absent && input.tables?.objects) {
+    // A phone has no room beside the heading.
+    const indent = canvas.isPhone ? 0 : 240;
+    if (canvas.isPhone) top += HEADING_HEIGHT;
+    drawChip(canvas, 'absent', [area.x + indent, top], t('There is no namespace {name}', { name: absent }), {
       icon: Folder,
       className: 'dashed',
       aliases: [`object/namespaces/${absent}`],
-      width: area.width - 240,
+      width: area.width - indent,
     });
+  }
   top += HEADING_HEIGHT;
   const bottom = root
     ? drawTree(canvas, model, root, top, room - top, canvas.isBare && needsMachines)

@@ -9,14 +9,14 @@ from .workloads import Workload
 POLICY = "default-src 'none'; style-src 'unsafe-inline'"
 STYLE = """
 :root { color-scheme: light dark; font: 15px/1.5 system-ui, sans-serif; }
-body { max-width: 80rem; margin: auto; padding: 1rem; overflow-wrap: anywhere; }
+body { margin: 0; padding: 1rem max(1rem, 3vw); overflow-wrap: anywhere; }
 p, li, pre { max-width: 50rem; }
 h2 { margin-top: 2.5rem; }
 pre { padding: 0.75rem; background: #8882; white-space: pre-wrap; }
 section { overflow-x: auto; }
 table { border-spacing: 3px; font-size: 0.8rem; overflow-wrap: normal; }
 th[scope=row] { text-align: start; white-space: nowrap; }
-td { padding: 0.5rem; border-radius: 6px; background: #8882; text-align: center; }
+td { padding: 0.5rem; border-radius: 6px; background: #8882; text-align: center; white-space: nowrap; }
 .unaffected { background: light-dark(#e0f3ec, #14342a); color: light-dark(#0a7050, #55cda0); }
 .degraded { background: light-dark(#fbf0da, #382b12); color: light-dark(#855300, #f2ba52); }
 .down, .blocked, .stuck { background: light-dark(#fbe5df, #41201a); color: light-dark(#b12a12, #ff8166); }

@@ -174,7 +174,7 @@ class _PatchWriter:
         if rest != expressions:
             required = {"nodeSelectorTerms": [{"matchExpressions": rules} for rules in rest]}
             patch["affinity"] = {"nodeAffinity": {REQUIRED: required if all(rest) else None}}
-        if "nodeName" in self.spec:
+        if "nodeName" in self.spec or HOSTNAME in keys:  # an import turns a nodeName into this selector
             patch["nodeName"] = None
         if patch:
             self.change_pods("Do not tie the pods to certain zones or nodes.", patch)

@@ -124,7 +124,7 @@ def start_application(application: Application, cluster: Cluster, *observers: Ob
     monitor.settle(monitor.are_whole, START_TIMEOUT)
 
 
-def join_names(names: Sequence[str]) -> str:
+def list_first_names(names: Sequence[str]) -> str:
     rest = len(names) - NAMES_SHOWN
     return ", ".join(names[:NAMES_SHOWN]) + (f" and {rest} more" if rest > 0 else "")
 
@@ -296,7 +296,7 @@ class _Importer:
                 workloads[key] = merged(workloads[key], {"spec": {"replicas": replicas}})
                 names.append(f"{name} ({replicas})")
         if names:
-            self.assumed.append(f"Autoscaled workloads stay at their minimum: {join_names(names)}.")
+            self.assumed.append(f"Autoscaled workloads stay at their minimum: {list_first_names(names)}.")
         return workloads
 
     def _select_volumes(self) -> list[Document]:
@@ -438,7 +438,7 @@ class _Importer:
                     claim = {"spec": {"accessModes": modes, "resources": {"requests": {"storage": "1Gi"}}}}
                     ensure("PersistentVolumeClaim", namespace, name, {"spec": self._clean_claim(claim)})
         if added:
-            self.assumed.append(f"Stand-ins replace what the input lacks: {join_names(added)}.")
+            self.assumed.append(f"Stand-ins replace what the input lacks: {list_first_names(added)}.")
         namespaces = {get(document, "metadata.namespace"): None for document in self.objects.values()}
         for namespace in namespaces:
             if namespace not in (None, "default", *SYSTEM_NAMESPACES):
@@ -459,7 +459,7 @@ class _Importer:
         if self.inventory.of_kind("Node"):
             sentences.append("The nodes, with their zones, labels, taints and sizes.")
         if renamed:
-            sentences.append(f"The machines have new names: {join_names(renamed)}.")
+            sentences.append(f"The machines have new names: {list_first_names(renamed)}.")
         if self.inventory.pods:
             sentences.append("Each pod starts on the node where it ran, if it still fits there.")
         return sentences

@@ -81,8 +81,8 @@
   }
 
   /** Wait until the page is idle, or until `isEnough()`. */
-  async function settle(patience, isEnough = () => false) {
-    const deadline = performance.now() + patience;
+  async function settle(timeout, isEnough = () => false) {
+    const deadline = performance.now() + timeout;
     while (!isEnough()) {
       if (performance.now() > deadline) throw new Error('The page does not come to rest.');
       const isBusy = [...document.querySelectorAll('[aria-busy=true], [data-stage].loading')].some(isShown);
@@ -127,7 +127,8 @@
     }
     const field = control.querySelector('input') ?? control;
     const form = field.form?.getAttribute('action') ?? '';
-    const name = control.href ? destinationOf(control) : field.name || (item ? '' : nameOf(control));
+    const isNamed = !item && !control.matches('.tabs summary'); // that menu takes the name of its open tab
+    const name = control.href ? destinationOf(control) : field.name || (isNamed ? nameOf(control) : '');
     const value =
       control.matches('button') && !item ? (control.getAttribute('formaction') ?? control.value) : '';
     return general(`${path.filter((each) => each !== 'div').join(' ')}: ${form} ${name} ${value}`).trim();
@@ -230,13 +231,19 @@
     return '';
   }
 
+  function describeExcessWidth() {
+    const sticksOut = (element) => element.getBoundingClientRect().right > innerWidth;
+    const culprits = [...document.body.querySelectorAll('*')].filter(sticksOut).slice(0, 4);
+    return `the page is wider than the window: ${culprits.map(step).join(', ')}`;
+  }
+
   function layoutProblems() {
     const problem = (element, name, mayScroll) => {
       const outer = cutOffBy(element, mayScroll);
       return outer ? [`${name()} is cut off by ${outer}`] : [];
     };
     return [
-      ...(document.documentElement.scrollWidth > innerWidth ? ['the page is wider than the window'] : []),
+      ...(document.documentElement.scrollWidth > innerWidth ? [describeExcessWidth()] : []),
       ...openPanels()
         .filter((panel) => press.panels && !press.panels.includes(panel))
         .flatMap((panel) => problem(panel, () => `${step(panel.parentElement)} ${step(panel)}`, false)),
@@ -253,8 +260,19 @@
   const native = () => (press.isNative = true);
   window.print = native;
   addEventListener('invalid', native, true); // the browser says what is missing
-  addEventListener('htmx:beforeRequest', ({ detail }) => {
-    press.isSaving ||= detail.requestConfig.verb !== 'get';
+  addEventListener('htmx:beforeSend', ({ detail: { requestConfig, xhr } }) => {
+    if (requestConfig.verb === 'get') return;
+    press.isSaving = true;
+    scheduled.add(xhr);
+    xhr.addEventListener('loadend', () => scheduled.delete(xhr));
+  });
+  addEventListener('htmx:beforeOnLoad', (event) => {
+    const address = event.detail.xhr.getResponseHeader('HX-Redirect');
+    if (!address || !press.control) return;
+    event.preventDefault();
+    native();
+    press.isSubmitted = true;
+    press.request = load(address).then(({ error }) => error);
   });
   addEventListener(
     'pointerdown',
@@ -302,8 +320,8 @@
 
   window.controls = {
     /** When the page is idle: {controls: [[kind, rank]], problems}. A higher rank is pressed later. */
-    async survey({ patience, within, skip }) {
-      if (!press.isCommand) await settle(patience);
+    async survey({ timeout, within, skip }) {
+      if (!press.isCommand) await settle(timeout);
       const rankOf = (each) => (each.form && each.type === 'submit' ? 2 : each.matches(CHOSEN) ? 1 : 0);
       return {
         controls: enabledControls()
@@ -331,16 +349,18 @@
     },
 
     /** What the click did. If the page is idle and unchanged, it gets `grace` milliseconds more. */
-    async outcome({ patience, grace }) {
+    async outcome({ timeout, grace }) {
       if (press.hit !== press.kind) return { is_missed: true, is_command: Boolean(press.isCommand) };
       if (press.control.matches('select')) {
         press.control.selectedIndex = (press.control.selectedIndex + 1) % press.control.length;
         for (const type of ['input', 'change'])
           press.control.dispatchEvent(new Event(type, { bubbles: true }));
       }
+      await settle(timeout, () => press.isCommand && hasEffect());
+      const openBy = performance.now() + (press.control.ariaHasPopup === 'dialog' ? timeout : 0);
+      while (!document.querySelector('dialog[open]') && performance.now() < openBy) await pause(40);
       const error = await press.request;
-      await settle(patience, () => press.isCommand && hasEffect());
-      const deadline = performance.now() + (press.isSaving && grace ? patience : grace);
+      const deadline = performance.now() + (press.isSaving && grace ? timeout : grace);
       let isEffective = press.isChosen || hasEffect();
       while (!isEffective && performance.now() < deadline) isEffective = await pause(100).then(hasEffect);
       return {

@@ -19,7 +19,7 @@ from tests.support.timeouts import TIMEOUT
 
 SCRIPT = Path(__file__).with_suffix(".js")
 # Seconds that an idle page gets to show an effect. After that the press is repeated on a fresh page, which gets
-# all the patience, so this number decides only how long the test takes.
+# the whole timeout, so this number decides only how long the test takes.
 GRACE = 1
 MISSES_MAX = 3  # clicks that hit something else because the page moved under the pointer
 
@@ -38,8 +38,8 @@ class View:
 class Crawler:
     """Presses the controls of one view after another. A kind is pressed in the first view that has it."""
 
-    def __init__(self, page: Page, patience: float = TIMEOUT) -> None:
-        self.page, self.patience = page, 1000 * patience
+    def __init__(self, page: Page, timeout: float = TIMEOUT) -> None:
+        self.page, self.timeout = page, 1000 * timeout
         self.pressed: set[str] = set()
         self.problems: dict[str, str] = {}  # what is wrong → where it was seen first
         self.loading: set[Request] = set()
@@ -102,7 +102,7 @@ class Crawler:
         if outcome is None or not (outcome["has_effect"] or outcome["is_saving"]):
             # Earlier presses may have done already what this one does.
             self.open(is_changed=outcome is not None and outcome["is_command"])
-            outcome = self.press_after(kind, route, self.patience)
+            outcome = self.press_after(kind, route, self.timeout)
         if outcome and (outcome["error"] or not outcome["has_effect"]):
             self.problems.setdefault(
                 f"{outcome['name']!r} ({kind}) {outcome['error'] or 'has no visible effect'}", self.view.name
@@ -128,7 +128,7 @@ class Crawler:
                 return None
             self.page.mouse.click(*point)
             try:
-                waits = {"patience": self.patience, "grace": grace}
+                waits = {"timeout": self.timeout, "grace": grace}
                 outcome = self.page.evaluate("waits => controls.outcome(waits)", waits)
             except Error:
                 if self.documents == documents:
@@ -153,7 +153,7 @@ class Crawler:
 
     def survey(self) -> dict[str, int]:
         """Wait until the page is idle, note what is cut off, and return the rank of each kind of control."""
-        given = {"patience": self.patience, "within": self.view.within, "skip": self.view.skip}
+        given = {"timeout": self.timeout, "within": self.view.within, "skip": self.view.skip}
         while True:
             requests, was_loading = self.requests, bool(self.loading)
             found = self.page.evaluate("given => controls.survey(given)", given)

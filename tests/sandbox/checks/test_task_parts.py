@@ -168,6 +168,18 @@ def test_overdue_part_without_a_detour_offers_its_start():
     )
 
 
+def test_overdue_part_offers_the_earlier_part_in_which_a_command_was_left_out():
+    commands = ("kubectl create namespace needed", CUT)
+    reading = Part("printed", {"text": "needed"}, answer=("kubectl get namespaces",))
+    task = Task(Part("power_cut", {"machine": "worker-2"}, answer=commands), reading)
+    cut = task.act(CUT, 5)
+
+    task.act("kubectl get namespaces", 70)
+
+    assert (task.parts[-1]["at"], task.parts[-1]["restart"]) == (cut, False)
+    assert task.parts[-1]["message"].endswith("of worker-2, but left out another command of that step.")
+
+
 def test_clock_runs_until_a_part_is_overdue_although_no_turning_point_follows(monkeypatch):
     monkeypatch.setattr(look_ahead, "LOOK_AHEAD_MAX", seconds(30))
     task = Task(FOUR_PODS)

@@ -20,6 +20,9 @@ STATE = """() => {
 }"""
 # The text can follow the cluster at any moment, and a press would then skip a step that was never looked at.
 PRESS_IF_UNCHANGED = f"old => ({STATE})() === old && document.querySelector('[data-main-button]').click()"
+# The picture can be redrawn after the clock has arrived, so the candidates are looked up again each time.
+NEXT_CANDIDATE = """tried => [...document.querySelectorAll('.pickable[data-see]:not([data-leaving])')]
+  .map((shape) => shape.dataset.see).sort().find((shape) => !tried.includes(shape))"""
 PRESSES_MAX = 100
 # The causal chain of lesson 6.1: some text of each card, in order
 CAUSES = ("You cut the power", "heard nothing", "marked worker-2", "a taint", "waited 300 s", "a new web pod")
@@ -169,20 +172,16 @@ class Lesson:
         moment = self.step.get_attribute("data-moment")
         expect(self.stage.root.locator("[data-clock]")).to_have_attribute("data-at", moment)
         self.stage.wait_for_scene(self.step.get_attribute("data-in-scene"))
-        drawn = self.stage.root.locator(".pickable[data-see]:not([data-leaving])")
-        expect(drawn.first).to_be_visible()
-        for index, shape in enumerate(
-            sorted(set(drawn.evaluate_all("all => all.map(one => one.dataset.see)")))
-        ):
-            if index % 2:
+        tried: list[str] = []
+        while not self.step.locator(".holds").count():
+            shape = self.stage.until(NEXT_CANDIDATE, tried)
+            if len(tried) % 2:
                 self.stage.thing(shape).press("Enter")
             else:
                 self.stage.thing(shape).click(position={"x": 12, "y": 12})
             expect(self.step).to_have_attribute("data-picked", shape)
-            if self.step.locator(".holds").count():
-                return
-            expect(self.step.locator(".misread")).to_be_visible()
-        raise AssertionError("The right answer is not in the picture.")
+            expect(self.step.locator(".holds, .misread").first).to_be_visible()
+            tried.append(shape)
 
     def type(self, line: str) -> Locator:
         """Enter a command at the prompt of the step. Returns the command with its output."""

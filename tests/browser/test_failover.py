@@ -53,6 +53,13 @@ def as_server(site: SharedSite) -> SimpleNamespace:
     )
 
 
+def stop_and_await_reconnect(owner, stage: Stage) -> None:
+    """A takeover can be so quick that the page shows no notice. Only a new socket states the rights."""
+    stage.root.evaluate("root => root.stage.on('projection', ({ rights }) => (window.isBack ||= rights))")
+    owner.stop()
+    stage.page.wait_for_function("window.isBack", polling=100, timeout=BACKGROUND_TIMEOUT_MS)
+
+
 def test_pages_continue_without_a_reload_after_failover(
     two_servers: SharedSite, new_page: Callable[..., Page], take_pictures: Callable[..., None]
 ):
@@ -80,19 +87,13 @@ def test_pages_continue_without_a_reload_after_failover(
     for page in pages.values():
         expect(page.locator(".served-by")).to_have_text(f"Served by {owner.name}")
     instructor.evaluate("window.isFirstLoad = true")
-    notice, banner = (
-        instructor.locator("[data-connection-state]"),
-        stage.root.locator("[data-part=connection]"),
-    )
 
-    owner.stop()
+    stop_and_await_reconnect(owner, stage)
 
-    expect(notice).to_contain_text("Connection lost")
     expect(operator.get_by_role("rowheader")).to_contain_text([survivor.name])
     expect(operator.get_by_role("rowheader")).to_have_count(1)
     take_pictures(operator, "operators-after-a-kill")
-    expect(notice).to_be_empty()
-    expect(banner).not_to_contain_text("The picture shows")
+    expect(instructor.locator("[data-connection-state]")).to_be_empty()
     stage.send(do="inject", fault="power_off", machine="worker-3")
     for machine in ("worker-2", "worker-3"):
         expect(stage.thing(f"machines/{machine}")).to_have_accessible_name(WITHOUT_POWER)
@@ -115,13 +116,10 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
     name, stage = learner.locator(".exercise-goal code").inner_text(), Stage(learner).wait_until_live()
     expect(stage.type(f"kubectl create ns {name}")).to_contain_text("created")
     sitting = rows("select id, ends_at - time_added from courses_sitting")
-    banner = stage.root.locator("[data-part=connection]")
     assert two_servers.owner_of("class/1") is owner
 
-    owner.stop()
+    stop_and_await_reconnect(owner, stage)
 
-    expect(banner).to_contain_text("The picture shows")
-    expect(banner).not_to_contain_text("The picture shows", timeout=BACKGROUND_TIMEOUT_MS)
     expect(stage.type(f"kubectl get ns {name}")).to_contain_text("Active")
     assert rows("select id, ends_at - time_added from courses_sitting") == sitting
     sign_in(instructor, site)
@@ -130,7 +128,7 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
     instructor.get_by_role("button", name="Collect all work now").click()
     expect(instructor.get_by_text("All work is checked.")).to_be_visible(timeout=BACKGROUND_TIMEOUT_MS)
     expect(learner.get_by_text("Your work is handed in.")).to_be_visible(timeout=BACKGROUND_TIMEOUT_MS)
-    instructor.get_by_role("link", name="Iris").click()
+    instructor.locator("[id^=exam-work-]").click()
     expect(instructor.locator(".exam-commands li")).to_have_count(2)
     assert rows("select share from courses_sitting") == [(1,)] and not two_servers.errors()
 
@@ -138,7 +136,7 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
     instructor.locator("#id_minutes").fill("30")
     instructor.get_by_role("button", name="Reopen").click()
     expect(instructor.get_by_text("Writing until")).to_be_visible()
-    instructor.get_by_role("link", name="Iris").click()
+    instructor.locator("[id^=exam-work-]").click()
     instructor.get_by_text("Verdict before it was reopened").click()
     expect(instructor.get_by_text("It exists.")).to_be_visible()
     take_pictures(instructor, "class-exam-reopened")
@@ -165,13 +163,10 @@ def test_live_embed_reaches_its_server_and_survives_it(two_servers: SharedSite, 
     stage = Stage(visitor)
     stage.send(do="inject", fault="power_off", machine="worker-3")
     expect(stage.thing("machines/worker-3")).to_have_accessible_name(WITHOUT_POWER)
-    banner = stage.root.locator("[data-part=connection]")
     assert two_servers.owner_of(shard) is owner
 
-    owner.stop()
+    stop_and_await_reconnect(owner, stage)
 
-    expect(banner).to_contain_text("The picture shows")
-    expect(banner).not_to_contain_text("The picture shows", timeout=BACKGROUND_TIMEOUT_MS)
     stage.send(do="inject", fault="power_off", machine="worker-1")
     for machine in ("worker-1", "worker-2", "worker-3"):
         expect(stage.thing(f"machines/{machine}")).to_have_accessible_name(WITHOUT_POWER)

@@ -37,6 +37,7 @@ from k8sarch.sandbox.timeline.timeline import Timeline
 
 # Microseconds. A stretch up to this length is played slowly enough to show all its messages.
 SLOW_STRETCH_MAX = SHOWN_SPEED_MAX * max(APPROACH_SECONDS) * 1_000_000 + SLOW_MOTION_SPAN
+EVENTS_PER_STEP = 4 * EVENTS_PER_CHECK
 SHARED_BYTES = 2 * 1024 * 1024  # the objects that the snapshots of a stretch share
 MESSAGE_BYTES = 400  # in memory, without the documents that it shares
 
@@ -139,6 +140,8 @@ class Recorder:
             # More can happen at the last instant of the copy.
             self.clear_until = max(self._start.at, min((end or cluster.now) - 1, self._clock_limit))
             if end is not None:
+                while cluster.now == end and not self._step(cluster, projection, end):
+                    yield  # a player never stops between two changes of one instant
                 return end
             has_arrived = has_stopped and stop == until
             if self._sampler is not None and has_stopped:
@@ -153,7 +156,7 @@ class Recorder:
     def _step(self, cluster: Cluster, projection: Projection, until: int) -> bool:
         """Run and record a few events. Returns whether the copy has reached the instant `until`."""
         draft, spent_before = self._draft, cost.meter.spent
-        has_arrived = play(cluster, self._branch, until, 4 * EVENTS_PER_CHECK)
+        has_arrived = play(cluster, self._branch, until, EVENTS_PER_STEP)
         self._replay_cost += cost.meter.spent - spent_before
         for change in cluster.take_changes():
             projection.fold(change)

@@ -171,6 +171,20 @@ def test_recording_shows_the_same_pictures_as_a_running_cluster(hidden):
     assert_same(page, plain)
 
 
+def test_recording_has_the_changes_that_follow_its_turning_point_at_the_same_instant(monkeypatch):
+    monkeypatch.setattr(look_ahead, "EVENTS_PER_STEP", 1)
+    page, plain = (Page((Named("request_refused"),)) for _ in range(2))
+    for viewer in (page, plain):
+        viewer.act("kubectl create deployment guarded --image=nginx --replicas=6")
+        viewer.act("kubectl create pdb guarded --selector=app=guarded --min-available=6")
+        viewer.act('shell "sleep 40; kubectl drain worker-1 --ignore-daemonsets"')  # refused for several pods
+
+    page.approach()
+    page.arrive()
+
+    assert_same(page, plain)
+
+
 @pytest.mark.parametrize("after", [seconds(10), seconds(40)])
 def test_command_in_the_middle_of_a_recording_is_given_at_the_instant_that_is_shown(after):
     page, plain = playing(after), Page()

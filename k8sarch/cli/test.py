@@ -19,10 +19,12 @@ import os
 import subprocess
 import sys
 import time
+from contextlib import ExitStack
 from functools import cache
 from itertools import pairwise
 from pathlib import Path
 from tempfile import TemporaryFile
+from typing import IO
 
 import pytest
 
@@ -191,27 +193,32 @@ def run_quick_tests(arguments: list[str]) -> int:
 
 
 def run_everything(arguments: list[str]) -> int:
-    """Run lint, the tests on SQLite, and those on PostgreSQL. Returns the exit code."""
+    """Run lint, the tests on SQLite, and those on PostgreSQL side by side. Returns the exit code."""
     started_at = time.monotonic()
     environment = dict(os.environ)  # before the settings of the tests change it
     skips = SkipReporter()
-    with TemporaryFile("w+", encoding="utf-8") as output:
+    with ExitStack() as stack:
+
+        def start(*command: str) -> tuple[subprocess.Popen[bytes], IO[str]]:
+            output = stack.enter_context(TemporaryFile("w+", encoding="utf-8"))
+            process = subprocess.Popen(
+                [sys.executable, "manage.py", *command], env=environment, stdout=output
+            )
+            return stack.enter_context(process), output
+
         # Lint uses the cores while the installation waits for the network and the disk.
-        lint = subprocess.Popen([sys.executable, "manage.py", "lint"], env=environment, stdout=output)
+        others = {"lint": start("lint")}
         has_postgresql = programs.POSTGRESQL not in install_programs()
-        exit_code = pytest.main(arguments, plugins=[skips])
-        if exit_code == pytest.ExitCode.INTERRUPTED:
-            lint.wait()
-            return int(exit_code)
-        exit_codes = {"the tests on SQLite": int(exit_code)}
         if has_postgresql:
-            print("── Tests on PostgreSQL", flush=True)
-            # A process can load only one settings module.
-            command = [sys.executable, "manage.py", "test", "--postgresql"]
-            exit_codes["the tests on PostgreSQL"] = subprocess.run(command, env=environment).returncode
-        exit_codes["lint"] = lint.wait()
-        output.seek(0)
-        print(output.read(), end="")
+            # A process can load only one settings module. With one process, the database is migrated once.
+            others["the tests on PostgreSQL"] = start("test", "--postgresql", "--numprocesses=0")
+        exit_codes = {"the tests on SQLite": int(pytest.main(arguments, plugins=[skips]))}
+        if exit_codes["the tests on SQLite"] == pytest.ExitCode.INTERRUPTED:
+            return int(pytest.ExitCode.INTERRUPTED)
+        for name, (process, output) in others.items():
+            exit_codes[name] = process.wait()
+            output.seek(0)
+            print(f"── Output of {name}\n{output.read()}", end="")
     failed = [name for name, exit_code in exit_codes.items() if exit_code]
     minutes = (time.monotonic() - started_at) / 60
     print(f"Failed: {', '.join(failed)}." if failed else f"Passed in {minutes:.1f} minutes.")

@@ -71,6 +71,7 @@ def test_sandbox_and_its_tabs_have_no_axe_violations(lost: Stage):
     assert not violations, "\n".join(violations)
 
 
+@pytest.mark.exhaustive
 def test_every_scene_opens_by_keyboard_and_has_no_axe_violations(lost: Stage):
     for name in SCENES:
         lost.root.locator(".scene-menu summary").press("Enter")

@@ -2,7 +2,7 @@
 
 The pages are taken from the URL configuration, so a new page is checked automatically. A URL with parameters
 needs a value in `find_names`, or an entry in `ELSEWHERE` or `UNCHECKED`; otherwise the test fails. Without
-`--exhaustive`, the main pages and every second other page are checked.
+`--exhaustive`, the main pages and every eighth other page are checked.
 """
 
 import re
@@ -83,7 +83,7 @@ MAIN_PAGES = ("", "lessons/", LESSON[1:])
 
 
 def is_in_sample(index: int) -> bool:
-    return sampling.is_exhaustive or index % 4 == 0
+    return sampling.is_exhaustive or index % 8 == 0
 
 
 def visit(page: Page, address: str) -> None:

@@ -1,5 +1,6 @@
 """The class bar: calls to a lesson, questions and raised hands."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, DelayedResponses
@@ -59,6 +60,7 @@ def test_late_response_does_not_overwrite_a_newer_socket_update(site, new_page):
     expect(amara.locator("#class-bar-offer")).to_be_hidden()
 
 
+@pytest.mark.exhaustive
 def test_class_bar_collapses_to_one_row_on_a_phone(classroom):
     console = classroom.open_console()
     amara = classroom.open_lesson("Folded", viewport=PHONE).page

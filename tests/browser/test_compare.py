@@ -116,6 +116,7 @@ def test_comparison_shows_both_branches_and_their_difference(branches, take_pict
         expect(half.locator("[data-see='machines/worker-2']")).not_to_have_accessible_name(WITHOUT_POWER)
 
 
+@pytest.mark.exhaustive
 def test_comparison_works_by_keyboard(site, page):
     branches = Branches(open_new(page, site))
     root = branches.stage.root

@@ -3,7 +3,7 @@
 controls.py finds the controls, and the pages come from the URL configuration, so new ones are covered without a
 change here. Add a `View` for a state that no press leads to while the cluster stands still.
 
-CI presses the controls of a part of the console, on a desktop. `--exhaustive` adds all others, and the phone.
+They take many minutes, so they run only with `--exhaustive`.
 """
 
 import re
@@ -25,7 +25,7 @@ from tests.browser.site_pages import PATTERNS_WITH_PARAMETERS, PLAIN_PATTERNS, i
 from tests.browser.stage import LESSON, Stage
 from tests.support.servers import Server
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.exhaustive]
 
 INCIDENT = "/lessons/on-call/the-names-are-gone/"
 CLASS = "teach/classes/<int:class_id>/"
@@ -141,7 +141,6 @@ def test_crawler_finds_a_dead_control_and_a_menu_outside_the_window(page: Page, 
     ]
 
 
-@pytest.mark.exhaustive
 def test_page_without_a_cluster(page: Page, site: Server):
     crawler = Crawler(page)
     explore_pages(crawler, site, ["join/"])
@@ -149,7 +148,6 @@ def test_page_without_a_cluster(page: Page, site: Server):
     assert_sound(crawler, "/join/", "/sign-in/")
 
 
-@pytest.mark.exhaustive
 def test_page_with_a_cluster(page: Page, site: Server):
     crawler, address = Crawler(page), site.address + LESSON
     crawler.explore(View("lesson", address, partial(restart, page, address), skip=COMMANDS))
@@ -167,7 +165,6 @@ def test_bar_and_wall_of_the_console(classroom):
     assert_sound(crawler, "before", "Break all")
 
 
-@pytest.mark.exhaustive
 def test_pages_of_a_visitor(crawler: Crawler, site: Server):
     page, home = crawler.page, f"{site.address}/"
     crawler.explore(View("home", home, partial(restart, page, home), skip=COMMANDS))
@@ -180,7 +177,6 @@ def test_pages_of_a_visitor(crawler: Crawler, site: Server):
     assert_sound(crawler, "scene etcd", "/join/", "/sign-in/", "/search/")
 
 
-@pytest.mark.exhaustive
 def test_sandbox(crawler: Crawler, site: Server):
     page = crawler.page
     open_new(page, site)
@@ -191,7 +187,6 @@ def test_sandbox(crawler: Crawler, site: Server):
     assert_sound(crawler, "tab raft", "scene etcd", "dialog.moment", *([] if skip else ["inject power_off"]))
 
 
-@pytest.mark.exhaustive
 def test_sandbox_with_a_history_and_its_moment(crawler: Crawler, site: Server):
     page = crawler.page
     open_new(page, site)
@@ -213,7 +208,6 @@ def test_sandbox_with_a_history_and_its_moment(crawler: Crawler, site: Server):
     assert_sound(crawler, "/continue/", "/delete/", "tab events")
 
 
-@pytest.mark.exhaustive
 def test_lesson_at_each_step(crawler: Crawler, site: Server):
     page, address = crawler.page, site.address + LESSON
     crawler.explore(View("predict", address, partial(restart, page, address), skip=COMMANDS))
@@ -236,7 +230,6 @@ def test_lesson_at_each_step(crawler: Crawler, site: Server):
     assert_sound(crawler, "/predict/", "gloss", "scene etcd", "card")
 
 
-@pytest.mark.exhaustive
 def test_incident(crawler: Crawler, site: Server):
     address = site.address + INCIDENT
     terminal = ".frame-text, .views, .side"
@@ -281,7 +274,6 @@ class Classroom:
             sign_in(self.teacher, self.site)
 
 
-@pytest.mark.exhaustive
 def test_pages_of_an_instructor(crawler: Crawler, site: Server, new_page):
     classroom = Classroom(site, crawler.page, new_page())
     path = classroom.address.removeprefix(f"{site.address}/")
@@ -306,7 +298,6 @@ def test_pages_of_an_instructor(crawler: Crawler, site: Server, new_page):
     assert_sound(crawler, "before", "Break all", "/term/assign/", "/people/add/", "/sign-out/")
 
 
-@pytest.mark.exhaustive
 def test_pages_of_a_learner_in_a_class(crawler: Crawler, site: Server, new_page):
     classroom = Classroom(site, new_page(), crawler.page)
     address = site.address + LESSON

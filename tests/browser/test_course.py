@@ -9,6 +9,7 @@ from tests.browser.conftest import PHONE
 pytestmark = pytest.mark.browser
 
 
+@pytest.mark.exhaustive
 def test_keyboard_leads_from_the_map_to_a_reference_page(site, new_page):
     page = new_page(viewport=PHONE)
     page.goto(f"{site.address}/course/")

@@ -41,6 +41,7 @@ def test_yaml_and_revisions_follow_the_selection(site, page):
     expect(stage.root.locator("[data-part='because']")).to_contain_text("kubectl label pod")
 
 
+@pytest.mark.exhaustive
 def test_isolated_watcher_shows_its_missed_events(site, page):
     stage = open_new(page, site)
     pod = sorted(pod for pod in stage.pods_on("worker-2") if "/api-" in pod)[0]

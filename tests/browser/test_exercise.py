@@ -13,6 +13,7 @@ pytestmark = pytest.mark.browser
 CONTROLS = ":is(a, button, summary, [role=slider], [role=separator]):not(.picture *, .skip):visible"
 
 
+@pytest.mark.exhaustive
 def test_practice_task_accepts_a_solution_of_ones_own(page, site, take_pictures):
     page.goto(f"{site.address}/practice/tasks/node-not-ready/")
     stage, strip = Stage(page).wait_until_live(), page.locator("#strip")
@@ -35,6 +36,7 @@ def test_practice_task_accepts_a_solution_of_ones_own(page, site, take_pictures)
     expect(Stage(page).wait_until_live().type("kubectl get nodes")).to_contain_text("NotReady")
 
 
+@pytest.mark.exhaustive
 def test_workbench_has_a_full_terminal_that_only_the_user_resizes(new_page, site):
     page = new_page(viewport={"width": 1366, "height": 650})
     page.goto(f"{site.address}/practice/tasks/node-not-ready/")

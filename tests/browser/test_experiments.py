@@ -9,6 +9,7 @@ from tests.browser.lessons import Lesson
 from .axe import axe_violations
 
 
+@pytest.mark.exhaustive
 def test_slider_drives_the_picture(page, site, take_pictures):
     written = catalogue.current().numbered("3.2")
     lesson = Lesson(page, site, written.url).wait_until_live()

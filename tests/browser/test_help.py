@@ -1,11 +1,13 @@
 """Helping a learner: a raised hand, and a fork that is sent back."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.axe import axe_violations
 from tests.browser.stage import Stage
 
 
+@pytest.mark.exhaustive
 def test_raised_hand_is_opened_forked_and_sent_back(classroom, take_pictures):
     stage = classroom.open_lesson()
     learner = stage.page

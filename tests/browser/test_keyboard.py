@@ -116,6 +116,7 @@ def test_arrow_keys_reach_every_shape_and_the_table_names_every_pod(site: Server
     assert named == set(stage.root.locator("[data-see^='pods/'] > title").all_text_contents())
 
 
+@pytest.mark.exhaustive
 def test_narration_is_throttled_and_available_on_request(site: Server, page: Page):
     stage = open_new(page, site)
     page.evaluate(

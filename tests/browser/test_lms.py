@@ -57,6 +57,7 @@ def open_window(page: Page) -> Page:
     return opened.value
 
 
+@pytest.mark.exhaustive
 def test_instructor_picks_in_a_frame_and_a_learner_gets_a_new_window(lms, component, browsers, take_pictures):
     ines, amara = browsers
     lesson = next(each for each in catalogue.current().lessons if each.url == LESSON)

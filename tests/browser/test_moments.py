@@ -101,6 +101,7 @@ def test_link_is_copied_or_selected_without_a_clipboard(site, page):
     assert page.evaluate("() => getSelection().toString()").startswith(site.address)
 
 
+@pytest.mark.exhaustive
 def test_embedded_moment_works_on_another_site_without_cookies(
     site, page, new_page, other_site, take_pictures
 ):

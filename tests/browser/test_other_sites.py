@@ -92,6 +92,7 @@ def test_instructor_signs_in_and_the_next_person_is_asked_again(server, school, 
         take_pictures(page, "oidc-failed")
 
 
+@pytest.mark.exhaustive
 def test_lms_registers_in_a_frame_without_cookies(server, school, chromium, take_pictures):
     with chromium.new_context(viewport=DESKTOP, reduced_motion="reduce") as context, Registrar() as registrar:
         context.set_default_timeout(1000 * TIMEOUT)

@@ -11,6 +11,7 @@ pytestmark = pytest.mark.browser
 PASSWORD = "seven green nodes"
 
 
+@pytest.mark.exhaustive
 def test_assistant_is_invited_and_removed(classroom, new_page: Callable[..., Page], take_pictures):
     lead, second = classroom.console, new_page()
     lead.goto(f"{classroom.address}people/")

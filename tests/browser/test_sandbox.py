@@ -46,6 +46,7 @@ def test_home_page_takes_a_guess_and_shows_the_recovery(site, page, take_picture
     expect(Stage(page).wait_until_live().thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
 
 
+@pytest.mark.exhaustive
 def test_first_click_opens_a_sandbox_and_the_second_plays_a_recovery(site, page):
     page.clock.install()
     page.goto(f"{site.address}/join/")

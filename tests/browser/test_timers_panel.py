@@ -8,6 +8,7 @@ from tests.browser.sandboxes import open_new
 pytestmark = pytest.mark.browser
 
 
+@pytest.mark.exhaustive
 def test_timers_panel_lists_expands_and_runs_to_a_timer(site, page):
     stage = open_new(page, site)
     stage.open_tab("timers")

@@ -16,7 +16,7 @@ from tests.support.learner import DeadEnd, Learner, is_wait
 from tests.support.sampling import sampled
 from tests.support.status_lines import Truth, false_sentence
 
-EVERY = 23  # the sample has one deviation in so many
+EVERY = 37  # the sample has one deviation in so many
 LESSONS = [
     each for each in catalogue.current().lessons if each.task and each.task.answer and not each.variant
 ]

@@ -51,7 +51,7 @@ def odd_requests(route: str, page: Page, world: World, names: list[str]) -> Iter
     """Yield (URL, data). A form stops at an invalid field, so some requests keep the usual fields valid."""
     address = fill_route(route, page, world)
     sends = {"username": "ines", "password": PASSWORD} if route == "/sign-in/" else page.sends
-    for value in ODD if sampling.is_exhaustive else ODD[len(route) % 2 :: 2]:
+    for value in ODD if sampling.is_exhaustive else ODD[len(route) % 4 :: 4]:
         everywhere = dict.fromkeys(names, value)
         yield address, everywhere
         if sends:

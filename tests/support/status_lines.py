@@ -181,7 +181,8 @@ claim(
 claim(r"You still have to delete one of the (\S+) pods\.", lambda t, app: not has_deleted(t, app))
 claim(
     r"(You typed `[^`]+`|You [^`.]+?)"
-    r"(?: before its step began|, which differs from the instructions|, but left out another command of that step)?\.",
+    r"(?: before its step began|, which differs from the instructions"
+    r"|, but left out another command of that step)?\.",
     was_given,
 )
 claim(r"That is not the cause\.", lambda t: t.facts("CommandGiven", t.since, line="say *"))

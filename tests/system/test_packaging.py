@@ -127,6 +127,7 @@ def test_messages_fit_the_installation(start, command, message):
 
 
 @pytest.mark.needs("Graphviz")
+@pytest.mark.exhaustive
 def test_files_of_the_image_serve_a_lesson_without_a_build(image, tmp_path):
     manage = [sys.executable, image / "manage.py"]
     variables = image_variables(K8SARCH_DATA=str(tmp_path / "data"))

@@ -57,6 +57,7 @@ async def test_a_careful_person_predicts_carries_out_the_task_and_answers(server
     assert page.count("is-earned") == 3
 
 
+@pytest.mark.exhaustive
 async def test_a_hasty_person_acts_first_so_that_no_prediction_counts_and_a_stuck_one_raises_a_hand(server):
     hasty = Person(server.address, "Hal", lesson("6.1"), seed=2, patience=THINKING)
     stuck = Person(server.address, "Sven", lesson("6.1"), seed=3, patience=THINKING)
@@ -75,6 +76,7 @@ async def test_a_hasty_person_acts_first_so_that_no_prediction_counts_and_a_stuc
     assert "Your hand is raised" in his
 
 
+@pytest.mark.exhaustive
 async def test_demo_has_simulated_learners_who_follow_and_predict_until_its_end(server):
     browser = Browser(server.address)
     name, password = server.login()

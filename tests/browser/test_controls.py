@@ -168,7 +168,8 @@ def test_bar_and_wall_of_the_console(classroom):
 def test_pages_of_a_visitor(crawler: Crawler, site: Server):
     page, home = crawler.page, f"{site.address}/"
     crawler.explore(View("home", home, partial(restart, page, home), skip=COMMANDS))
-    crawler.explore(View("home at a turning point", home, partial(cut_the_power, page, home), skip=COMMANDS))
+    skip = f"{COMMANDS}, [data-scrub]"  # the middle of the timeline is still the future
+    crawler.explore(View("home at a turning point", home, partial(cut_the_power, page, home), skip=skip))
     at_the_end = partial(cut_the_power, page, home, "shop_complete")
     crawler.explore(View("home with the answer", home, at_the_end, within=".home-text"))
     others = ["search/?q=etcd", "skip/etcd/", "handouts/etcd/"]
@@ -182,6 +183,8 @@ def test_sandbox(crawler: Crawler, site: Server):
     open_new(page, site)
     address = page.url
     skip = COMMANDS if page.viewport_size == PHONE else ""
+    # The tabs come first, while the way to their menu is short.
+    crawler.explore(View("tabs", address, partial(restart, page, address), ".tabs, [data-act=terminal]"))
     crawler.explore(View("sandbox", address, partial(restart, page, address), skip=skip))
 
     assert_sound(crawler, "tab raft", "scene etcd", "dialog.moment", *([] if skip else ["inject power_off"]))
@@ -205,7 +208,7 @@ def test_sandbox_with_a_history_and_its_moment(crawler: Crawler, site: Server):
         crawler.explore(View(f"moment/{name}", moment + name))
     explore_pages(crawler, site, ["sandboxes/"])
 
-    assert_sound(crawler, "/continue/", "/delete/", "tab events")
+    assert_sound(crawler, "/continue/", "/delete/", "tab because")
 
 
 def test_lesson_at_each_step(crawler: Crawler, site: Server):

@@ -57,7 +57,7 @@ def stop_and_await_reconnect(owner, stage: Stage) -> None:
     """A takeover can be so quick that the page shows no notice. Only a new socket states the rights."""
     stage.root.evaluate("root => root.stage.on('projection', ({ rights }) => (window.isBack ||= rights))")
     owner.stop()
-    stage.page.wait_for_function("window.isBack", polling=100, timeout=BACKGROUND_TIMEOUT_MS)
+    stage.page.wait_for_function("() => window.isBack", polling=100, timeout=BACKGROUND_TIMEOUT_MS)
 
 
 def test_pages_continue_without_a_reload_after_failover(

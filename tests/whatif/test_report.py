@@ -158,6 +158,12 @@ def test_replays_follow_the_pods_to_their_new_nodes():
     assert keys == {"drain", "restart", *(f"node/{node}" for node in nodes)}
 
 
+def test_patch_removes_a_node_name_although_the_import_has_replaced_it():
+    report = make_report(start([make_workload("pinned", 1, nodeName="node")], whatif.Size(2, 1)), "node")
+    repair = report.find_repair(find_workload(report, "pinned"))
+    assert repair.patch["spec"]["template"]["spec"]["nodeName"] is None
+
+
 def test_pod_without_a_controller_and_pod_that_is_never_evicted_stay_down():
     pod = make_object("Pod", "bare", spec={"containers": [{"name": "bare", "image": "nginx"}]})
     tolerant = make_workload("tolerant", 1, tolerations=[{"operator": "Exists"}])

@@ -2,7 +2,7 @@
 
 The pages are taken from the URL configuration, so a new page is checked automatically. A URL with parameters
 needs a value in `find_names`, or an entry in `ELSEWHERE` or `UNCHECKED`; otherwise the test fails. Without
-`--exhaustive`, the main pages and every eighth other page are checked.
+`--exhaustive`, the main pages and every eighth other page of a visitor are checked.
 """
 
 import re
@@ -18,7 +18,6 @@ from tests.browser.sandboxes import open_new
 from tests.browser.site_pages import PATTERNS_WITH_PARAMETERS, PLAIN_PATTERNS, is_page
 from tests.browser.stage import LESSON, Stage
 from tests.support import sampling
-from tests.support.sampling import sampled
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
@@ -139,7 +138,8 @@ def find_names(classroom: Classroom, learner: Stage) -> dict[str, str]:
     }
 
 
-@pytest.mark.parametrize("scheme", sampled(["light", "dark"], ["light"]))
+@pytest.mark.exhaustive
+@pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_pages_of_a_class_and_a_moment_are_accessible(
     scheme: str, site: Server, classroom: Classroom, new_page
 ):
@@ -150,7 +150,7 @@ def test_pages_of_a_class_and_a_moment_are_accessible(
     names = find_names(classroom, stage)
     problems, unchecked = axe_violations(learner, "dialog[open]"), []
 
-    for index, pattern in enumerate((*PLAIN_PATTERNS, *PATTERNS_WITH_PARAMETERS)):
+    for pattern in (*PLAIN_PATTERNS, *PATTERNS_WITH_PARAMETERS):
         if pattern in ELSEWHERE or pattern in UNCHECKED or pattern.endswith(NO_PAGES):
             continue
         address = f"{site.address}/{pattern}"
@@ -162,8 +162,6 @@ def test_pages_of_a_class_and_a_moment_are_accessible(
         is_for_teachers = pattern.startswith(("teach/", "password/")) or re.search("notes/$|handout", pattern)
         page = instructor if is_for_teachers else learner
         if is_page(page, address):
-            if not is_in_sample(index):
-                continue
             page.emulate_media(color_scheme=scheme)
             visit(page, address)
             problems += run_axe(page, ALL_RULES)

@@ -31,6 +31,7 @@ def test_call_to_a_lesson_moves_each_browser_once(site, new_page):
     expect(amara).to_have_url(f"{site.address}/lessons/")
 
 
+@pytest.mark.exhaustive
 def test_late_response_does_not_overwrite_a_newer_socket_update(site, new_page):
     classroom = Classroom(site, new_page)
     console = classroom.open_console()

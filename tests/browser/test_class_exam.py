@@ -132,6 +132,7 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     look_at(second, "score")
 
 
+@pytest.mark.exhaustive
 def test_answers_are_saved_at_once_and_the_timer_follows_an_extension(site, new_page, take_pictures):
     teacher, page = new_page(), new_page()
     sign_in(teacher, site)

@@ -86,6 +86,7 @@ def seconds(text: str) -> float:
     return float(re.match(r"[\d.]+", text)[0])
 
 
+@pytest.mark.exhaustive
 def test_comparison_shows_both_branches_and_their_difference(branches, take_pictures):
     branches.stage.press("compare:A")
     a, b = branches.half("A"), branches.half("B")

@@ -10,6 +10,7 @@ from tests.browser.lessons import Lesson, find_lesson
 pytestmark = pytest.mark.browser
 
 
+@pytest.mark.exhaustive
 def test_first_lesson_grows_a_cluster_that_the_learner_rebuilds(site, page, take_pictures):
     lesson, steps = Lesson(page), tour_of(find_lesson("0.0")).steps
     picture, title = page.locator(".player-picture svg"), page.locator(".step.is-current h2")

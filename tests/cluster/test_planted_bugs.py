@@ -9,7 +9,7 @@ from tests.support.swarm import run
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("bug", sampled(BUGS, BUGS[::8]), ids=[bug.name for bug in BUGS])
+@pytest.mark.parametrize("bug", sampled(BUGS, BUGS[::16]), ids=[bug.name for bug in BUGS])
 def test_planted_bug_is_found(bug, monkeypatch):
     bug.plant(monkeypatch)
 

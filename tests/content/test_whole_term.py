@@ -57,7 +57,6 @@ from k8sarch.explain.script import parse_step
 from k8sarch.sandbox.engine.host.host import host
 from tests.support.exams import EXERCISE
 from tests.support.lms import Visitor
-from tests.support.sampling import sampled
 
 pytestmark = pytest.mark.django_db(transaction=True)
 FIRST_CLASS = datetime(2025, 10, 6, 10, tzinfo=ZoneInfo("Europe/Berlin"))  # summer time ends in week 3
@@ -325,7 +324,8 @@ class Term:
         assert list(map(count, urls)) == of_all and all(of_all)
 
 
-@pytest.mark.parametrize("case", sampled(CASES, ["small"]))
+@pytest.mark.exhaustive
+@pytest.mark.parametrize("case", CASES)
 async def test_a_term_ends_with_the_same_grades_in_the_export_and_in_the_lms(case, lms, monkeypatch):
     monkeypatch.setattr(timezone, "datetime", Clock)
     Clock.shown = FIRST_CLASS - DAY

@@ -52,6 +52,7 @@ def test_known_hostile_input_is_harmless(name):
 
 
 @pytest.mark.parametrize("name", ENTRANCES)
-@pytest.mark.parametrize("seed", sampled(range(5), {0}))
+@pytest.mark.exhaustive
+@pytest.mark.parametrize("seed", range(5))
 def test_mutated_input_is_harmless(name, seed):
     survives(partial(ENTRANCES[name], random=Random(seed)))

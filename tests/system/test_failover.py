@@ -725,6 +725,7 @@ async def test_owner_frozen_in_a_transaction_is_taken_over_and_fenced(site):
         assert await proxied.click()
 
 
+@pytest.mark.exhaustive
 async def test_leaving_process_hands_over_all_its_classes_with_checkpoints(start_site):
     site = await start_site(K8SARCH_LEAVES_WITHIN="1")
     owner, successor = site.servers

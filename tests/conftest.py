@@ -127,7 +127,7 @@ def pytest_collection_finish() -> None:
 
 @pytest.fixture(scope="session")
 def django_db_keepdb() -> bool:
-    """A process starts with a copy of a migrated database. It is removed with its folder or its server."""
+    """Use the existing test database, which is a temporary copy of one that is already migrated."""
     return True
 
 

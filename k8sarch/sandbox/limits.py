@@ -305,8 +305,8 @@ FINISHED_JOBS_MAX = 1000
 RUN_FRAMES_MAX = 30  # of the experiment of a slider or a design test
 SLIDER_TIMEOUT = 0.4  # real seconds that a request waits for an experiment before it shows the progress
 JOB_REQUEST_TIMEOUT = 5.0  # real seconds that a request waits for another job before it shows the progress
-# Microseconds that a failure report waits after the last command, so that a command given while the clock
-# was paused takes effect first.
+# Microseconds of cluster time between the last command and the start of a failure report. This gives the
+# command time to take effect, even if the clock is paused.
 REPORT_SETTLING_TIME = 30_000_000
 
 # The Kubernetes API of the gateway

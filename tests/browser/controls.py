@@ -18,8 +18,8 @@ from playwright.sync_api import Error, Page, Request
 from tests.support.timeouts import TIMEOUT
 
 SCRIPT = Path(__file__).with_suffix(".js")
-# Seconds that an idle page gets to show an effect. After that the press is repeated on a fresh page, which gets
-# the whole timeout, so this number decides only how long the test takes.
+# Seconds to wait for the effect of a press. If there is none, the press is repeated on a fresh page with the
+# full timeout. A lower value therefore cannot make a test fail.
 GRACE = 1
 MISSES_MAX = 3  # clicks that hit something else because the page moved under the pointer
 

@@ -20,7 +20,7 @@ STATE = """() => {
 }"""
 # The text can follow the cluster at any moment, and a press would then skip a step that was never looked at.
 PRESS_IF_UNCHANGED = f"old => ({STATE})() === old && document.querySelector('[data-main-button]').click()"
-# The picture can be redrawn after the clock has arrived, so the candidates are looked up again each time.
+# Returns a shape that has not been tried yet. The picture may still be changing, so it is read each time.
 NEXT_CANDIDATE = """tried => [...document.querySelectorAll('.pickable[data-see]:not([data-leaving])')]
   .map((shape) => shape.dataset.see).sort().find((shape) => !tried.includes(shape))"""
 PRESSES_MAX = 100

@@ -54,7 +54,8 @@ def as_server(site: SharedSite) -> SimpleNamespace:
 
 
 def stop_and_await_reconnect(owner, stage: Stage) -> None:
-    """A takeover can be so quick that the page shows no notice. Only a new socket states the rights."""
+    """Stop a server, and wait until the page has reconnected. The page may never show "Connection lost"."""
+    # Only the first projection on a socket has `rights`.
     stage.root.evaluate("root => root.stage.on('projection', ({ rights }) => (window.isBack ||= rights))")
     owner.stop()
     stage.page.wait_for_function("() => window.isBack", polling=100, timeout=BACKGROUND_TIMEOUT_MS)

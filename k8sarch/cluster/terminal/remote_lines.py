@@ -22,7 +22,7 @@ READ_ONLY_COMMANDS = (
 )
 READING = re.compile(rf"({READ_ONLY_COMMANDS}|\[|for|done|fi)( |$)")
 REMOTE = re.compile(r"\b(ssh|scp)\s")
-# A snapshot counts, because it can overwrite the backup from which etcd is restored.
+# `snapshot save` is included because it can overwrite a backup that is restored later.
 CHANGES_ETCD = re.compile(
     r"\s(compact(ion)?|defrag|del|disarm|move-leader|put|member (add|promote|remove)|snapshot save)\b"
 )

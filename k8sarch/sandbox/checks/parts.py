@@ -285,9 +285,10 @@ class Judge:
                 if followed_at is None:
                     return self._blame_detour(strays, PartState(TO_DO, _join_sentences(state.message)))
                 return self._blame_detour(strays, PartState(MISSED, _join_sentences(state.message, OVERDUE)))
-            if hasty := self._find_hasty_command(history):
-                blame = f"{hasty.told()}, but left out another command of that step."
-                return PartState(TO_DO, _join_sentences(state.message, OVERDUE, blame), hasty.change.at)
+            # This part may depend on a skipped command. Then repeating only this part would not help.
+            if first := self._find_start_of_incomplete_part(history):
+                blame = f"{first.told()}, but left out another command of that step."
+                return PartState(TO_DO, _join_sentences(state.message, OVERDUE, blame), first.change.at)
             retry_hint = f"{OVERDUE} Try it again, or go back to its start."
             start = min([since + 1, *(command.change.at for command in part_commands if command.changes)])
             return PartState(TO_DO, _join_sentences(state.message, retry_hint), start, is_restart=True)
@@ -307,9 +308,9 @@ class Judge:
         needs_name = any(line.startswith("kubectl ") and PLACEHOLDER.search(line) for line in part.commands)
         return self._blame_detour(strays if needs_name else detours.lasting_faults(strays), state)
 
-    def _find_hasty_command(self, history: list[ComparedCommand]) -> ComparedCommand | None:
-        """Return the first command of the latest part that was done without one of its changes. A later part
-        may need that change, and then its own start is not far enough back."""
+    def _find_start_of_incomplete_part(self, history: list[ComparedCommand]) -> ComparedCommand | None:
+        """Return the first command of the last finished part in which the learner skipped a command, or None.
+        Read-only commands may be skipped."""
         for index in reversed(range(len(self.done))):
             given = [command for command in history if command.part == index and command.asked]
             needed = {line for line in self.parts[index].commands if not is_read_only(line)}

@@ -140,8 +140,9 @@ class Recorder:
             # More can happen at the last instant of the copy.
             self.clear_until = max(self._start.at, min((end or cluster.now) - 1, self._clock_limit))
             if end is not None:
+                # Record the remaining changes of this instant, because the sandbox will run them too.
                 while cluster.now == end and not self._step(cluster, projection, end):
-                    yield  # a player never stops between two changes of one instant
+                    yield
                 return end
             has_arrived = has_stopped and stop == until
             if self._sampler is not None and has_stopped:

@@ -37,7 +37,13 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group.addoption(
         "--screenshots", action="store_true", help="keep pictures of pages in tests/browser/screenshots/"
     )
-    group.addoption("--exhaustive", action="store_true", help="run all cases instead of fixed samples")
+    group.addoption("--exhaustive", action="store_true", help="run all cases instead of samples")
+    group.addoption(
+        "--sample-offset",
+        type=int,
+        default=sampling.OFFSET,
+        help="the first case of each sample (default: see tests/support/sampling.py)",
+    )
     group.addoption("--kills", type=int, default=None, help="how often the server is killed (default: few)")
     group.addoption("--seeds", type=int, default=None, help="how many seeds the swarm plays (default: few)")
     group.addoption("--first-seed", type=int, default=1, help="the first of these seeds (default: 1)")
@@ -52,6 +58,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     """Hypothesis tries new examples only with --exhaustive, and never fails because the machine is busy."""
     sampling.is_exhaustive = config.getoption("--exhaustive")
+    sampling.offset = config.getoption("--sample-offset")
     hypothesis.settings.register_profile(
         "k8sarch",
         derandomize=not sampling.is_exhaustive,

@@ -49,7 +49,11 @@ SLOW_FOLDERS = (
     *("courses/accounts", "courses/authoring", "courses/classroom", "courses/exams", "courses/gradebook"),
     *("courses/identity", "courses/insights", "courses/lti", "courses/term"),
 )
-QUICK_OPTIONS = ["-m", "not slow", *(f"--ignore=tests/{folder}" for folder in SLOW_FOLDERS)]
+QUICK_OPTIONS = [
+    *("-m", "not slow"),
+    *(f"--ignore=tests/{folder}" for folder in SLOW_FOLDERS),
+    "--sample-offset=0",  # the command of the README always runs the same cases
+]
 OPTIONS_WITH_A_PATH = ("--basetemp", "--deselect", "--ignore", "--junitxml", "-k")
 SELECTIONS = {"all": [], "slow": ["-m", "slow"], "exhaustive": ["--exhaustive"]}
 POSTGRESQL_OPTIONS = [

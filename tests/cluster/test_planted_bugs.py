@@ -3,13 +3,13 @@
 import pytest
 
 from tests.support.planted import BUGS
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 from tests.support.swarm import run
 
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("bug", sampled(BUGS, BUGS[::16]), ids=[bug.name for bug in BUGS])
+@pytest.mark.parametrize("bug", sample(BUGS, every=16), ids=lambda bug: bug.name)
 def test_planted_bug_is_found(bug, monkeypatch):
     bug.plant(monkeypatch)
 

@@ -4,12 +4,11 @@ import pytest
 
 from tests.differential.fault_player import play_simulated
 from tests.differential.scenarios import Recording, Scenario, load_scenarios
-from tests.support.sampling import sampled
 
 SCENARIOS = load_scenarios()
 
 
-@pytest.mark.parametrize("scenario", sampled(SCENARIOS, SCENARIOS[::3]), ids=lambda scenario: scenario.name)
+@pytest.mark.parametrize("scenario", SCENARIOS, ids=lambda scenario: scenario.name)
 def test_outcome_is_that_of_a_real_control_plane(scenario: Scenario):
     recording, known = Recording(scenario.name), scenario.known_differences
 

@@ -1,10 +1,32 @@
-"""Expensive tests with many similar cases run a fixed sample of them, unless `--exhaustive` is given."""
+"""An expensive test with many similar cases runs a sample of them, unless `--exhaustive` is given.
+
+Raise `OFFSET` by one when you begin a larger piece of work, so that in time CI runs every case.
+"""
 
 from collections.abc import Container, Iterable
+from typing import TypeVar
 
 import pytest
 
-is_exhaustive = False  # for a test that loops over its cases; tests/conftest.py sets it
+OFFSET = 1
+
+Case = TypeVar("Case")
+
+# tests/conftest.py sets these from the options, before any test is collected.
+offset = OFFSET
+is_exhaustive = False
+
+
+def sample(cases: Iterable[Case], *, every: int) -> list[Case]:
+    """Return one of `every` cases, beginning at the offset, or all of them with `--exhaustive`.
+
+    The sample is empty only if `cases` is. Their order must be the same in every process, so sort a set.
+    """
+    all_cases = list(cases)
+    if is_exhaustive or not all_cases:
+        return all_cases
+    first = offset % min(every, len(all_cases))
+    return all_cases[first::every]
 
 
 def sampled(cases: Iterable[object], sample: Container[object]) -> list[object]:

@@ -12,9 +12,9 @@ from django.conf import settings
 from django.utils import translation
 
 from k8sarch.cli.test import SLOW_FOLDERS
+from k8sarch.sandbox.engine.core.collector import GC_THRESHOLDS
 from k8sarch.sandbox.engine.host.host import Host, host
 from k8sarch.sandbox.engine.jobs.pool import jobs
-from k8sarch.sandbox.limits import GC_THRESHOLDS
 from k8sarch.sandbox.storage.cache import cache
 from k8sarch.sandbox.storage.folders import Folder
 from k8sarch.site.admission import exam_writers

@@ -17,9 +17,11 @@ from urllib.parse import parse_qs
 from k8sarch.cluster import Document, StatusError
 from k8sarch.gateway import spdy
 from k8sarch.gateway.container_sockets import send_on_channel
-from k8sarch.sandbox.limits import FRAME_PERIOD, TUNNEL_FRAMES_BURST, TUNNEL_FRAMES_PER_SECOND
+from k8sarch.sandbox.limits import TUNNEL_FRAMES_BURST, TUNNEL_FRAMES_PER_SECOND
 from k8sarch.site.asgi_types import Receive, Send
 from k8sarch.site.limits import Bucket
+
+THROTTLE_PAUSE = 0.05  # real seconds between two checks whether a tunnel may send again
 
 PROTOCOL = "SPDY/3.1+portforward.k8s.io"
 CHANNELS = "v4.channel.k8s.io"
@@ -56,7 +58,7 @@ class Forwarding:
             try:
                 for frame in self.reader.frames(message.get("bytes") or b""):
                     while not self.frames.takes(time.monotonic()):
-                        await asyncio.sleep(FRAME_PERIOD)
+                        await asyncio.sleep(THROTTLE_PAUSE)
                     await self.handle(frame)
             except spdy.BadFrame:
                 await self.send({"type": "websocket.close", "code": 1002})

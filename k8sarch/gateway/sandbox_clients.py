@@ -42,10 +42,8 @@ from k8sarch.sandbox.limits import (
     CLIENT_SOCKETS_MAX,
     CLIENT_WATCH_MAX,
     CLIENT_WATCHES_MAX,
-    CLOCK_PERIOD,
     COMMANDS_BURST,
     COMMANDS_PER_SECOND,
-    FRAME_PERIOD,
     MANIFEST_LINE_MAX,
     PAUSED_READ_TIMEOUT,
     create_questions_budget,
@@ -53,6 +51,8 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.protocol.requests import LimitReached, RequestError
 from k8sarch.site.asgi_types import Receive, Scope, Send
 from k8sarch.site.limits import Bucket
+
+WATCH_CHECK_PERIOD = 1.0  # real seconds between two checks whether a watch has to end
 
 FOLLOWS = re.compile(r"[?&](watch|follow)=(?!false|0)", re.IGNORECASE)
 READ_METHODS = ("GET", "HEAD")
@@ -125,7 +125,7 @@ class SandboxGateway(Gateway):
     async def _wait_for_read_budget(self) -> None:
         """Wait until the budget for reading allows more."""
         while not self.reading.has_room(time.monotonic()):
-            await asyncio.sleep(FRAME_PERIOD)
+            await asyncio.sleep(sandboxes.FRAME_PERIOD)
 
     @asynccontextmanager
     async def call(
@@ -175,7 +175,7 @@ class SandboxGateway(Gateway):
         """Write the call on the tape, carry it out, and wait for its response. Raises RequestError and
         ServiceUnavailable."""
         while not self.commands.takes(time.monotonic()):
-            await asyncio.sleep(FRAME_PERIOD)
+            await asyncio.sleep(sandboxes.FRAME_PERIOD)
         sandbox = self.sandbox
         try:
             await sandboxes.execute(sandbox.id, call)
@@ -194,7 +194,7 @@ class SandboxGateway(Gateway):
                 if sandbox.now >= deadline:
                     raise ServiceUnavailable(PAUSED)
                 playback.let_answer(sandbox.now)
-            await asyncio.wait((answer,), timeout=FRAME_PERIOD)
+            await asyncio.wait((answer,), timeout=sandboxes.FRAME_PERIOD)
 
     async def _check_not_undone(self) -> None:
         """Raise InternalError if the last command has failed, as soon as the next request can be served."""
@@ -207,7 +207,7 @@ class SandboxGateway(Gateway):
         CLIENT_WATCH_MAX. The client then lists and watches again."""
         sandbox, branch, deadline = self.sandbox, self.sandbox.branch, time.monotonic() + CLIENT_WATCH_MAX
         while sandboxes.is_open(sandbox) and sandbox.branch is branch and time.monotonic() < deadline:
-            await asyncio.sleep(CLOCK_PERIOD)
+            await asyncio.sleep(WATCH_CHECK_PERIOD)
         self.streams[number].put_nowait(None)
         if sandbox.branch is branch:
             self.give(HangUp(number))

@@ -31,8 +31,10 @@ from uuid import UUID
 
 from k8sarch.cluster import cost
 from k8sarch.sandbox import stuck_step
-from k8sarch.sandbox.limits import REPORT_AFTER, STEP_SECONDS_MAX
+from k8sarch.sandbox.limits import STEP_SECONDS_MAX
 from k8sarch.sandbox.stuck_step import MARK
+
+REPORT_AFTER = 10.0  # real seconds in one step after which the process counts as stuck, should it then die
 
 NO_MARK = bytes(MARK.size)
 SAME_PLACE = 1_000_000  # two deaths within one second of cluster time (microseconds) have the same cause

@@ -20,7 +20,7 @@ from typing import NoReturn
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
-from k8sarch.sandbox.limits import GC_THRESHOLDS
+from k8sarch.sandbox.engine.core.collector import GC_THRESHOLDS
 from tests.fuzz.cases import CASES
 from tests.fuzz.entrances import ENTRANCES
 from tests.fuzz.target import Step, Target

@@ -24,7 +24,7 @@ from k8sarch.cluster import (
 )
 from k8sarch.cluster.kubectl.verb import TOO_LARGE
 from k8sarch.cluster.kubectl.verbs import VERBS
-from k8sarch.sandbox.limits import GC_THRESHOLDS
+from k8sarch.sandbox.engine.core.collector import GC_THRESHOLDS
 from k8sarch.sandbox.projection.known import create_projection
 from k8sarch.sandbox.projection.projection import Projection
 from tests.bench.hostile import STALL_MAX

@@ -19,7 +19,7 @@ from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.cluster.tape import Tape
 from k8sarch.explain.script import PLACEHOLDER
-from k8sarch.sandbox.limits import GC_THRESHOLDS
+from k8sarch.sandbox.engine.core.collector import GC_THRESHOLDS
 from tests.support.invariants.availability import DEPLOYED_WITHIN, SETTLED_WITHIN
 from tests.support.invariants.cluster import Invariants
 from tests.support.workloads import WorkloadGenerator

@@ -13,6 +13,7 @@ SMALL = ClusterSpec(control_planes=1, workers=2, zones=1)
 TINY = ClusterSpec(control_planes=1, workers=1, app="none")
 ID = UUID(int=7)
 SPEC = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)
+WARM_UP = SPEC.arrival  # the instant at which a new sandbox opens
 Replayed = tuple[Cluster, Projection]
 
 

@@ -75,7 +75,8 @@ courses.limits.LIVE_CLASS_SECONDS = 2
 runpy.run_path({root!r} + "/manage.py", run_name="__main__")
 """
 HANGING_COMMAND = f"""
-k8sarch.sandbox.limits.REPORT_AFTER = 2.0
+import k8sarch.sandbox.watchdog
+k8sarch.sandbox.watchdog.REPORT_AFTER = 2.0
 from k8sarch.cluster import Cluster
 execute = Cluster.execute
 Cluster.execute = lambda self, command: {NEVER_ENDS} if "hangs" in command.line() else execute(self, command)

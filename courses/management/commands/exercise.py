@@ -10,8 +10,8 @@ from courses.catalogue import exercises, prose, yaml_text
 from courses.catalogue.exercises import Exercise
 from courses.catalogue.proofs import find_problems
 from courses.catalogue.variant import Variant
+from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks.headless import HeadlessCluster
-from k8sarch.sandbox.limits import GC_THRESHOLDS
 
 
 class Command(BaseCommand):
@@ -33,7 +33,7 @@ class Command(BaseCommand):
     def handle(
         self, *, action: str, files: list[Path], variant: list[int] | None, way: str, **options: object
     ) -> None:
-        gc.set_threshold(*GC_THRESHOLDS)
+        gc.set_threshold(*sandboxes.GC_THRESHOLDS)
         commands = yaml_text.read(sys.stdin.read()) if action == "blind" and not sys.stdin.isatty() else ()
         problems = []
         for path in files:

@@ -86,7 +86,8 @@ from k8sarch.sandbox.api.positions import (
 )
 from k8sarch.sandbox.engine.actions.class_faults import AppliedFault
 from k8sarch.sandbox.engine.actions.copies import CannotSend, SentFork
-from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.core.collector import GC_THRESHOLDS
+from k8sarch.sandbox.engine.core.sandbox import FRAME_PERIOD, Sandbox
 from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.jobs import tours
 from k8sarch.sandbox.engine.jobs.incidents import IncidentReport

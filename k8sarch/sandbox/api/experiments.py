@@ -8,7 +8,6 @@ from uuid import UUID
 from asgiref.sync import sync_to_async
 
 from k8sarch.cluster import Tape
-from k8sarch.sandbox import limits
 from k8sarch.sandbox.api.positions import Position
 from k8sarch.sandbox.checks.exercises import Assessment, Criteria
 from k8sarch.sandbox.checks.experiments import Experiment, Recording, RunPlan
@@ -25,6 +24,8 @@ from k8sarch.sandbox.engine.jobs.pool import (
     keep_result,
 )
 from k8sarch.sandbox.engine.jobs.runs import Run
+
+SLIDER_TIMEOUT = 0.4  # real seconds that a request waits for an experiment before it shows the progress
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +51,7 @@ async def poll_experiment(tape: Tape, until: int, plan: RunPlan, owner: str) -> 
         )
     except ServerBusy:
         return ExperimentState()
-    await jobs.wait(job, timeout=limits.SLIDER_TIMEOUT)
+    await jobs.wait(job, timeout=SLIDER_TIMEOUT)
     jobs.forget(job)
     return ExperimentState(job.result, job.percent, job.error)
 

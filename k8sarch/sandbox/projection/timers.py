@@ -10,9 +10,11 @@ from functools import cached_property
 
 from k8sarch.cluster import Cluster, CommandGiven
 from k8sarch.explain import STATIC_PODS, Timer, TimerWatcher, list_timers
-from k8sarch.sandbox.limits import TIMERS_PERIOD, TIMERS_SHOWN
+from k8sarch.sandbox.limits import TIMERS_SHOWN
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.protocol.rows import RowPatch, TimerRow
+
+TIMERS_PERIOD = 0.4  # real seconds between two updates of a sandbox's timers
 
 ENDED_KEPT = 60_000_000  # microseconds for which the row of a timer that ran out stays
 CAUSE_CACHE_MAX = 50_000

@@ -7,6 +7,7 @@ if it gives a command. Docstrings and the comments of the fields become `docs/re
 import re
 from collections.abc import Collection
 from dataclasses import dataclass, field
+from string import ascii_uppercase
 from typing import Annotated, ClassVar, Literal, get_args
 
 from django.utils.translation import gettext as _
@@ -21,15 +22,13 @@ from pydantic import (
 
 from k8sarch.explain import OF_MAX
 from k8sarch.explain.scenes import SCENES
-from k8sarch.sandbox.limits import (
-    ACTION_LENGTH_MAX,
-    APPROACH_SECONDS,
-    BRANCH_LETTERS,
-    LIFELINES_MAX,
-    LINE_LENGTH_MAX,
-    MANIFEST_LENGTH_MAX,
-    SPEEDS,
-)
+from k8sarch.sandbox.limits import ACTION_LENGTH_MAX, LIFELINES_MAX, LINE_LENGTH_MAX, MANIFEST_LENGTH_MAX
+
+SPEEDS = (0.1, 0.5, 1, 10, 60, 300, 1000)  # cluster seconds per real second
+# Turning points: the cluster runs to the next one in this many real seconds, and shows the last microseconds
+# before it at less than normal speed. With 0 it jumps there, for people who want to see little motion.
+APPROACH_SECONDS = (4, 2, 0)
+BRANCH_LETTERS = tuple(ascii_uppercase)
 
 Right = Literal["watch", "travel", "drive"]  # each includes those before it
 DetailLevel = Literal["closer", "map", "crowd", "hidden"]

@@ -27,10 +27,14 @@ from django.conf import settings
 
 import k8sarch
 from k8sarch.cluster import CompressingFile, release
-from k8sarch.sandbox.limits import CACHE_DISK_BYTES_MAX, CACHE_MEMORY_BYTES_MAX, DISK_RESERVE
 from k8sarch.sandbox.storage.folders import Folder
 
 log = logging.getLogger(__name__)
+
+CACHE_MEMORY_BYTES_MAX = 256 * 1024 * 1024
+CACHE_DISK_BYTES_MAX = 1024 * 1024 * 1024
+DISK_RESERVE = 1024 * 1024 * 1024  # free bytes that the cache leaves to the database
+
 SIGNATURE_BYTES = 32
 FILE_BYTES_MIN = 256 * 1024  # smaller files count as this size, which limits their number
 WRITES_WAITING_MAX = 32

@@ -15,7 +15,6 @@ from k8sarch.cluster import ClusterSpec, Tape, parse_spec, release
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.limits import (
     BRANCHES_PER_ATTEMPT,
-    COMMAND_ROW_BYTES,
     COPIES_PER_PERSON,
     LINE_LENGTH_MAX,
     MANIFESTS_TOTAL_LENGTH_MAX,
@@ -36,6 +35,8 @@ from k8sarch.sandbox.timeline.branches import FIRST, Branch
 from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Digest
 from k8sarch.sandbox.watchdog import Place as StepPlace
 from k8sarch.sharding.process import reload_elsewhere
+
+COMMAND_ROW_BYTES = 50  # what a command takes besides its text
 
 RECORD = Prepared(lambda id: SandboxRecord.objects.filter(id=id))
 RECORD_BY_OWNER = Prepared(

@@ -10,18 +10,19 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from k8sarch.cluster import Cluster, Tape, WorldSnapshot, parse_command
-from k8sarch.sandbox.limits import (
-    BRANCH_LETTERS,
-    BRANCHES_MAX,
-    SNAPSHOT_LARGE_BYTES,
-    SNAPSHOT_SPACING,
-    SNAPSHOT_USUAL_BYTES,
-    SNAPSHOTS_MAX,
-)
+from k8sarch.sandbox.limits import BRANCHES_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import truncate
+from k8sarch.sandbox.protocol.requests import BRANCH_LETTERS
 from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.snapshots import World, take_snapshot
+
+SNAPSHOTS_MAX = 160  # snapshots of one branch: a little more than a busy hour
+SNAPSHOT_SPACING = 14_000  # work (estimate_work) between two snapshots: about 0.1 s of computing to replay
+# Snapshots up to twice this size have that spacing. It grows with the size, because a snapshot of a cluster
+# with 880 pods takes a third of a second.
+SNAPSHOT_USUAL_BYTES = 512 * 1024
+SNAPSHOT_LARGE_BYTES = 2 * 1024 * 1024  # about 400 pods; copying such a cluster takes 0.2 s
 
 PACKING_RATIO = 4  # a packed snapshot has about a quarter of the size
 FIRST = "A"

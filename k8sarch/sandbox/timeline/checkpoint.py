@@ -9,9 +9,11 @@ from typing import NamedTuple
 import brotli
 
 from k8sarch.cluster import Change, Cluster, PackedSnapshot, Tape, WorldSnapshot
-from k8sarch.sandbox.limits import CHECKPOINT_ROUTINE_KEPT
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.timeline.snapshots import take_snapshot
+
+# The newest changes, which a checkpoint has even if they are routine: a minute of a quiet cluster.
+CHECKPOINT_ROUTINE_KEPT = 250
 
 
 class RestoredCheckpoint(NamedTuple):

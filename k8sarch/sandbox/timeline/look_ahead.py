@@ -12,28 +12,29 @@ from dataclasses import dataclass
 
 from k8sarch.cluster import Change, Cluster, cost
 from k8sarch.sandbox.checks import Evidence
-from k8sarch.sandbox.limits import (
-    APPROACH_SECONDS,
-    FIRST_FORECAST_AFTER,
-    LOOK_AHEAD_MAX,
-    RESTORE_WORK,
-    SAMPLE_SPACING,
-    SAMPLES_PER_STRETCH,
-    SHOWN_SPEED_MAX,
-    SLOW_MOTION_SAMPLES,
-    SLOW_MOTION_SPAN,
-    SNAPSHOT_USUAL_BYTES,
-    STRETCH_BYTES_MAX,
-    STRETCH_REPLAY_COST_MAX,
-)
+from k8sarch.sandbox.limits import LOOK_AHEAD_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.samples import Sampler
 from k8sarch.sandbox.projection.turning_points import COMMAND, Named, stops_in, timed_stops
-from k8sarch.sandbox.timeline.branches import Snapshot, Snapshots, estimate_work
+from k8sarch.sandbox.protocol.requests import APPROACH_SECONDS
+from k8sarch.sandbox.timeline.branches import SNAPSHOT_USUAL_BYTES, Snapshot, Snapshots, estimate_work
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play, play_in_steps
 from k8sarch.sandbox.timeline.snapshots import restore
-from k8sarch.sandbox.timeline.stretch import Stretch, arrival_of
+from k8sarch.sandbox.timeline.stretch import RESTORE_WORK, Stretch, arrival_of
 from k8sarch.sandbox.timeline.timeline import Timeline
+
+SLOW_MOTION_SPAN = 1_000_000  # microseconds before a turning point
+SHOWN_SPEED_MAX = 10  # cluster seconds a second; nobody could follow a message at a higher speed
+FIRST_FORECAST_AFTER = 5_000_000  # microseconds until the first check whether a part of a task is done
+# The look-ahead records its way (timeline/stretch.py), up to this size, and up to this many units of the cost
+# meter between two snapshots.
+STRETCH_BYTES_MAX = 12 * 1024 * 1024
+STRETCH_REPLAY_COST_MAX = 150_000
+# Samples are at least SAMPLE_SPACING microseconds apart. In a long stretch, a page gets a new one at least
+# SAMPLES_PER_STRETCH times, which is about as often as from a running cluster.
+SAMPLE_SPACING = 4_000_000
+SAMPLES_PER_STRETCH = 12
+SLOW_MOTION_SAMPLES = 6
 
 # Microseconds. A stretch up to this length is played slowly enough to show all its messages.
 SLOW_STRETCH_MAX = SHOWN_SPEED_MAX * max(APPROACH_SECONDS) * 1_000_000 + SLOW_MOTION_SPAN

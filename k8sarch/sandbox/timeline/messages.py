@@ -11,10 +11,12 @@ from typing import Any
 
 from k8sarch.cluster import Cluster
 from k8sarch.explain import components
-from k8sarch.sandbox.limits import MESSAGES_KEPT, MESSAGES_REPLAY_WINDOW, MESSAGES_SHOWN
+from k8sarch.sandbox.limits import MESSAGES_KEPT, MESSAGES_SHOWN
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play
 from k8sarch.sandbox.timeline.snapshots import restore
+
+MESSAGES_REPLAY_WINDOW = 10_000_000  # microseconds before a view was opened whose messages are replayed
 
 Message = components.Message
 

@@ -9,9 +9,10 @@ from dataclasses import dataclass, field
 from operator import attrgetter, itemgetter
 
 from k8sarch.cluster import Change, Cluster, WireRecord
-from k8sarch.sandbox.limits import RESTORE_WORK
 from k8sarch.sandbox.projection.samples import Sample
-from k8sarch.sandbox.timeline.branches import Snapshot, Snapshots, estimate_work
+from k8sarch.sandbox.timeline.branches import SNAPSHOT_SPACING, Snapshot, Snapshots, estimate_work
+
+RESTORE_WORK = SNAPSHOT_SPACING // 5  # work that takes as long as replacing a cluster by a snapshot
 
 CHANGES_PER_CHECK = 16  # played between two checks of the real clock
 instant_of = attrgetter("at")

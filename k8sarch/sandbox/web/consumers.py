@@ -36,7 +36,6 @@ from k8sarch.sandbox.limits import (
     COMMANDS_PER_SECOND,
     READS_BURST,
     READS_PER_SECOND,
-    REQUEST_COST,
     SOCKETS_PER_PERSON,
     SOCKETS_PER_SANDBOX,
 )
@@ -67,6 +66,9 @@ from k8sarch.site.devices import Device
 from k8sarch.site.limits import FULL, TRY_AGAIN, Bucket
 
 log = logging.getLogger(__name__)
+
+REQUEST_COST = 0.002  # seconds that each request of a page is charged for its queries and its reply
+
 Result = TypeVar("Result")
 
 GONE = 4404  # the close code for a sandbox that does not exist, or that the viewer may not see

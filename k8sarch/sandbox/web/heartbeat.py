@@ -11,9 +11,11 @@ import time
 from collections import deque
 from contextlib import suppress
 
-from k8sarch.sandbox.limits import ACCEPT_WAIT_MAX, BEAT_PERIOD, EARLY_BYTES_MAX
+from k8sarch.sandbox.limits import ACCEPT_WAIT_MAX, EARLY_BYTES_MAX
 from k8sarch.site.asgi_types import Application, Message, Receive, Scope, Send
 from k8sarch.site.limits import TRY_AGAIN
+
+BEAT_PERIOD = 3.0  # real seconds of silence on a socket before a heartbeat; a page gives up after eight
 
 BEAT = '{"kind":"beat"}'
 

@@ -24,7 +24,7 @@ from k8sarch.cluster import SpecError, release
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs.pool import JobFailed, ServerBusy
 from k8sarch.sandbox.engine.jobs.reports import Baseline
-from k8sarch.sandbox.limits import COPIES_PER_PERSON, REPORT_SETTLING_TIME, SEEK_MAX
+from k8sarch.sandbox.limits import COPIES_PER_PERSON, SEEK_MAX
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.storage import checkpoints, store
@@ -34,6 +34,10 @@ from k8sarch.sandbox.web.rights import find_report_refusal, right_to
 from k8sarch.site.htmx import HtmxRequest
 from k8sarch.whatif import Cell, Outcome, Row
 from k8sarch.whatif.html import render_html
+
+# Microseconds of cluster time between the last command and the start of a failure report. This gives the
+# command time to take effect, even if the clock is paused.
+REPORT_SETTLING_TIME = 30_000_000
 
 Context = dict[str, Any]
 SPACE_IN_TIME = re.compile(r" (?=min\b|s\b)|(?<=min) ")  # a line must not break there

@@ -17,10 +17,10 @@ import orjson
 
 from k8sarch.cluster import Cluster, ClusterSpec, Tape, minutes, parse_command, seconds
 from k8sarch.explain import ClusterView
+from k8sarch.sandbox.engine.core.collector import GC_THRESHOLDS
 from k8sarch.sandbox.engine.core.frames import take_projection_after_jump
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
-from k8sarch.sandbox.limits import GC_THRESHOLDS
 
 SPEC = ClusterSpec(control_planes=3, workers=3, zones=3, app="shop")
 BOOT = seconds(30)

@@ -12,7 +12,6 @@ from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.sandbox.engine.core import worker as worker_module
 from k8sarch.sandbox.engine.core.frames import describe_branches
 from k8sarch.sandbox.engine.host import memory, travel_requests
-from k8sarch.sandbox.limits import WARM_UP
 from k8sarch.sandbox.projection.projection import SEGMENTS_SHOWN, Projection
 from k8sarch.sandbox.protocol.requests import (
     Compare,
@@ -30,7 +29,7 @@ from k8sarch.sandbox.timeline.branches import Snapshots
 from k8sarch.sandbox.timeline.checkpoint import take_checkpoint
 from k8sarch.sandbox.timeline.playing import play_through
 from tests.support.protocol import parse_content
-from tests.support.workers import SMALL, TINY, clone_warm_cluster, new_worker, replay
+from tests.support.workers import SMALL, TINY, WARM_UP, clone_warm_cluster, new_worker, replay
 
 ID = UUID(int=7)
 LARGE = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)

@@ -11,9 +11,8 @@ from k8sarch.explain import ClusterView
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.engine.host.travel_requests import go_live
-from k8sarch.sandbox.limits import APPROACH_SECONDS
 from k8sarch.sandbox.projection.prepared import prepared_of
-from k8sarch.sandbox.protocol.requests import RequestError
+from k8sarch.sandbox.protocol.requests import APPROACH_SECONDS, RequestError
 
 
 @dataclass(frozen=True, slots=True)

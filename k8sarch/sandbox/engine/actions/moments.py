@@ -13,15 +13,12 @@ from asgiref.sync import sync_to_async
 from k8sarch.cluster import Tape, release
 from k8sarch.explain.scenes import SCENES, Tables
 from k8sarch.sandbox.engine.actions import questions
+from k8sarch.sandbox.engine.core.cpu_shares import LONG_SLICE
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.core.worker import SLICE
 from k8sarch.sandbox.engine.delivery.scene_feed import build_scene_tables
 from k8sarch.sandbox.engine.host.host import Host
-from k8sarch.sandbox.limits import (
-    LONG_SLICE,
-    MOMENT_ANSWERS_SECONDS,
-    MOMENT_COMMANDS_MAX,
-    SLICE,
-)
+from k8sarch.sandbox.limits import MOMENT_ANSWERS_SECONDS, MOMENT_COMMANDS_MAX
 from k8sarch.sandbox.models import Moment
 from k8sarch.sandbox.projection.disclosure import Hidden
 from k8sarch.sandbox.protocol.messages import BecauseMessage, encode

@@ -17,10 +17,11 @@ from k8sarch.cluster import ApiCall, Change, Cluster, Command, Fact, Kubectl, Te
 from k8sarch.explain.scenes import api_server
 from k8sarch.sandbox.engine.core import collector
 from k8sarch.sandbox.engine.core.approaches import identify_history
+from k8sarch.sandbox.engine.core.cpu_shares import LONG_SLICE
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.shown_messages import is_of_person
 from k8sarch.sandbox.engine.host.host import Host
-from k8sarch.sandbox.limits import CLIENT_READ_TIMEOUT, LONG_SLICE, PAUSED_READ_TIMEOUT, Budget
+from k8sarch.sandbox.limits import CLIENT_READ_TIMEOUT, PAUSED_READ_TIMEOUT, Budget
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage.cache import cache, make_key

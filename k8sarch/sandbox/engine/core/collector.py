@@ -13,8 +13,18 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from k8sarch.sandbox.limits import FULL_COLLECTION_PERIODS
 from k8sarch.site.admission import Priority
+
+# New objects between two collections. Python's collector finds next to nothing in a cluster. Checking 20,000
+# objects takes 25 ms and 2,500 take 3 ms, with the same total. Older objects are frozen.
+GC_THRESHOLDS = (2_500, 40, 100)  # so no automatic collection checks much more than 100,000 objects
+# Real seconds between two full collections, by the highest priority that is being served.
+FULL_COLLECTION_PERIODS = {
+    Priority.EXAM: 12 * 3600,
+    Priority.INSTRUCTOR: 4 * 3600,
+    Priority.MEMBER: 4 * 3600,
+    Priority.VISITOR: 3600,
+}
 
 # One entry for each open `disabled` block of any thread. The first says whether the collector was enabled.
 BLOCKS: list[bool] = []

@@ -14,15 +14,17 @@ from contextlib import asynccontextmanager, contextmanager, nullcontext
 from uuid import UUID
 from weakref import WeakValueDictionary
 
-from k8sarch.sandbox.limits import (
-    CPU_BURST,
-    CPU_SHARE,
-    LONG_SLICE,
-    PAUSE_AFTER_LONG_SLICE,
-    VISITORS_CPU_SHARE,
-    Budget,
-)
+from k8sarch.sandbox.limits import Budget
 from k8sarch.site.admission import Client, FairQueue, get_visitor_slowdown
+
+LONG_SLICE = 0.05  # CPU seconds of a slice after which its sandbox rests: a single event can take that long
+# Real seconds after a long slice in which no cluster computes. A request needs several loop iterations.
+PAUSE_AFTER_LONG_SLICE = 0.02
+# The part of a core for the requests and long slices of one account, and for those of all visitors who are
+# in no class. Each may use CPU_BURST seconds at once.
+CPU_SHARE = 0.25
+VISITORS_CPU_SHARE = 0.5
+CPU_BURST = 0.5
 
 Account = str | UUID  # a network of visitors, or a sandbox of somebody else
 

@@ -7,8 +7,8 @@ from k8sarch.cluster import FAULTS
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.shown_messages import take_shown_messages
-from k8sarch.sandbox.limits import STILL_PERIOD, TIMERS_PERIOD
 from k8sarch.sandbox.projection.commands import READ_ONLY_PATTERNS
+from k8sarch.sandbox.projection.timers import TIMERS_PERIOD
 from k8sarch.sandbox.projection.turning_points import timed_stops, visible_stops
 from k8sarch.sandbox.protocol import messages
 from k8sarch.sandbox.protocol.messages import (
@@ -25,6 +25,8 @@ from k8sarch.sandbox.protocol.messages import (
 from k8sarch.sandbox.protocol.requests import FAULT_SETTINGS
 from k8sarch.sandbox.protocol.rows import MachineRole, RowPatch, TurningPointRow
 from k8sarch.sandbox.timeline.branches import Branch, is_instructors
+
+STILL_PERIOD = 0.5  # real seconds between frames in which only the clock has moved
 
 SPEC_KEYS = ("hidden", "warm_up", "system_pods", "start")  # what pages read; `objects` can be very large
 

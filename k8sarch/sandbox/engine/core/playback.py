@@ -22,17 +22,14 @@ runs quickly to the next turning point, shows the last second before it slowly, 
 from dataclasses import dataclass, replace
 from uuid import UUID
 
-from k8sarch.sandbox.limits import (
-    BEHIND_MAX,
-    PAUSED_READ_TIMEOUT,
-    SLOW_MOTION_SPAN,
-    SLOW_SPEED,
-    SLOWER_SPEED,
-    TURN_TIMEOUT,
-)
+from k8sarch.sandbox.limits import PAUSED_READ_TIMEOUT, TURN_TIMEOUT
 from k8sarch.sandbox.projection.conditions import Condition, has_printed, has_turn
-from k8sarch.sandbox.timeline.look_ahead import LookAhead
+from k8sarch.sandbox.timeline.look_ahead import SLOW_MOTION_SPAN, LookAhead
 from k8sarch.sandbox.timeline.stretch import Stretch
+
+BEHIND_MAX = 0.5  # real seconds of backlog after which the clock slows down instead of catching up
+SLOW_SPEED = 2 / 3  # cluster seconds per real second
+SLOWER_SPEED = 1 / 6
 
 
 @dataclass(frozen=True, slots=True)

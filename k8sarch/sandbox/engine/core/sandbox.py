@@ -22,15 +22,7 @@ from k8sarch.explain import is_known
 from k8sarch.sandbox.engine.core.cpu_shares import Account, choose_account
 from k8sarch.sandbox.engine.core.playback import Playback
 from k8sarch.sandbox.engine.core.tasks import OpenTask
-from k8sarch.sandbox.limits import (
-    ARRIVAL_MAX,
-    FIRST_COMMAND_STEP,
-    FRAME_PERIOD,
-    PRINTED_LENGTH_MAX,
-    QUIET_AFTER,
-    Budget,
-    create_questions_budget,
-)
+from k8sarch.sandbox.limits import ARRIVAL_MAX, PRINTED_LENGTH_MAX, Budget, create_questions_budget
 from k8sarch.sandbox.projection.commands import is_offered
 from k8sarch.sandbox.projection.disclosure import Disclosure, disclosure_of
 from k8sarch.sandbox.projection.projection import Projection
@@ -46,6 +38,10 @@ from k8sarch.sandbox.timeline.timeline import Timeline
 from k8sarch.sandbox.watchdog import Place
 from k8sarch.site.admission import Client, current_client
 from k8sarch.site.asgi_types import Receive, Scope, Send
+
+FRAME_PERIOD = 0.05  # real seconds: twenty frames a second look smooth, so no frame is ever sent sooner
+QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet
+FIRST_COMMAND_STEP = 30_000_000  # the experiment on the home page begins at a multiple of these microseconds
 
 FAILURES_SHOWN = 4  # failed requests of one frame
 

@@ -11,9 +11,9 @@ from typing import Any
 from k8sarch.cluster import Change, RequestFailed
 from k8sarch.explain import Scope
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.limits import SHOWN_SPEED_MAX
 from k8sarch.sandbox.protocol.messages import ShownMessage
 from k8sarch.sandbox.protocol.rows import Tables
+from k8sarch.sandbox.timeline.look_ahead import SHOWN_SPEED_MAX
 
 UnlabelledMessage = tuple[str, str, str, int, int, str, Any]  # has the message in place of its label
 SHOWN_MAX = 12

@@ -27,35 +27,14 @@ from k8sarch.cluster import (
 )
 from k8sarch.sandbox.checks import Evidence
 from k8sarch.sandbox.engine.core import approaches, collector, dormancy, frames
-from k8sarch.sandbox.engine.core.cpu_shares import Account, CpuShares, choose_account
+from k8sarch.sandbox.engine.core.collector import GC_THRESHOLDS
+from k8sarch.sandbox.engine.core.cpu_shares import LONG_SLICE, Account, CpuShares, choose_account
 from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED, UNDOING, call_guarded, stop_reason_for
 from k8sarch.sandbox.engine.core.playback import Playback
-from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.core.sandbox import FRAME_PERIOD, QUIET_AFTER, Sandbox
 from k8sarch.sandbox.engine.core.tasks import OpenTask, TaskSpec
 from k8sarch.sandbox.engine.core.template import Template, identify
-from k8sarch.sandbox.limits import (
-    ANSWER_COST_MAX,
-    BUSY_DURATION,
-    BUSY_REST_FACTOR,
-    CATCH_UP_CPU_SECONDS_MAX,
-    CATCH_UP_MAX,
-    CROWD_SIZE,
-    FAST_FRAME_MAX,
-    FRAME_PERIOD,
-    GC_THRESHOLDS,
-    HISTORY_REPLAY_PERIOD,
-    LONG_SLICE,
-    QUIET_AFTER,
-    QUIET_CHECK_TURNS,
-    QUIET_TURN_MAX,
-    REST_FACTOR,
-    SLICE,
-    SNAPSHOTS_BYTES_MAX,
-    TEMPLATES_CHANGES,
-    TEMPLATES_KEPT,
-    TICK_BUDGET,
-    TICK_WEIGHT,
-)
+from k8sarch.sandbox.limits import ANSWER_COST_MAX, HISTORY_REPLAY_PERIOD
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.known import create_projection
@@ -71,6 +50,36 @@ from k8sarch.sandbox.watchdog import Place, StepFailed, watchdog
 from k8sarch.site.admission import Priority, current_client, get_visitor_slowdown
 
 log = logging.getLogger(__name__)
+
+SLICE = 0.005  # real seconds that one sandbox may compute without a break while others wait
+TICK_BUDGET = 0.035  # real seconds of computing in one frame period, for all sandboxes together
+TICK_WEIGHT = 3  # a priority gets this many times as much of TICK_BUDGET as the next, so that no clock stops
+REST_FACTOR = 4  # times the length of a long slice, so one sandbox takes a fifth of a core at most
+# A sandbox is busy for BUSY_DURATION real seconds after a long slice. The busy sandboxes of members also rest
+# together, for BUSY_REST_FACTOR times the length of the slice. So they never take more than a third of a
+# core, however many there are.
+BUSY_REST_FACTOR = 2
+BUSY_DURATION = 60.0
+
+# Clusters that run in every tick; if there are more, the quiet ones take turns. A turn costs as much as a
+# third of a second of a quiet cluster, because the processor's caches have none of its data.
+CROWD_SIZE = 10
+# The most ticks between two turns of a quiet cluster in a crowd or a failover. This is usually one second.
+QUIET_TURN_MAX = 20
+FAST_FRAME_MAX = 4  # in a crowd, a fast cluster gets a frame at least every fourth tick
+QUIET_CHECK_TURNS = 4  # in a crowd, the timers and the task of a quiet cluster are checked every fourth turn
+
+SNAPSHOTS_BYTES_MAX = 256 * 1024 * 1024  # all snapshots in the memory of this process
+TEMPLATES_KEPT = 24  # warmed-up clusters kept for cloning, one for each spec
+# Recorded changes in all of them together: about 100 MB. Most have a few hundred, but the cluster of an
+# uploaded tape can have thousands.
+TEMPLATES_CHANGES = 30_000
+
+# After a restart: microseconds to run at most, up to the last change that a page has shown.
+CATCH_UP_MAX = 600_000_000
+# CPU seconds that catching up may take; not real seconds, as the machine may be busy.
+CATCH_UP_CPU_SECONDS_MAX = 0.25
+
 Result = TypeVar("Result")
 UNFOLDED_MAX = 100  # changes that wait for the next frame; each takes up to a millisecond there
 EVENTS_PER_FOLD = 4_000  # so few that the journal cannot overflow between two folds

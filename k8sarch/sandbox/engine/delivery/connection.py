@@ -12,9 +12,12 @@ from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
-from k8sarch.sandbox.limits import ACK_TIMEOUT, SLOW_ANSWER, UNACKED_BYTES_MAX, UNACKED_MESSAGES_MAX
+from k8sarch.sandbox.limits import ACK_TIMEOUT, UNACKED_BYTES_MAX, UNACKED_MESSAGES_MAX
 from k8sarch.sandbox.protocol.requests import DetailLevel
 from k8sarch.site.admission import Client, current_client
+
+# Acknowledgements wait behind a request. If it takes longer than this (real seconds), that time starts again.
+SLOW_ANSWER = 1.0
 
 Send = Callable[[str], Awaitable[None]]
 Close = Callable[[int], Awaitable[None]]

@@ -17,23 +17,22 @@ from typing import NamedTuple, cast
 
 import orjson
 
-from k8sarch.sandbox.engine.core.frames import Frame
+from k8sarch.sandbox.engine.core.frames import STILL_PERIOD, Frame
 from k8sarch.sandbox.engine.delivery.connection import CLOSER, CROWD, HIDDEN, LEVELS, MAP
-from k8sarch.sandbox.limits import (
-    CROWD_PERIOD,
-    HIDDEN_PERIOD,
-    KEPT_ROWS_MAX,
-    KEPT_SECONDS,
-    MINOR_CHANGE_PERIOD,
-    PRINTED_KEPT,
-    PRINTED_LENGTH_MAX,
-    ROUTINE_PERIOD,
-    STILL_PERIOD,
-    VISITORS_PERIOD,
-)
+from k8sarch.sandbox.limits import PRINTED_KEPT, PRINTED_LENGTH_MAX
 from k8sarch.sandbox.protocol.messages import ClockState, Notice, PrintedMessage, encode
 from k8sarch.sandbox.protocol.requests import DetailLevel
 from k8sarch.sandbox.protocol.rows import RowPatch
+
+MINOR_CHANGE_PERIOD = 1.0  # real seconds that minor changes may wait for others on the map
+ROUTINE_PERIOD = 2.0  # real seconds that rates and lease renewals may wait; the page runs its own clock
+# Real seconds after a frame in which served visitors wait. The shop has two a second, so they come in pairs.
+VISITORS_PERIOD = 0.8
+CROWD_PERIOD = 0.25  # real seconds between two frames for the hundreds of pages that follow a lecture
+HIDDEN_PERIOD = 5.0  # real seconds between two frames for a hidden tab
+
+KEPT_ROWS_MAX = 2_000  # changes of rows kept for a page that lost its connection
+KEPT_SECONDS = 120.0  # and for how long
 
 Fields = Mapping[str, object]
 CLOCK_STATE = frozenset(ClockState.__annotations__)  # keys of a frame that are sent only when they change

@@ -9,13 +9,16 @@ import time
 from dataclasses import dataclass, field
 from uuid import UUID
 
+from k8sarch.sandbox.engine.core.cpu_shares import LONG_SLICE
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.component_views import ComponentFeed
 from k8sarch.sandbox.engine.delivery.connection import HIDDEN, Connection
 from k8sarch.sandbox.engine.delivery.scene_feed import SceneFeed
-from k8sarch.sandbox.limits import LONG_SLICE, VIEW_PERIOD, VIEWS_BUDGET
 from k8sarch.sandbox.protocol.requests import ComponentView, RequestError, ShowScene
+
+VIEW_PERIOD = 0.25  # real seconds between two updates of a scene or a view of messages
+VIEWS_BUDGET = 0.008  # real seconds of a tick's computing for all these views together
 
 ViewRequest = ComponentView | ShowScene
 

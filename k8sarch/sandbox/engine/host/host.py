@@ -22,8 +22,8 @@ from k8sarch.cluster import ApiCall, ByInstructor, Command, HangUp, Tape, releas
 from k8sarch.sandbox.engine.core import dormancy
 from k8sarch.sandbox.engine.core.collector import Collector
 from k8sarch.sandbox.engine.core.guard import STOPPED, UNDOING, stop_reason_for
-from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.engine.core.worker import Worker
+from k8sarch.sandbox.engine.core.sandbox import FRAME_PERIOD, QUIET_AFTER, Sandbox
+from k8sarch.sandbox.engine.core.worker import SLICE, TICK_BUDGET, Worker
 from k8sarch.sandbox.engine.delivery.connection import CLOSER, Connection
 from k8sarch.sandbox.engine.delivery.connections import Connections
 from k8sarch.sandbox.engine.delivery.publisher import Publisher
@@ -35,19 +35,7 @@ from k8sarch.sandbox.engine.host.failover import Failover
 from k8sarch.sandbox.engine.host.lifecycle import TAPE_MAY_DIFFER, Lifecycle, ServerFull
 from k8sarch.sandbox.engine.host.saving import Saver
 from k8sarch.sandbox.engine.host.slicer import Slicer
-from k8sarch.sandbox.limits import (
-    CLOCK_PERIOD,
-    FRAME_PERIOD,
-    IDLE_TICK_PERIOD,
-    MOMENT_QUEUE_TIMEOUT,
-    QUIET_AFTER,
-    RESTART_DELAY,
-    SLICE,
-    START_OVER_PERIOD,
-    TAPE_LINES_MAX,
-    TICK_BUDGET,
-    TICK_BUDGET_IN_FAILOVER,
-)
+from k8sarch.sandbox.limits import MOMENT_QUEUE_TIMEOUT, START_OVER_PERIOD, TAPE_LINES_MAX
 from k8sarch.sandbox.metrics import COMMANDS, LATENESS
 from k8sarch.sandbox.protocol.messages import ErrorMessage
 from k8sarch.sandbox.protocol.requests import (
@@ -74,6 +62,12 @@ from k8sarch.site.admission import SERVER, FairQueue, Priority, current_client, 
 from k8sarch.site.background import spawn
 
 log = logging.getLogger(__name__)
+
+IDLE_TICK_PERIOD = 0.5  # real seconds between two ticks while all sandboxes are dormant
+# Replaces TICK_BUDGET during a failover. If the running clusters need more, their clocks slow down.
+TICK_BUDGET_IN_FAILOVER = 0.008
+RESTART_DELAY = 1.0  # real seconds until the clock task restarts after an error
+CLOCK_PERIOD = 1.0  # real seconds between two saves of the clocks
 
 
 class Host:

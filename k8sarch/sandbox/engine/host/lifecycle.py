@@ -30,15 +30,7 @@ from k8sarch.sandbox.engine.delivery.streams import Streams
 from k8sarch.sandbox.engine.host import memory, upgrades
 from k8sarch.sandbox.engine.host.saving import Saver
 from k8sarch.sandbox.engine.host.slicer import Slicer
-from k8sarch.sandbox.limits import (
-    DISPOSE_INTERVAL,
-    DISPOSED_AFTER,
-    IDLE_MAX,
-    PLACE_KEPT,
-    SANDBOXES_ALIVE_MAX,
-    UNUSED_GRACE_PERIOD,
-    UNUSED_MAX,
-)
+from k8sarch.sandbox.limits import IDLE_MAX, PLACE_KEPT, SANDBOXES_ALIVE_MAX
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
@@ -47,6 +39,16 @@ from k8sarch.site.admission import Client, FairQueue, Priority, acting_as, curre
 from k8sarch.site.limits import FULL
 
 log = logging.getLogger(__name__)
+
+UNUSED_MAX = 40  # sandboxes without a viewer that stay in memory; a busy one takes about 25 MiB
+# real seconds without a viewer in which that limit does not apply: a class may be reloading
+UNUSED_GRACE_PERIOD = 60.0
+
+# Real seconds after which a closed sandbox is freed without a collection. Requests that wait for the database
+# may still use it until then.
+DISPOSED_AFTER = 5.0
+DISPOSE_INTERVAL = 0.01  # real seconds between freeing two clusters; a large one takes a tenth of a second
+
 GONE_MESSAGE = gettext_noop("This sandbox no longer exists. Open one from My sandboxes.")
 NO_MEMORY = gettext_noop(
     "This cluster was closed, because the clusters of visitors need too much memory. Your work is saved. "

@@ -10,14 +10,12 @@ from collections.abc import Iterable
 from k8sarch.cluster import Cluster
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.limits import (
-    CLUSTER_MEMORY_MAX,
-    NETWORK_MEMORY_MAX,
-    SANDBOX_MEMORY_KEPT,
-    VISITORS_MEMORY_MAX,
-)
+from k8sarch.sandbox.limits import CLUSTER_MEMORY_MAX, NETWORK_MEMORY_MAX, VISITORS_MEMORY_MAX
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
+
+# If a sandbox has more bytes, the ends of its other branches are replayed when needed.
+SANDBOX_MEMORY_KEPT = 100 * 1024 * 1024
 
 # Bytes of memory for each byte of a snapshot and of etcd's database. Measured with 880 pods: 50 MB.
 PER_SNAPSHOT_BYTE, PER_STORED_BYTE = 8, 2

@@ -16,26 +16,31 @@ from django.db import DatabaseError
 
 from k8sarch.sandbox.engine.core import collector
 from k8sarch.sandbox.engine.core.approaches import identify_history
+from k8sarch.sandbox.engine.core.cpu_shares import LONG_SLICE
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
-from k8sarch.sandbox.limits import (
-    CHECKPOINT_PERIOD,
-    CHECKPOINT_WORK,
-    CHECKPOINTS_PER_SECOND,
-    CHECKPOINTS_SOONER_FROM,
-    DORMANT_SAVE_PERIOD,
-    LONG_SLICE,
-    SNAPSHOTS_PACKED_PER_SECOND,
-)
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.storage.cache import cache, make_key
 from k8sarch.sandbox.storage.writer import writing
-from k8sarch.sandbox.timeline.branches import estimate_work
+from k8sarch.sandbox.timeline.branches import SNAPSHOT_SPACING, estimate_work
 from k8sarch.sandbox.timeline.checkpoint import Checkpoint, take_checkpoint
 from k8sarch.sandbox.timeline.snapshots import World
 
 log = logging.getLogger(__name__)
+
+# snapshots compressed in a second at most; a hundred clusters at x1 take one in that time
+SNAPSHOTS_PACKED_PER_SECOND = 2
+DORMANT_SAVE_PERIOD = 10.0  # real seconds between two saves of a dormant sandbox
+
+CHECKPOINT_PERIOD = 30.0  # real seconds between two checkpoints of a sandbox, at least
+# Work (estimate_work) between them, which is done again after a crash: a minute of a quiet cluster. A
+# checkpoint is also a snapshot, so with this spacing a crowd needs no others.
+CHECKPOINT_WORK = SNAPSHOT_SPACING * 3 // 4
+# With more sandboxes than this, each gets its checkpoints sooner, because a failover replays all of them.
+CHECKPOINTS_SOONER_FROM = 50
+CHECKPOINTS_PER_SECOND = 4  # each takes 30 ms of computing
+
 WRITERS = ThreadPoolExecutor(2, "checkpoints")  # each may keep a connection to the database
 
 

@@ -5,8 +5,7 @@ import time
 from collections.abc import Generator
 from typing import TypeVar
 
-from k8sarch.sandbox.engine.core.worker import Worker
-from k8sarch.sandbox.limits import SLICE
+from k8sarch.sandbox.engine.core.worker import SLICE, Worker
 from k8sarch.site.admission import Client, FairQueue
 
 Result = TypeVar("Result")

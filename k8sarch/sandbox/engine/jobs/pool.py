@@ -32,6 +32,9 @@ from k8sarch.site.admission import FairQueue, Quota, current_client, release_slo
 from k8sarch.site.background import spawn
 
 log = logging.getLogger(__name__)
+
+JOB_REQUEST_TIMEOUT = 5.0  # real seconds that a request waits for a job before it shows the progress
+
 Arguments = TypeVarTuple("Arguments")
 Result = TypeVar("Result")
 Value = TypeVar("Value")
@@ -268,7 +271,7 @@ class JobPool:
         """Forget a job that has finished, so that its ID can be used again."""
         self.finished.pop(job.id, None)
 
-    async def wait(self, job: Job[Any], timeout: float | None = limits.JOB_REQUEST_TIMEOUT) -> None:
+    async def wait(self, job: Job[Any], timeout: float | None = JOB_REQUEST_TIMEOUT) -> None:
         """Return when the job has finished, or after `timeout` seconds."""
         await release_slot()
         if job.task is not None:

@@ -18,7 +18,10 @@ from django.utils import translation
 
 from k8sarch.cluster import Change
 from k8sarch.explain.script import Observer
-from k8sarch.sandbox.limits import GC_THRESHOLDS, JOB_MEMORY_MAX, JOB_NICENESS
+from k8sarch.sandbox.engine.core.collector import GC_THRESHOLDS
+from k8sarch.sandbox.limits import JOB_MEMORY_MAX
+
+JOB_NICENESS = 5  # of a worker process, so that live clusters go first
 
 Result = TypeVar("Result")
 

@@ -8,14 +8,13 @@ from k8sarch.cluster import ClusterSpec, Tape, parse_command
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.limits import WARM_UP
 from k8sarch.sandbox.models import TapeLine
 from k8sarch.sandbox.projection.prepared import IDLE, INSIDE, REPLICAS, TOLERATIONS, prepared_of
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT, Recovery, affected_nodes
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import store
 from tests.support.sandboxes import CUT, SECOND, execute_at, sandbox_of, travel_to
-from tests.support.workers import replay
+from tests.support.workers import WARM_UP, replay
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SPEC = ClusterSpec(control_planes=1, workers=2, zones=2, seed=5)

@@ -17,6 +17,7 @@ from k8sarch.sandbox.protocol.requests import Go, Live, ToBranch
 from k8sarch.sandbox.timeline import received_branches
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot, Snapshots
 from tests.support.sandboxes import SECOND, Viewer, cookie_of, sandbox_after
+from tests.support.workers import WARM_UP
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 CUT, HEAL = "fault power_off machine=worker-2", "heal power_off machine=worker-2"
@@ -105,7 +106,7 @@ async def test_copy_within_the_warm_up_is_in_the_past():
 
     copy = await open_copy(record, Position(attempt=1, branch="A", at=10 * SECOND))
 
-    assert copy.cluster.now == 10 * SECOND and copy.is_past and copy.timeline.end == limits.WARM_UP
+    assert copy.cluster.now == 10 * SECOND and copy.is_past and copy.timeline.end == WARM_UP
 
 
 async def test_position_in_an_earlier_attempt_can_be_copied():

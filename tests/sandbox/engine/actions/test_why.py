@@ -5,11 +5,10 @@ from uuid import UUID
 import pytest
 
 from k8sarch.cluster import ClusterSpec, Tape, parse_command, seconds
-from k8sarch.sandbox.limits import WARM_UP
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.protocol.requests import Caused, RequestError, Why
 from tests.support.protocol import parse_content
-from tests.support.workers import new_worker
+from tests.support.workers import WARM_UP, new_worker
 
 
 @pytest.fixture(scope="module")

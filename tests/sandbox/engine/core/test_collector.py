@@ -8,10 +8,9 @@ import pytest
 from asgiref.sync import sync_to_async
 
 from k8sarch.sandbox.engine.core import collector
-from k8sarch.sandbox.engine.core.collector import Collector
+from k8sarch.sandbox.engine.core.collector import GC_THRESHOLDS, Collector
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.host.host import Host
-from k8sarch.sandbox.limits import GC_THRESHOLDS
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 from k8sarch.site.admission import Priority

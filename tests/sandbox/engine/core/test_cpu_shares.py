@@ -7,10 +7,9 @@ from uuid import UUID
 import pytest
 
 from k8sarch.cluster import ClusterSpec, Say, Tape, seconds
-from k8sarch.sandbox.engine.core.cpu_shares import CpuShares
+from k8sarch.sandbox.engine.core.cpu_shares import CPU_BURST, LONG_SLICE, CpuShares
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.limits import CPU_BURST, LONG_SLICE
 from k8sarch.site.admission import Client
 from tests.support.clients import MEMBER, OTHER_VISITOR, VISITOR
 from tests.support.faults import compute_for

@@ -5,8 +5,8 @@ from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, precondition, rule
 
-from k8sarch.sandbox.engine.core.playback import Playback
-from k8sarch.sandbox.limits import BEHIND_MAX, SPEEDS
+from k8sarch.sandbox.engine.core.playback import BEHIND_MAX, Playback
+from k8sarch.sandbox.protocol.requests import SPEEDS
 from k8sarch.sandbox.timeline.stretch import Stretch
 
 SECOND = 1_000_000

@@ -10,16 +10,17 @@ import pytest
 
 from k8sarch.cluster import ClusterSpec, Tape, parse_command, parse_spec, seconds
 from k8sarch.sandbox.engine.core import worker as worker_module
+from k8sarch.sandbox.engine.core.cpu_shares import LONG_SLICE
 from k8sarch.sandbox.engine.core.frames import build_projection, list_faults, take_frame
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
-from k8sarch.sandbox.limits import LONG_SLICE, QUESTIONS_CPU_BURST, WARM_UP, create_questions_budget
+from k8sarch.sandbox.limits import QUESTIONS_CPU_BURST, create_questions_budget
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.conditions import CONDITIONS
 from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.timeline.checkpoint import select_changes, take_checkpoint
 from tests.support.faults import compute_for
-from tests.support.workers import ID, SPEC, TINY, act, new_worker, opened
+from tests.support.workers import ID, SPEC, TINY, WARM_UP, act, new_worker, opened
 
 
 @pytest.fixture(scope="module")

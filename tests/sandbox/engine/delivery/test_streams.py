@@ -11,8 +11,7 @@ from hypothesis import strategies as st
 from k8sarch.cluster import ClusterSpec, Tape, parse_command
 from k8sarch.sandbox.engine.core.frames import build_projection, take_frame
 from k8sarch.sandbox.engine.delivery.connection import CLOSER, CROWD, HIDDEN, MAP
-from k8sarch.sandbox.engine.delivery.streams import Streams
-from k8sarch.sandbox.limits import (
+from k8sarch.sandbox.engine.delivery.streams import (
     CROWD_PERIOD,
     HIDDEN_PERIOD,
     KEPT_ROWS_MAX,
@@ -20,6 +19,7 @@ from k8sarch.sandbox.limits import (
     MINOR_CHANGE_PERIOD,
     ROUTINE_PERIOD,
     VISITORS_PERIOD,
+    Streams,
 )
 from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.site.limits import DEFLATE_MEMORY_LEVEL, DEFLATE_WINDOW_BITS

@@ -10,7 +10,7 @@ import pytest
 from k8sarch.cluster import parse_command, seconds
 from k8sarch.sandbox.engine.host import lifecycle, memory
 from k8sarch.sandbox.engine.host.host import Host, host
-from k8sarch.sandbox.limits import UNUSED_GRACE_PERIOD
+from k8sarch.sandbox.engine.host.lifecycle import UNUSED_GRACE_PERIOD
 from k8sarch.sandbox.storage.checkpoints import FILES
 from k8sarch.sandbox.timeline.look_ahead import LookAhead, Recorder
 from k8sarch.site.admission import acting_as

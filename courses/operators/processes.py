@@ -12,8 +12,9 @@ from courses.limits import CLASSES_LISTED_MAX, PROCESSES_LISTED_MAX
 from courses.models import Classroom, Membership
 from k8sarch.cluster import release
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sharding.limits import HEARTBEAT_PERIOD, LEASE
+from k8sarch.sharding.limits import LEASE
 from k8sarch.sharding.models import CLASS, PERSON, Process, SandboxLock, Shard
+from k8sarch.sharding.process import HEARTBEAT_PERIOD
 
 LATE_BELOW = LEASE - 2 * HEARTBEAT_PERIOD  # seconds left of a lease; a busy process may miss one heartbeat
 

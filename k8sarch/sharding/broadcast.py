@@ -12,8 +12,8 @@ from typing import Any
 
 from channels.layers import BaseChannelLayer, get_channel_layer
 
-from k8sarch.sharding.limits import BROADCASTS_WAITING_MAX, POLL_PERIOD
-from k8sarch.sharding.process import process
+from k8sarch.sharding.limits import BROADCASTS_WAITING_MAX
+from k8sarch.sharding.process import POLL_PERIOD, process
 
 log = logging.getLogger(__name__)
 LAYER = GROUP = "processes"

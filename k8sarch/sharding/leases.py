@@ -21,16 +21,14 @@ from django.db.models import Count, Expression, F, Q, QuerySet
 from django.db.models.functions import Now
 
 from k8sarch.database.prepared import Prepared
-from k8sarch.sharding.limits import (
-    CLASS_LOAD,
-    CLASS_OPENS_WITHIN,
-    LEASE,
-    LEASE_IF_REFUSING,
-    NEW_CLASS_WEIGHT,
-)
+from k8sarch.sharding.limits import LEASE, LEASE_IF_REFUSING
 from k8sarch.sharding.models import CLASS, Process, SandboxLock, Shard
 
 log = logging.getLogger(__name__)
+
+CLASS_LOAD = 30  # a class counts as this many people when a new shard is placed
+NEW_CLASS_WEIGHT = 3  # a new class counts as three, which spreads a takeover over several processes
+CLASS_OPENS_WITHIN = 5.0  # seconds that a new class keeps its process busy; no other moves there meanwhile
 
 # Makes PostgreSQL abort a transaction that stays idle for longer than a lease.
 SET_TIMEOUT = f"SELECT set_config('idle_in_transaction_session_timeout', '{LEASE:.0f}s', true)"

@@ -12,25 +12,24 @@ from django.db import DatabaseError
 from django.dispatch import Signal
 
 from k8sarch.sharding import leases
-from k8sarch.sharding.leases import Ownership
-from k8sarch.sharding.limits import (
-    CLASS_OPENS_WITHIN,
-    CLOSING_SECONDS_MAX,
-    FAILOVER_SECONDS_MAX,
-    POLL_PERIOD,
-    RECHECK_PERIOD,
-    SHARD_IDLE_MAX,
-    SHARD_IDLE_MAX_LEAVING,
-    SOCKETS_PER_PROCESS,
-)
+from k8sarch.sharding.leases import CLASS_OPENS_WITHIN, Ownership
+from k8sarch.sharding.limits import CLOSING_SECONDS_MAX
 from k8sarch.sharding.models import CLASS
-from k8sarch.sharding.process import ownership_polled, process
+from k8sarch.sharding.process import FAILOVER_SECONDS_MAX, POLL_PERIOD, ownership_polled, process
 from k8sarch.sharding.resolver import Route, resolve
 from k8sarch.site.asgi_types import Message, Scope, Send
 from k8sarch.site.background import every
-from k8sarch.site.limits import MOVED, TRY_AGAIN
+from k8sarch.site.limits import CLUSTERS_MAX, MOVED, TRY_AGAIN
 
 log = logging.getLogger(__name__)
+
+# A process with more sockets moves classes away, so that a failure affects fewer people. Each learner has two
+# sockets, so the default is 100 learners.
+SOCKETS_PER_PROCESS = CLUSTERS_MAX * 2 // 3
+# Idle seconds after which a shard is released.
+SHARD_IDLE_MAX = 1_000.0
+SHARD_IDLE_MAX_LEAVING = 5.0  # idle time in a process that is leaving; enough to go from one page to the next
+RECHECK_PERIOD = 30.0  # seconds until an open socket is identified again, because Redis may lose a sign-out
 
 shard_left = Signal()
 """Sent in the event loop, with `key`, when this process has lost a shard."""

@@ -16,9 +16,9 @@ from django.conf import settings
 from django.db import DataError
 
 from k8sarch.sharding import leases
-from k8sarch.sharding.limits import LEASE, RETRY_PERIOD
+from k8sarch.sharding.limits import LEASE
 from k8sarch.sharding.models import Process
-from k8sarch.sharding.process import process
+from k8sarch.sharding.process import RETRY_PERIOD, process
 from k8sarch.sharding.resolver import resolve
 from k8sarch.sharding.router import NOT_READABLE, run_routing_query
 from k8sarch.site.asgi_types import Application, Receive, Scope, Send

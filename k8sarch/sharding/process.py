@@ -25,18 +25,21 @@ from prometheus_client import Counter, Gauge
 from k8sarch.database.transactions import transaction_begun
 from k8sarch.sharding import leases
 from k8sarch.sharding.leases import LeaseLost, Ownership
-from k8sarch.sharding.limits import (
-    DATABASE_THREADS,
-    HEARTBEAT_PERIOD,
-    LEASE,
-    LOCK_RETRY_MAX,
-    LOOP_BLOCKED_MAX,
-    POLL_PERIOD,
-    RETRY_PERIOD,
-    TAKEOVER_WAIT_MAX,
-)
+from k8sarch.sharding.limits import LEASE, LOOP_BLOCKED_MAX, TAKEOVER_WAIT_MAX
 
 log = logging.getLogger(__name__)
+
+# Times are real seconds.
+HEARTBEAT_PERIOD = 1.0
+POLL_PERIOD = 0.5  # between two polls of the live processes and of what this one owns
+RETRY_PERIOD = 0.25
+LOCK_RETRY_MAX = 1.0  # between two attempts to lock a sandbox; a whole class may be waiting
+DATABASE_THREADS = 2  # for looking up shards and locks
+
+# A failover lasts long enough for the pages to reconnect, and then while sandboxes are being opened.
+FAILOVER_SECONDS_MIN = 3.0
+FAILOVER_SECONDS_MAX = 15.0
+
 Result = TypeVar("Result")
 
 TAKEOVERS = Counter("k8sarch_takeovers", "Dead processes that this one has removed")

@@ -12,9 +12,9 @@ from django.db import DatabaseError, DataError
 from prometheus_client import Counter
 
 from k8sarch.sharding import leases
-from k8sarch.sharding.limits import POLL_PERIOD, TAKEOVER_WAIT_MAX
+from k8sarch.sharding.limits import TAKEOVER_WAIT_MAX
 from k8sarch.sharding.local_shards import LocalShards
-from k8sarch.sharding.process import process
+from k8sarch.sharding.process import POLL_PERIOD, process
 from k8sarch.sharding.resolver import Route, resolve
 from k8sarch.site.asgi_types import Application, Receive, Scope, Send
 from k8sarch.site.entrance import create_arrival_queue

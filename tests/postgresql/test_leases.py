@@ -13,7 +13,7 @@ from django.db import connection, connections, transaction
 from courses.models import Learner
 from k8sarch.database.transactions import CommitInDoubt, transaction_begun
 from k8sarch.sharding import leases
-from k8sarch.sharding.limits import CLASS_LOAD, CLASS_OPENS_WITHIN
+from k8sarch.sharding.leases import CLASS_LOAD, CLASS_OPENS_WITHIN
 from k8sarch.sharding.models import Process, SandboxLock, Shard
 from tests.support.timeouts import TIMEOUT
 

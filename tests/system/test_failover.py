@@ -65,10 +65,14 @@ import runpy, sys
 sys.path.insert(0, {root!r})
 import k8sarch.sandbox.limits
 k8sarch.sandbox.limits.PLACE_KEPT = 1.0
-from k8sarch.sharding import limits
-limits.RECHECK_PERIOD = 2.0
-limits.CLASS_OPENS_WITHIN = 1.0
-limits.FAILOVER_SECONDS_MAX = limits.FAILOVER_SECONDS_MIN
+from k8sarch.site.background import server_started
+def shorten_waits(**kwargs):  # these modules need Django's apps
+    from k8sarch.sandbox.engine.host import failover
+    from k8sarch.sharding import leases, local_shards
+    local_shards.RECHECK_PERIOD = 2.0
+    leases.CLASS_OPENS_WITHIN = local_shards.CLASS_OPENS_WITHIN = 1.0
+    failover.FAILOVER_SECONDS_MAX = local_shards.FAILOVER_SECONDS_MAX = failover.FAILOVER_SECONDS_MIN
+server_started.connect(shorten_waits)
 import courses.limits
 courses.limits.LIVE_CLASS_SECONDS = 2
 {code}

@@ -14,8 +14,7 @@ from django.db import DatabaseError
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.host.lifecycle import Lifecycle
 from k8sarch.sharding.leases import Ownership, unlock_sandbox
-from k8sarch.sharding.limits import FAILOVER_SECONDS_MAX, FAILOVER_SECONDS_MIN
-from k8sarch.sharding.process import process
+from k8sarch.sharding.process import FAILOVER_SECONDS_MAX, FAILOVER_SECONDS_MIN, process
 
 
 class Failover:

@@ -8,8 +8,7 @@ import pytest
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sharding import local_shards
 from k8sarch.sharding.leases import Ownership
-from k8sarch.sharding.limits import FAILOVER_SECONDS_MAX, FAILOVER_SECONDS_MIN
-from k8sarch.sharding.process import ThisProcess, process
+from k8sarch.sharding.process import FAILOVER_SECONDS_MAX, FAILOVER_SECONDS_MIN, ThisProcess, process
 
 NEVER = float("-inf")
 

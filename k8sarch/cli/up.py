@@ -126,10 +126,10 @@ def serve(options: argparse.Namespace, demo: "DemoLogin | None") -> int:
     from courses.catalogue import warming
     from k8sarch.asgi import application, body_refusal, router
     from k8sarch.site import background
-    from k8sarch.site.limits import CONNECTIONS_QUEUED_MAX, OPEN_FILES, WEB_BODY_BYTES_MAX
+    from k8sarch.site.limits import OPEN_FILES, WEB_BODY_BYTES_MAX
     from k8sarch.site.monitoring import exit_if_blocked
     from k8sarch.site.open_files import allow_open_files
-    from k8sarch.site.web_server import Server
+    from k8sarch.site.web_server import CONNECTIONS_QUEUED_MAX, Server
 
     if settings.IS_SHARDED:
         from k8sarch.cli import shared_site  # Redis is slow to import

@@ -24,6 +24,12 @@ from cachetools import TTLCache
 
 from k8sarch.site import limits
 
+KNOWN_CLIENTS_MAX = 20_000  # sessions whose priority is remembered
+EXAM_WRITER_TTL = 90.0  # seconds that a learner counts as in an exam, whose page sends two requests a minute
+WRITERS_PER_SLOWDOWN = 6  # with twice as many learners in exams, visitors are served at half speed
+VISITOR_SLOWDOWN_MAX = 20.0
+VISITOR_REST_MAX = 2.0  # seconds that a queue pauses for this between two visitors
+
 
 class Priority(IntEnum):
     """A lower number goes first."""
@@ -48,7 +54,7 @@ class Client(NamedTuple):
 SERVER = Client(Priority.MEMBER, "")
 current_client: ContextVar[Client] = ContextVar("current_client", default=SERVER)
 slot_releaser: ContextVar[Callable[[], Awaitable[None]] | None] = ContextVar("slot_releaser", default=None)
-exam_writers: TTLCache[Client, None] = TTLCache(limits.KNOWN_CLIENTS_MAX, limits.EXAM_WRITER_TTL)
+exam_writers: TTLCache[Client, None] = TTLCache(KNOWN_CLIENTS_MAX, EXAM_WRITER_TTL)
 
 
 class Overloaded(Exception):
@@ -73,7 +79,7 @@ async def release_slot() -> None:
 
 def get_visitor_slowdown() -> float:
     """Return the factor by which the work of visitors is slowed down. It is 1 unless an exam is on."""
-    return min(limits.VISITOR_SLOWDOWN_MAX, max(1.0, len(exam_writers) / limits.WRITERS_PER_SLOWDOWN))
+    return min(VISITOR_SLOWDOWN_MAX, max(1.0, len(exam_writers) / WRITERS_PER_SLOWDOWN))
 
 
 class Quota:
@@ -209,7 +215,7 @@ class FairQueue:
     def _let_visitors_rest(self, worked_seconds: float) -> None:
         now = time.monotonic()
         rest = max(0.0, self._visitors_rest_until - now) + worked_seconds * (get_visitor_slowdown() - 1)
-        self._visitors_rest_until = now + min(rest, limits.VISITOR_REST_MAX)
+        self._visitors_rest_until = now + min(rest, VISITOR_REST_MAX)
 
     def _admit_waiting(self) -> None:
         """Give out the free slots. A client that gets one moves to the end of the queue."""

@@ -16,6 +16,7 @@ from django.template.loader import render_to_string
 
 from k8sarch.site import limits
 from k8sarch.site.admission import (
+    KNOWN_CLIENTS_MAX,
     Client,
     FairQueue,
     Overloaded,
@@ -30,6 +31,12 @@ from k8sarch.site.asgi_types import Application, Message, Receive, Scope, Send
 from k8sarch.site.monitoring import RESPONSES
 from k8sarch.site.proxies import network_in
 
+ARRIVALS_AT_ONCE = 4  # requests that are being identified, or that begin in one iteration of the event loop
+# How many sockets can connect at once. They share one database thread with open sockets, so a higher limit
+# delays those. A lower limit leaves the thread idle while the event loop is busy.
+SOCKETS_CONNECTING = 16
+KNOWN_CLIENT_TTL = 30.0  # seconds until the priority of a session is looked up again
+
 EXAM_ENTRANCE = "/exams/"  # a whole class opens this page at once, just before it writes
 
 
@@ -41,7 +48,7 @@ def identify_visitor(scope: Scope) -> Client:
 def create_arrival_queue() -> FairQueue:
     """Return a queue for the short work that precedes a request, such as finding out who sent it."""
     return FairQueue(
-        limits.ARRIVALS_AT_ONCE,
+        ARRIVALS_AT_ONCE,
         timeout=limits.SIGN_IN_TIMEOUT,
         length=limits.ARRIVALS_WAITING_MAX,
         is_public=True,
@@ -67,7 +74,7 @@ class Entrance:
         self._application = application
         self._load_client = load_client
         self._needs_session = needs_session
-        self._known: LRUCache[str, tuple[Client, float]] = LRUCache(limits.KNOWN_CLIENTS_MAX)  # with expiry
+        self._known: LRUCache[str, tuple[Client, float]] = LRUCache(KNOWN_CLIENTS_MAX)  # with expiry
         self._arrivals = create_arrival_queue()
         self._lookups = create_arrival_queue()
         self._thread = ThreadPoolExecutor(1, "entrance")
@@ -120,7 +127,7 @@ class Entrance:
         if client is None:
             self._known.pop(key, None)
         else:
-            self._known[key] = client, time.monotonic() + limits.KNOWN_CLIENT_TTL
+            self._known[key] = client, time.monotonic() + KNOWN_CLIENT_TTL
         return client
 
 
@@ -151,7 +158,7 @@ def limit_sockets(application: Application) -> Application:
     of open sockets would wait there for everybody who connects.
     """
     open_sockets = Quota(limits.SOCKETS_MAX, per_client=limits.SOCKETS_PER_CLIENT)
-    connecting = FairQueue(limits.SOCKETS_CONNECTING, timeout=limits.VISITOR_TIMEOUT)
+    connecting = FairQueue(SOCKETS_CONNECTING, timeout=limits.VISITOR_TIMEOUT)
 
     async def limited(scope: Scope, receive: Receive, send: Send) -> None:
         received = 0

@@ -19,7 +19,7 @@ import dj_database_url
 # The host names that Django accepts. IPv6 addresses are in brackets.
 HOST_NAME = re.compile(r"[a-z0-9.-]+|\[[0-9a-f:.]+\]")
 # Variables that are read elsewhere: by manage.py before it has its packages, by the browser tests, and by
-# sandbox/limits.py.
+# site/limits.py.
 READ = {"K8SARCH_NO_VENV", "K8SARCH_CHROMIUM", "K8SARCH_CLUSTERS"}
 SECRET_LETTERS_MIN = 50  # as `check --deploy` asks
 ADDRESS_WANTED = "the host and port at which the other processes reach this one, such as 10.0.0.7:8000"

@@ -1,4 +1,8 @@
-"""Limits of the web server, with their reasons."""
+"""The limits of the web server, with their reasons, and the codes that close a refused WebSocket.
+
+A limit is a size, count, rate or period at which something is refused, cut, expired or deleted. A tuning
+value, such as an interval, a speed, or the size of a batch or a cache, belongs beside the code that uses it.
+"""
 
 from dataclasses import dataclass
 
@@ -11,16 +15,10 @@ FULL = 4429  # a limit is reached; the page shows the reason, and does not conne
 MOVED = 4012  # means 1012: another process serves the page from now on, with the same rights
 # Longer messages end their connection before they have arrived, because each socket can use that much memory.
 MESSAGE_BYTES_READ_MAX = 128 * 1024
-# The compressor of each socket takes 54 KiB. With zlib's defaults it takes 262 KiB, and saves 4 % more.
-DEFLATE_WINDOW_BITS = 13
-DEFLATE_MEMORY_LEVEL = 5
 # Frames that the server reads from one WebSocket. A client can send 10,000 empty ones in one packet, which
 # would block the event loop.
 FRAMES_A_SECOND = 40
 FRAMES_BURST = 300
-# Frames are read in batches, so that bursts on many sockets do not block the event loop.
-FRAMES_IN_A_ROW = 8
-SHORT_PAUSE = 0.05  # seconds between two batches
 # Messages of one WebSocket that wait for the application, which handles them one by one. One can take many
 # seconds, in which a client would fill the memory.
 MESSAGES_WAITING_MAX = 64
@@ -47,8 +45,6 @@ IDLE_CONNECTIONS_MAX = 2_000  # without a complete request; a class of 120 has a
 BODIES_AT_ONCE_MAX = 100  # request bodies that are still arriving: about 100 MiB at most
 # Answers that clients have not read yet, all together. One answer of runcluster can have 130 MB.
 UNSENT_BYTES_MAX = 256 * 1024 * 1024
-# kept by the system until the server accepts them, because a class connects at once
-CONNECTIONS_QUEUED_MAX = 1_024
 OPEN_FILES = 16_384  # connections and files; many systems allow 1,024 unless a process asks for more
 
 # Admission. `admission.py` says how each total is divided among clients.
@@ -57,19 +53,9 @@ VISITOR_TIMEOUT = 15.0  # seconds in a queue, after which a visitor is refused
 SIGN_IN_TIMEOUT = 60.0  # the same while signing in; the passwords of 120 learners take 40 s of a core
 WAITING_MAX = 500  # requests of one priority in one queue; each keeps a connection open
 WAITING_PER_MEMBER = 12  # requests of one person that may wait even beyond that
-ARRIVALS_AT_ONCE = 4  # requests that are being identified, or that begin in one iteration of the event loop
 ARRIVALS_WAITING_MAX = 3_000  # the browsers of a lecture hall have six connections each
-KNOWN_CLIENTS_MAX = 20_000  # sessions whose priority is remembered
-KNOWN_CLIENT_TTL = 30.0  # seconds until it is looked up again
-EXAM_WRITER_TTL = 90.0  # seconds after their last request; the page of an exam sends two a minute
-WRITERS_PER_SLOWDOWN = 6  # with twice as many learners in exams, visitors are served at half speed
-VISITOR_SLOWDOWN_MAX = 20.0
-VISITOR_REST_MAX = 2.0  # seconds that a queue pauses for this between two visitors
 SOCKETS_MAX = 4_000
 SOCKETS_PER_CLIENT = 1_000
-# How many sockets can connect at once. They share one database thread with open sockets, so a higher limit
-# delays those. A lower limit leaves the thread idle while the event loop is busy.
-SOCKETS_CONNECTING = 16
 HELD_BYTES_MAX = 96 * 1024 * 1024  # the bodies of pending requests
 SMALL_BODY_BYTES = 8 * 1024  # bodies up to this size, such as most forms, do not count
 

@@ -34,11 +34,8 @@ from k8sarch.site.limits import (
     BODIES_AT_ONCE_MAX,
     CHUNK_BYTES_MIN,
     CHUNKS_UNCHECKED,
-    DEFLATE_MEMORY_LEVEL,
-    DEFLATE_WINDOW_BITS,
     FRAMES_A_SECOND,
     FRAMES_BURST,
-    FRAMES_IN_A_ROW,
     IDLE_CONNECTIONS_MAX,
     IMPORT_BODY_BYTES_MAX,
     IMPORT_PATH,
@@ -47,12 +44,20 @@ from k8sarch.site.limits import (
     MESSAGES_WAITING_MAX,
     REFUSED_BYTES_MAX,
     REFUSED_SECONDS_MAX,
-    SHORT_PAUSE,
     SMALL_BODY_BYTES,
     UNSENT_BYTES_MAX,
     WAITING_BYTES_MAX,
     Bucket,
 )
+
+# The compressor of each socket takes 54 KiB. With zlib's defaults it takes 262 KiB, and saves 4 % more.
+DEFLATE_WINDOW_BITS = 13
+DEFLATE_MEMORY_LEVEL = 5
+# Frames are read in batches, so that bursts on many sockets do not block the event loop.
+FRAMES_IN_A_ROW = 8
+SHORT_PAUSE = 0.05  # seconds between two batches
+# Connections that the system keeps until the server accepts them, because a class connects at once.
+CONNECTIONS_QUEUED_MAX = 1_024
 
 # Not the sockets of a class: they mix secrets with text that learners write, and sizes could reveal them.
 COMPRESSED_PATHS = ("/ws/home/", "/ws/sandbox/", "/ws/sandboxes/", "/ws/lessons/")

@@ -5,7 +5,7 @@ from threading import Event
 
 from k8sarch.sharding.router import routing_queue, run_routing_query
 from k8sarch.site.admission import Client, acting_as
-from k8sarch.site.limits import ARRIVALS_AT_ONCE
+from k8sarch.site.entrance import ARRIVALS_AT_ONCE
 from tests.support.clients import VISITOR, WRITER
 from tests.support.timeouts import TIMEOUT
 

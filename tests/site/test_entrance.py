@@ -6,7 +6,7 @@ from django.conf import settings
 
 from k8sarch.site import limits
 from k8sarch.site.admission import current_client, exam_writers
-from k8sarch.site.entrance import Entrance, limit_held_bodies, limit_sockets
+from k8sarch.site.entrance import SOCKETS_CONNECTING, Entrance, limit_held_bodies, limit_sockets
 from tests.support.clients import MEMBER
 from tests.support.timeouts import TIMEOUT
 
@@ -59,7 +59,7 @@ async def test_large_bodies_of_a_network_keep_out_only_its_visitors(start):
 
 
 async def test_open_sockets_of_a_network_keep_out_only_its_visitors(start, monkeypatch):
-    monkeypatch.setattr(limits, "SOCKETS_PER_CLIENT", 2 * limits.SOCKETS_CONNECTING)
+    monkeypatch.setattr(limits, "SOCKETS_PER_CLIENT", 2 * SOCKETS_CONNECTING)
     application = wrap(limit_sockets(accept_and_wait))
     for _ in range(limits.SOCKETS_PER_CLIENT):
         assert (await start(application, "websocket"))[1]["status"] == 200

@@ -10,7 +10,8 @@ from contextlib import ExitStack, contextmanager
 
 from websockets.sync.client import connect
 
-from k8sarch.site.limits import FRAMES_IN_A_ROW, UNSENT_BYTES_MAX, WAITING_BYTES_MAX
+from k8sarch.site.limits import UNSENT_BYTES_MAX, WAITING_BYTES_MAX
+from k8sarch.site.web_server import FRAMES_IN_A_ROW
 from tests.support.servers import ROOT
 from tests.support.timeouts import TIMEOUT
 

@@ -36,8 +36,8 @@ from courses.rehearsal.browser import Browser, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket
 from courses.rehearsal.stage import SocketClosed, Stage
 from k8sarch.sharding.limits import LEASE
+from k8sarch.site.entrance import ARRIVALS_AT_ONCE
 from k8sarch.site.handlers import LMS_PAGES_AT_ONCE
-from k8sarch.site.limits import ARRIVALS_AT_ONCE
 from tests.bench.classroom.instructor import LESSON, LESSON_NUMBER, Instructor
 from tests.bench.classroom.witness import Witness
 from tests.support.cable import Cable

@@ -77,9 +77,11 @@ def _serve(cluster: Cluster, speed: str, port: int, kubeconfig: str | None, *, u
 
     from k8sarch.gateway.kubernetes_api import too_large_status
     from k8sarch.gateway.standalone import StandaloneGateway, self_signed_certificate
-    from k8sarch.site.limits import CONNECTIONS_QUEUED_MAX, OPEN_FILES
+    from k8sarch.site.limits import OPEN_FILES
     from k8sarch.site.open_files import allow_open_files
-    from k8sarch.site.web_server import Server  # installs Twisted's reactor, which other commands do not need
+
+    # This import installs Twisted's reactor, which other commands do not need.
+    from k8sarch.site.web_server import CONNECTIONS_QUEUED_MAX, Server
 
     token, certificate, endpoint = "", b"", f"tcp:port={port}:interface=127.0.0.1"
     folder = TemporaryDirectory()  # Twisted reads the key from a file when it begins to listen

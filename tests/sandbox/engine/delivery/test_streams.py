@@ -22,7 +22,7 @@ from k8sarch.sandbox.engine.delivery.streams import (
     Streams,
 )
 from k8sarch.sandbox.protocol.messages import encode
-from k8sarch.site.limits import DEFLATE_MEMORY_LEVEL, DEFLATE_WINDOW_BITS
+from k8sarch.site.web_server import DEFLATE_MEMORY_LEVEL, DEFLATE_WINDOW_BITS
 from tests.support.workers import new_worker
 
 RENEWAL = ("nodes", "worker-1", {"renewed": 5})

@@ -26,27 +26,28 @@ class CoursesConfig(AppConfig):
 
 def start_periodic_jobs(**kwargs: object) -> None:
     """Start the work that no request starts. Every process looks for it in the database."""
-    from courses import limits, preview
+    from courses import preview
     from courses.accounts import retention
     from courses.classroom import live
     from courses.classroom.lectures import credits
+    from courses.classroom.sessions import sessions
     from courses.exams import background as exams
     from courses.gradebook import summaries
     from courses.lti import worker as lms
     from courses.practice import clocks
 
-    every(limits.EXAM_CLOCK_SECONDS, clocks.check_all)
-    every(limits.EXAM_CHECK_SECONDS, exams.prepare_all)
-    every(limits.EXAM_CHECK_SECONDS, exams.collect_all)
-    every(limits.EXAM_CHECK_SECONDS, exams.judge_all)
-    every(limits.EXAM_CHECK_SECONDS, exams.prove_all)
-    every(limits.CREDIT_CHECK_SECONDS, credits.give_due)
-    every(limits.SESSION_CHECK_SECONDS, live.end_abandoned)
-    every(limits.SUMMARY_CHECK_SECONDS, summaries.refresh_all)
-    every(limits.LMS_CHECK_SECONDS, lms.start_deliveries)
-    every(limits.VISITOR_CHECK_SECONDS, retention.remove_idle_visitors)
-    every(limits.VISITOR_CHECK_SECONDS, retention.remove_surplus_visitors)
-    every(limits.VISITOR_CHECK_SECONDS, retention.remove_surplus_failures)
+    every(clocks.EXAM_CLOCK_SECONDS, clocks.check_all)
+    every(exams.EXAM_CHECK_SECONDS, exams.prepare_all)
+    every(exams.EXAM_CHECK_SECONDS, exams.collect_all)
+    every(exams.EXAM_CHECK_SECONDS, exams.judge_all)
+    every(exams.EXAM_CHECK_SECONDS, exams.prove_all)
+    every(credits.CREDIT_CHECK_SECONDS, credits.give_due)
+    every(sessions.SESSION_CHECK_SECONDS, live.end_abandoned)
+    every(summaries.SUMMARY_CHECK_SECONDS, summaries.refresh_all)
+    every(lms.LMS_CHECK_SECONDS, lms.start_deliveries)
+    every(retention.VISITOR_CHECK_SECONDS, retention.remove_idle_visitors)
+    every(retention.VISITOR_CHECK_SECONDS, retention.remove_surplus_visitors)
+    every(retention.VISITOR_CHECK_SECONDS, retention.remove_surplus_failures)
     if preview.preview is not None:
         every(preview.POLL_PERIOD, preview.preview.look)
 

@@ -1,9 +1,10 @@
-"""The limits of lessons and classes, each with its reason.
+"""The limits of lessons and classes that users or operators meet, each with its reason.
+
+A limit is a size, count, rate or period at which something is refused, cut, expired or deleted. A tuning
+value, such as an interval, a speed, or the size of a batch or a cache, belongs beside the code that uses it.
 
 Durations are in real time, unless their description says cluster time.
 """
-
-from datetime import timedelta
 
 from k8sarch.site.limits import CLUSTERS_MAX
 
@@ -31,17 +32,11 @@ addresses."""
 ROSTER_COLUMNS_MAX = 1000
 """Columns of a roster file."""
 
-PEOPLE_PER_PAGE = 50
-"""Learners on one page of People."""
-
 PEOPLE_SELECTED_MAX = 500
 """Learners that can be selected for removal at once. Django accepts a form with up to 1,000 fields."""
 
 MERGE_CHOICES_SHOWN = 20
 """Learners that are offered for a merge. A search finds the others."""
-
-VISIT_SAVE_SECONDS = 600
-"""The last visit of a member is stored at most this often."""
 
 CLASSES_MAX = 50
 """Classes of one instructor."""
@@ -96,13 +91,6 @@ takes up to 2 kB."""
 
 # Lessons and what learners do in them
 
-ATTENTION_IDLE_SECONDS = 600
-"""How long a lesson page counts as read after the reader's last action. Reading an article takes about this
-long."""
-
-ATTENTION_SAVE_SECONDS = 60
-"""How much reading time a socket collects before it writes: one small statement per minute and page."""
-
 TRIES_KEPT = 10
 """Wrong tries of one learner at one question that are stored, and as many reviews of it."""
 
@@ -122,27 +110,17 @@ ACTIONS_KEPT = 40
 """Latest actions kept for each learner. The rules in `learning/needs.py` read them, and a console lists
 them."""
 
-ACTIONS_PERIOD_SECONDS = 1.0
-"""How often the actions of all learners are written, in one batch."""
-
 ACTIONS_WAITING_MAX = 2_000
 """Actions that wait to be written. If the disk stalls, the oldest are dropped, so memory stays bounded."""
 
 ACTION_CHARACTERS_MAX = 160
 """Length of an action's target or kubectl line. Longer text, such as a manifest, is cut."""
 
-SEEK_DEBOUNCE_SECONDS = 3
-"""Seeks within this time count as one, because dragging the playhead sends many."""
-
 TOUR_STEP_SECONDS_MAX = 90
 """The most that one step of a tour adds to the time in a lesson."""
 
 HINT_WAIT_SECONDS = 60
 """After this time the next hint opens even if the learner did not look at what the last one asked for."""
-
-MISCONCEPTION_SCALE_SHARE = 0.05
-"""A predicted number shows a misconception if it is within this share of the scale from the number that the
-lesson names for it. A slider is not set more exactly."""
 
 LESSON_CHARACTERS_MAX = 200_000
 """Length of the file of a lesson or an exercise."""
@@ -203,12 +181,6 @@ EXAM_WRITERS_MAX = max(1, CLUSTERS_MAX * 9 // 10)
 """Learners who can work on the tasks of an exam at the same time. Only the task that is open keeps its
 cluster running, so each needs one place. The other places are for changing tasks, and for the instructors."""
 
-EXAM_ARRIVAL_MINUTES = 15
-"""How much longer than the time limit a proposed sitting is open, for those who start late."""
-
-EXAM_ROWS_SHOWN = 50
-"""Learners on one page of an exam's results."""
-
 EXAM_ATTEMPTS_MAX = 5
 """Sittings that an exam can allow one learner."""
 
@@ -218,9 +190,6 @@ EXAM_MINUTES_MAX = 24 * 60
 EXAM_COMMANDS_SHOWN = 200
 """Latest commands of a task on the page with a learner's work. The tape has all."""
 
-START_CODE_LENGTH = 6
-"""Symbols of an exam's start code. These are 30 bits."""
-
 EXAM_ENTRY_TRIES_MAX = 10
 """Wrong start codes and changes of device of one learner in `EXAM_ENTRY_WINDOW_SECONDS`."""
 
@@ -229,27 +198,6 @@ EXAM_ENTRY_WINDOW_SECONDS = 300
 
 DEVICE_USES_MAX = 50
 """Records of a sitting after which further addresses and browsers of the same device are left out."""
-
-DEVICE_SEEN_SECONDS = 60
-"""How often the time of a device's last request is saved."""
-
-EXAM_CHECK_SECONDS = 3
-"""How often a process looks for exams to prove, prepare, collect or judge."""
-
-EXAM_PREPARED_AHEAD = timedelta(hours=2)
-"""How long before an exam opens each process prepares its clusters. A pool of 20 takes about 80 s."""
-
-EXAM_CLOCK_SECONDS = 1
-"""How often a process records that it serves the sittings of its classes."""
-
-EXAM_OUTAGE_MIN = timedelta(seconds=2.5)
-"""A longer gap between two such records is an outage, and is added to the time of the sittings."""
-
-EXAM_RECONNECT_TIME = timedelta(seconds=12)
-"""Added after an outage. It is the longest pause of a page between two attempts to connect."""
-
-EXAM_WAIT_MIN = timedelta(seconds=1)
-"""A learner who waits this long for a page or a cluster gets the time back."""
 
 # Terms and grades
 
@@ -274,21 +222,6 @@ DUE_DAYS_MAX = 730
 CERTIFICATES_PER_LEARNER = 50
 """Certificates of one learner, so that they fit on one page."""
 
-SUMMARY_CHECK_SECONDS = 20
-"""How often a process stores the summaries of new work. Until then, each gradebook computes them."""
-
-SUMMARIES_PER_BATCH = 10
-"""Learners whose summaries are stored in one transaction, for which other writers may have to wait."""
-
-GRADEBOOK_PAGE_SIZE = 50
-"""Learners on one page of a gradebook."""
-
-EXPORT_BATCH_SIZE = 5
-"""Learners whose evidence the detailed export holds in memory at once."""
-
-EXPORT_PAUSE_FACTOR = 2
-"""That export pauses this many times as long as it has computed, so it takes at most a third of a core."""
-
 SCORE_FEEDBACK_MAX = 50
 """Changes of one score, and also comments on it."""
 
@@ -299,26 +232,6 @@ CERTIFICATES_SHOWN = 240
 """Certificates listed beside a gradebook."""
 
 # The console and its wall
-
-WALL_PERIOD_SECONDS = 0.5
-"""Shortest time between two updates of a wall."""
-
-WALLS_CORE_SHARE = 0.02
-"""The share of a core that the walls of a process may use together. With more classes, updates are slower."""
-
-WALL_PERIOD_SECONDS_MAX = 3.0
-"""Longest time between a change and the update of a wall."""
-
-WALL_REFRESH_SECONDS = 1.0
-"""How often a wall reads the clusters when there was no notice."""
-
-LIVE_CLASS_SECONDS = 30
-"""How often a class with open pages is read in full. What another process writes without a notice appears
-this late."""
-
-WALL_UNACKNOWLEDGED_MAX = 4
-"""Messages that a console may leave unacknowledged. Then the server waits, and sends only the current state
-afterwards. A slow browser therefore uses no extra memory and delays nobody."""
 
 WALL_MESSAGE_CHARACTERS_MAX = 100
 """Size of a message from a console. It only acknowledges an update or selects a learner."""
@@ -332,26 +245,6 @@ NOTES_MAX = 100
 NOTE_CHARACTERS_MAX = 1_000
 """Length of a note; the database column is as long."""
 
-SPARKLINE_POINTS = 120
-"""Points in a tile's sparkline of answered requests."""
-
-SPARKLINES_KEPT = 2_000
-"""Sparklines that one process keeps: enough for all sandboxes that may run and their classes."""
-
-STUCK_SHARE = 0.5
-"""A learner who makes no progress for this share of the lesson's expected time is stuck. No single step takes
-half of its lesson."""
-
-STUCK_DELAY_FACTOR = 1.5
-"""To count as stuck, a learner must also need this many times as long as is usual in the class at that
-moment. While an instructor talks, nobody makes progress."""
-
-JOINED_PRESENT_SECONDS = 120
-"""How long a learner counts as present after joining, although no page has connected."""
-
-LEFT_AFTER_SECONDS = 10
-"""A learner has left when no page was connected for this long. Opening another page takes a few seconds."""
-
 HANDS_SHOWN = 3
 """Raised hands beside the picture or the wall, the oldest first. The console counts the others."""
 
@@ -363,31 +256,11 @@ FOLLOWERS_MAX = LEARNERS_MAX + 200
 SLIDE_OUTPUT_MAX = 4_000
 """Characters of terminal output on a slide: more than fits on a projector."""
 
-CREDIT_CHECK_SECONDS = 3
-"""How often a process looks for followers whose progress lacks the results of a lecture."""
-
 # The class bar, hands and offers
-
-CLASS_BAR_PERIOD_SECONDS = 1.5
-"""Shortest time between two updates of a learner's class bar. The first notice after a quiet time is shown at
-once. A class fault sends a dozen notices in ten seconds, and a hundred class bars must not update for
-each."""
-
-CLASS_BAR_REFRESH_SECONDS = 30
-"""How often a class bar updates without a notice. A lost notice then costs half a minute at most."""
-
-CLASS_BAR_RETRY_SECONDS = 2
-"""While the database is down, a class bar tries again this often."""
 
 CLASS_BARS_PER_BROWSER = 20
 """Open pages of one browser that show the class bar. Each is rendered again for every message to the
 class."""
-
-CLASS_CACHE_SECONDS = 1.0
-"""How long the state of a class is cached for its class bars. Changes by another process appear this late."""
-
-CLASS_CACHE_SIZE = 50
-"""Classes whose state is cached. One process does not serve more at the same time."""
 
 OFFERS_READ_MAX = 20
 """Offers that can wait for one learner."""
@@ -430,9 +303,6 @@ CURVE_REFRESH_SECONDS = 1.0
 
 # Sessions
 
-SESSION_CHECK_SECONDS = 60
-"""How often an open console says so, and a process looks for abandoned sessions."""
-
 SESSION_IDLE_SECONDS = 1800
 """A session ends after this long without a console and a projector. A break is shorter."""
 
@@ -459,9 +329,6 @@ REHEARSAL_SECONDS_MAX = 1800.0
 VISITOR_IDLE_SECONDS = 3600
 """How long a visitor's cluster without commands is kept after its last use."""
 
-VISITOR_CHECK_SECONDS = 600
-"""How often a process deletes the idle and the surplus data of visitors."""
-
 VISITORS_MAX = 50_000
 """Visitors without a class whose data is kept. Beyond this, those who did least are deleted."""
 
@@ -472,9 +339,6 @@ this, the largest sandboxes and links are deleted."""
 VISITORS_LINKS_MAX = 8_000
 """Links to moments that all visitors together may keep. They can create up to 10,000, so there is always room
 for new ones."""
-
-VISITORS_REMOVED_AT_ONCE = 200
-"""Clusters deleted in one transaction. Other writers wait for some hundredths of a second."""
 
 # Learning management systems
 
@@ -496,20 +360,8 @@ LMS_CLOCK_SKEW_SECONDS = 60
 LMS_OWN_KEYS_MAX = 5
 """Keys that this site publishes. Each one makes the key set slower to serve."""
 
-LMS_KEYS_PAUSE_SECONDS = 10
-"""How long a key set is not read again after it lacked the key of a token. Anybody can send such a token."""
-
-LMS_KEYS_SECONDS = 600
-"""How long the public keys of an LMS are cached."""
-
 LMS_IDLE_DAYS = 30
 """After this long without a visit, the roster of a class is read only on request."""
-
-LMS_ROSTER_SECONDS = 3600
-"""The age at which the roster of an LMS is read again."""
-
-LMS_CHECK_SECONDS = 5
-"""How often a process looks for scores to send to an LMS."""
 
 # The operators' page
 

@@ -39,7 +39,6 @@ from courses.limits import (
     VISITORS_BYTES_MAX,
     VISITORS_LINKS_MAX,
     VISITORS_MAX,
-    VISITORS_REMOVED_AT_ONCE,
 )
 from courses.models import (
     Assignment,
@@ -109,6 +108,11 @@ from k8sarch.sandbox.models import (
     StuckStep,
     TapeLine,
 )
+
+# How often a process deletes the idle and the surplus data of visitors.
+VISITOR_CHECK_SECONDS = 600
+# Clusters deleted in one transaction. Other writers wait for some hundredths of a second.
+VISITORS_REMOVED_AT_ONCE = 200
 
 Key = TypeVar("Key")
 MEMBERS = Learner.objects.filter(users.IS_MEMBER)

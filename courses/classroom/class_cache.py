@@ -16,7 +16,9 @@ from django.db import connection
 from django.utils.translation import get_language
 
 from courses import notices
-from courses.limits import CLASS_CACHE_SIZE
+
+# Classes whose state is cached. One process does not serve more at the same time.
+CLASS_CACHE_SIZE = 50
 
 T = TypeVar("T")
 

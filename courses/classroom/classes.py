@@ -16,9 +16,12 @@ from courses import notices
 from courses.classroom import presence
 from courses.errors import Refused
 from courses.identity.codes import generate_code, normalize_code
-from courses.limits import CLASSES_MAX, JOINED_PRESENT_SECONDS, LEARNERS_MAX, UNLOCKED_HOURS
+from courses.limits import CLASSES_MAX, LEARNERS_MAX, UNLOCKED_HOURS
 from courses.models import Certificate, Classroom, Help, Learner, Membership
 from k8sarch.sandbox import api as sandboxes
+
+# How long a learner counts as present after joining, although no page has connected.
+JOINED_PRESENT_SECONDS = 120
 
 
 class NoSuchClass(Refused):

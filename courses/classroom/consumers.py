@@ -17,19 +17,22 @@ from courses import rights
 from courses.classroom.live_class import live_class
 from courses.classroom.render_thread import start_rendering, stop_rendering
 from courses.classroom.sessions import sessions
-from courses.limits import (
-    SESSION_CHECK_SECONDS,
-    WALL_PERIOD_SECONDS,
-    WALL_PERIOD_SECONDS_MAX,
-    WALL_REFRESH_SECONDS,
-    WALLS_CORE_SHARE,
-)
 from courses.models import Classroom
 from courses.notices import group_of, listen, stop_listening
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.consumers import GONE
 
 log = logging.getLogger(__name__)
+
+# Shortest time between two updates of a wall.
+WALL_PERIOD_SECONDS = 0.5
+# The share of a core that the walls of a process may use together. With more classes, updates are slower.
+WALLS_CORE_SHARE = 0.02
+# Longest time between a change and the update of a wall.
+WALL_PERIOD_SECONDS_MAX = 3.0
+# How often a wall reads the clusters when there was no notice.
+WALL_REFRESH_SECONDS = 1.0
+
 INTERNAL_ERROR = 1011  # Daphne closes a socket with this code when its application fails
 updating: WeakSet["LiveClassConsumer"] = WeakSet()
 LINE_BREAK = re.compile(r"\n\s*(/?>)?")
@@ -102,7 +105,7 @@ class LiveClassConsumer(PromptConsumer):
 
     async def keep_session_running(self) -> None:
         if time.monotonic() >= self.session_due:
-            self.session_due = time.monotonic() + SESSION_CHECK_SECONDS
+            self.session_due = time.monotonic() + sessions.SESSION_CHECK_SECONDS
             await sync_to_async(sessions.keep_running)(self.class_id)
 
     def update(self, classroom: Classroom) -> str | None:

@@ -22,10 +22,14 @@ from courses.classroom.faults import class_faults
 from courses.classroom.memo import Memo
 from courses.classroom.render_thread import in_render_thread
 from courses.classroom.wall import tiles
-from courses.limits import CURVE_REFRESH_SECONDS, LIVE_CLASS_SECONDS
+from courses.limits import CURVE_REFRESH_SECONDS
 from courses.models import Classroom
 from k8sarch.database import changes
 from k8sarch.sandbox import api as sandboxes
+
+# How often a class with open pages is read in full. What another process writes without a notice appears this
+# late.
+LIVE_CLASS_SECONDS = 30
 
 T = TypeVar("T")
 

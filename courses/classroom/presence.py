@@ -5,9 +5,11 @@ import time
 from django.db.models import QuerySet
 
 from courses.classroom.memo import followed, polled
-from courses.limits import LEFT_AFTER_SECONDS
 from courses.models import Classroom, Membership
 from k8sarch.sandbox.web import open_sockets
+
+# A learner has left when no page was connected for this long. Opening another page takes a few seconds.
+LEFT_AFTER_SECONDS = 10
 
 expected_until: dict[str, float] = {}  # learner → until when they count as present without a page (monotonic)
 

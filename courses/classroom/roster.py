@@ -18,9 +18,12 @@ from django.utils.translation import gettext as _
 from courses import notices
 from courses.classroom.groups import list_groups
 from courses.errors import Refused
-from courses.limits import GROUPS_MAX, LEARNERS_MAX, VISIT_SAVE_SECONDS
+from courses.limits import GROUPS_MAX, LEARNERS_MAX
 from courses.models import Classroom, Learner, Membership
 from k8sarch.sandbox.web.identity import new_owner
+
+# The last visit of a member is stored at most this often.
+VISIT_SAVE_SECONDS = 600
 
 FIELDS = {"name": 120, "email": 254, "student_number": 40, "group": 60}
 """The fields of an entry, with their maximum lengths."""

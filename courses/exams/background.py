@@ -2,16 +2,21 @@
 for a learner who never returns, and after a server has died."""
 
 from contextlib import suppress
+from datetime import timedelta
 
 from cachetools import LRUCache
 from django.db.models import F, Q
 from django.utils import timezone
 
 from courses.exams import submissions, variants
-from courses.limits import EXAM_PREPARED_AHEAD
 from courses.models import ClassExam, GroupDates, Sitting
 from k8sarch.cluster import release
 from k8sarch.sandbox.api import ServerBusy
+
+# How often a process looks for exams to prove, prepare, collect or judge.
+EXAM_CHECK_SECONDS = 3
+# How long before an exam opens each process prepares its clusters. A pool of 20 takes about 80 s.
+EXAM_PREPARED_AHEAD = timedelta(hours=2)
 
 prepared_pools: LRUCache[str, None] = LRUCache(1_000)  # by this process
 

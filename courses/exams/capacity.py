@@ -10,9 +10,12 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses.errors import Refused
-from courses.limits import EXAM_ARRIVAL_MINUTES, EXAM_WRITERS_MAX
+from courses.limits import EXAM_WRITERS_MAX
 from courses.models import ClassExam, GroupDates
 from courses.term.dates import Dates
+
+# How much longer than the time limit a proposed sitting is open, for those who start late.
+EXAM_ARRIVAL_MINUTES = 15
 
 QUARTER_HOUR = timedelta(minutes=15)
 

@@ -11,8 +11,11 @@ from django.utils.translation import gettext as _
 from courses.errors import Refused
 from courses.identity import rate_limits
 from courses.identity.codes import generate_code, normalize_code
-from courses.limits import EXAM_ENTRY_TRIES_MAX, EXAM_ENTRY_WINDOW_SECONDS, START_CODE_LENGTH
+from courses.limits import EXAM_ENTRY_TRIES_MAX, EXAM_ENTRY_WINDOW_SECONDS
 from courses.models import ClassExam, Classroom, ExamGuest, Membership
+
+# Symbols of an exam's start code. These are 30 bits.
+START_CODE_LENGTH = 6
 
 HAS_ENTRY = ~Q(name="", email="", student_number="")
 # An LMS may send no name, and keeps the entry of somebody who has left its course.

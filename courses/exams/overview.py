@@ -16,10 +16,13 @@ from courses.exams import capacity, device_changes, results, sittings, submissio
 from courses.exams.device_changes import DeviceEntry
 from courses.exams.entry import load_unlisted
 from courses.exams.variants import PoolEntry
-from courses.limits import EXAM_ROWS_SHOWN, EXAM_WRITERS_MAX
+from courses.limits import EXAM_WRITERS_MAX
 from courses.models import ClassExam, ExamAnswer, ExamQuestion, ExerciseAttempt, Membership, Sitting
 from courses.practice.answers import describe_right
 from courses.term.dates import Dates
+
+# Learners on one page of an exam's results.
+EXAM_ROWS_SHOWN = 50
 
 ABSENT, WRITING, CHECKING, DONE = "absent", "writing", "checking", "done"
 

@@ -14,10 +14,12 @@ from courses.gradebook.grades import total_of
 from courses.gradebook.records import Records, load_records
 from courses.gradebook.scores import Score, Scores
 from courses.gradebook.sheets import Identifier, Value
-from courses.limits import EXPORT_BATCH_SIZE
 from courses.models import MarkKind, Membership, ScoreChange
 from courses.term.assignments import title_of
 from courses.term.dates import describe_delay
+
+# Learners whose evidence the detailed export holds in memory at once.
+EXPORT_BATCH_SIZE = 5
 
 Sheet = tuple[list[str], list[list[Value]]]  # headings and rows
 

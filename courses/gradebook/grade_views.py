@@ -34,12 +34,15 @@ from courses.gradebook.grades import find_score, load_gradebook, total_of
 from courses.gradebook.records import load_records
 from courses.gradebook.scores import Score, is_released, scores_of
 from courses.gradebook.table import FINAL, Table
-from courses.limits import CERTIFICATES_SHOWN, EXPORT_PAUSE_FACTOR, GRADED_CLASSES_SHOWN
+from courses.limits import CERTIFICATES_SHOWN, GRADED_CLASSES_SHOWN
 from courses.models import Classroom, Membership, ScoreChange, ScoreComment
 from courses.term.views.class_pages import FORM_METHODS, post_data, term_view
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.site.htmx import HtmxRequest
+
+# The detailed export pauses this many times as long as it has computed, so it takes a third of a core.
+EXPORT_PAUSE_FACTOR = 2
 
 CSV = "text/csv; charset=utf-8"
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"

@@ -27,8 +27,12 @@ from django.db.models import Exists, OuterRef
 from courses import catalogue
 from courses.gradebook import items
 from courses.gradebook.items import Item, LessonWork
-from courses.limits import SUMMARIES_PER_BATCH
 from courses.models import Learner, Membership, WorkChange, WorkSummary
+
+# How often a process stores the summaries of new work. Until then, each gradebook computes them.
+SUMMARY_CHECK_SECONDS = 20
+# Learners whose summaries are stored in one transaction, for which other writers may have to wait.
+SUMMARIES_PER_BATCH = 10
 
 Summary = dict[str, str]
 """An entry for each number of a lesson or slug of an exercise: "LATEST|TIMES|WORK".

@@ -23,8 +23,10 @@ from courses.gradebook.deliveries import Deliveries
 from courses.gradebook.final_grades import CATEGORIES, explain_final_grades
 from courses.gradebook.grades import key_of, order_by_first_name, total_of
 from courses.gradebook.scores import Score, Scores
-from courses.limits import GRADEBOOK_PAGE_SIZE
 from courses.models import Assignment, Membership, ScoreDelivery, Week
+
+# Learners on one page of a gradebook.
+GRADEBOOK_PAGE_SIZE = 50
 
 FIRST_NAME, LAST_NAME, FINAL = "first", "last", "final"  # keys of columns
 NO_WEEK = "other"  # key of a section

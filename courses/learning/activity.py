@@ -16,11 +16,14 @@ from django.db import DatabaseError, transaction
 
 from courses import notices
 from courses.learning import needs
-from courses.limits import ACTION_CHARACTERS_MAX, ACTIONS_KEPT, ACTIONS_PERIOD_SECONDS, ACTIONS_WAITING_MAX
+from courses.limits import ACTION_CHARACTERS_MAX, ACTIONS_KEPT, ACTIONS_WAITING_MAX
 from courses.models import Learner, LearnerAction, LessonProgress, Membership
 from k8sarch.site.background import spawn
 
 log = logging.getLogger(__name__)
+
+# How often the actions of all learners are written, in one batch.
+ACTIONS_PERIOD_SECONDS = 1.0
 
 
 @dataclass(frozen=True, slots=True)

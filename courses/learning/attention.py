@@ -7,8 +7,11 @@ count twice.
 
 from dataclasses import dataclass
 
-from courses.limits import ATTENTION_IDLE_SECONDS
 from k8sarch.sandbox.protocol.requests import Attend, Hello, Request, Seen
+
+# How long a lesson page counts as read after the reader's last action. Reading an article takes about this
+# long.
+ATTENTION_IDLE_SECONDS = 600
 
 HIDDEN = "hidden"
 

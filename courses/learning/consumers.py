@@ -22,7 +22,6 @@ from courses.learning.activity import QUEUE
 from courses.learning.attention import Attention
 from courses.learning.forms import PredictionForm
 from courses.learning.signals import lesson_cluster_joined, lesson_cluster_wanted
-from courses.limits import ATTENTION_SAVE_SECONDS, SEEK_DEBOUNCE_SECONDS
 from k8sarch.cluster import AddMachine, Command, SpecError, extract_typed_text
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import TaskSpec
@@ -48,6 +47,11 @@ from k8sarch.sandbox.web.consumers import SandboxConsumer
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sandbox.web.rights import DRIVE
 from k8sarch.site.background import spawn
+
+# How much reading time a socket collects before it writes: one small statement per minute and page.
+ATTENTION_SAVE_SECONDS = 60
+# Seeks within this time count as one, because dragging the playhead sends many.
+SEEK_DEBOUNCE_SECONDS = 3
 
 
 class LessonConsumer(SandboxConsumer):

@@ -13,7 +13,12 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from courses.limits import STUCK_DELAY_FACTOR, STUCK_SHARE
+# A learner who makes no progress for this share of the lesson's expected time is stuck. No single step takes
+# half of its lesson.
+STUCK_SHARE = 0.5
+# To count as stuck, a learner must also need this many times as long as is usual in the class at that moment.
+# While an instructor talks, nobody makes progress.
+STUCK_DELAY_FACTOR = 1.5
 
 REPEATS_MIN = 4  # of the same kubectl line, or of the same question "why?"
 COMMAND_REPEATS_MIN = 3  # of the same command

@@ -38,7 +38,7 @@ from courses.catalogue.questions import Choice, Predict, Question, Quiz
 from courses.learning import activity, tries
 from courses.learning.chain_cards import Card, first_mistake, solution
 from courses.learning.lesson_rows import LessonRows, progress_in, rows_of
-from courses.limits import HINT_WAIT_SECONDS, MISCONCEPTION_SCALE_SHARE, TOUR_STEP_SECONDS_MAX
+from courses.limits import HINT_WAIT_SECONDS, TOUR_STEP_SECONDS_MAX
 from courses.models import (
     ChainAttempt,
     Learner,
@@ -54,6 +54,10 @@ from courses.models import (
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Position
+
+# A predicted number shows a misconception if it is within this share of the scale from the number that the
+# lesson names for it. A slider is not set more exactly.
+MISCONCEPTION_SCALE_SHARE = 0.05
 
 TRIES_BEFORE_SOLUTION = 2  # wrong answers to a quiz or to the cards before the solution can be seen
 

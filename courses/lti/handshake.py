@@ -24,17 +24,16 @@ from django.utils.translation import gettext as _
 from lti_tool.models import LtiDeployment, LtiRegistration
 
 from courses.errors import Refused
-from courses.limits import (
-    LMS_CLOCK_SKEW_SECONDS,
-    LMS_KEYS_PAUSE_SECONDS,
-    LMS_KEYS_SECONDS,
-    LMS_LOGIN_SECONDS,
-    LMS_TICKET_SECONDS,
-)
+from courses.limits import LMS_CLOCK_SKEW_SECONDS, LMS_LOGIN_SECONDS, LMS_TICKET_SECONDS
 from courses.lti import services
 from courses.lti.claims import SPEC, Launch, exact
 from courses.lti.http import Session, json_of
 from courses.models import UsedNonce
+
+# How long the public keys of an LMS are cached.
+LMS_KEYS_SECONDS = 600
+# How long a key set is not read again after it lacked the key of a token. Anybody can send such a token.
+LMS_KEYS_PAUSE_SECONDS = 10
 
 COOKIE = f"{settings.COOKIE_PREFIX}k8sarch_lti"
 SALT = "courses.lti.handshake"

@@ -9,13 +9,16 @@ from django.utils.translation import gettext as _
 
 from courses.classroom import roster
 from courses.errors import Refused
-from courses.limits import LMS_IDLE_DAYS, LMS_ROSTER_SECONDS
+from courses.limits import LMS_IDLE_DAYS
 from courses.lti import links, staff
 from courses.lti.claims import URL_LENGTH, Role, exact, number, person_of
 from courses.lti.enrolment import entry_of
 from courses.lti.services import Services
 from courses.models import Classroom, Learner, LineItem, LmsCourse, LmsMember
 from k8sarch.sandbox.web.identity import new_owner
+
+# The age at which the roster of an LMS is read again.
+LMS_ROSTER_SECONDS = 3600
 
 
 def is_due(course: LmsCourse) -> bool:

@@ -13,6 +13,9 @@ from courses.lti import scores
 
 log = logging.getLogger(__name__)
 
+# How often a process looks for scores to send to an LMS.
+LMS_CHECK_SECONDS = 5
+
 ISSUER = "deployment__registration__issuer"
 
 threads: dict[str, Thread] = {}  # by the issuer of the LMS

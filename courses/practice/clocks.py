@@ -16,10 +16,19 @@ from django.db.models import Expression, F, QuerySet, Value
 from django.http import HttpRequest
 from django.utils import timezone
 
-from courses.limits import EXAM_OUTAGE_MIN, EXAM_RECONNECT_TIME, EXAM_WAIT_MIN, LEARNERS_MAX
+from courses.limits import LEARNERS_MAX
 from courses.models import Sitting
 from k8sarch.sharding.models import CLASS, Shard
 from k8sarch.sharding.process import process
+
+# How often a process records that it serves the sittings of its classes.
+EXAM_CLOCK_SECONDS = 1
+# A longer gap between two such records is an outage, and is added to the time of the sittings.
+EXAM_OUTAGE_MIN = timedelta(seconds=2.5)
+# Added after an outage. It is the longest pause of a page between two attempts to connect.
+EXAM_RECONNECT_TIME = timedelta(seconds=12)
+# A learner who waits this long for a page or a cluster gets the time back.
+EXAM_WAIT_MIN = timedelta(seconds=1)
 
 last_wait_ends: LRUCache[int, float] = LRUCache(LEARNERS_MAX)  # by the ID of a sitting
 WAITS_LOCK = Lock()

@@ -14,11 +14,14 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from courses.limits import DEVICE_SEEN_SECONDS, DEVICE_USES_MAX
+from courses.limits import DEVICE_USES_MAX
 from courses.models import DeviceUse, Sitting
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.site.devices import Device
+
+# How often the time of a device's last request is saved.
+DEVICE_SEEN_SECONDS = 60
 
 ELSEWHERE = _("This exam is open on another device, so you cannot work on it here.")
 # The names for parts of a User-Agent header. The first match counts: Edge also says that it is Chrome.

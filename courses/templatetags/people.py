@@ -7,7 +7,7 @@ from django.utils import timezone
 from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
 
-from courses.limits import VISIT_SAVE_SECONDS
+from courses.classroom.roster import VISIT_SAVE_SECONDS
 
 register = template.Library()
 

@@ -32,8 +32,8 @@ from courses.catalogue.challenges import Challenge
 from courses.catalogue.lesson import Lesson
 from courses.catalogue.point import Point
 from courses.exams import background
+from courses.gradebook.table import GRADEBOOK_PAGE_SIZE
 from courses.learning import points, progress, reviews
-from courses.limits import GRADEBOOK_PAGE_SIZE
 from courses.lti import links, scores
 from courses.models import (
     Assignment,

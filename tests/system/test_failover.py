@@ -67,14 +67,14 @@ import k8sarch.sandbox.limits
 k8sarch.sandbox.limits.PLACE_KEPT = 1.0
 from k8sarch.site.background import server_started
 def shorten_waits(**kwargs):  # these modules need Django's apps
+    from courses.classroom import live_class
     from k8sarch.sandbox.engine.host import failover
     from k8sarch.sharding import leases, local_shards
     local_shards.RECHECK_PERIOD = 2.0
     leases.CLASS_OPENS_WITHIN = local_shards.CLASS_OPENS_WITHIN = 1.0
     failover.FAILOVER_SECONDS_MAX = local_shards.FAILOVER_SECONDS_MAX = failover.FAILOVER_SECONDS_MIN
+    live_class.LIVE_CLASS_SECONDS = 2
 server_started.connect(shorten_waits)
-import courses.limits
-courses.limits.LIVE_CLASS_SECONDS = 2
 {code}
 runpy.run_path({root!r} + "/manage.py", run_name="__main__")
 """

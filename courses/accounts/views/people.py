@@ -30,8 +30,11 @@ from courses.gradebook import sheets
 from courses.gradebook.scores import scores_of
 from courses.identity import join_limits, links
 from courses.insights.behind import find_behind
-from courses.limits import PEOPLE_PER_PAGE, PEOPLE_SELECTED_MAX
+from courses.limits import PEOPLE_SELECTED_MAX
 from courses.models import Classroom, LessonProgress, Membership, Tutor
+
+# Learners on one page of People.
+PEOPLE_PER_PAGE = 50
 
 OTHER_FIELDS_BYTES = 1024
 FILTERS = {

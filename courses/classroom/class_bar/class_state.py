@@ -15,9 +15,12 @@ from courses.catalogue.lesson import Lesson
 from courses.classroom.class_cache import ClassCache
 from courses.classroom.help import offers
 from courses.classroom.predictions.distribution import Distribution
-from courses.limits import CLASS_CACHE_SECONDS, CLASS_OFFERS_READ_MAX, OFFER_LIFETIME_SECONDS
+from courses.limits import CLASS_OFFERS_READ_MAX, OFFER_LIFETIME_SECONDS
 from courses.models import ClassFault, Classroom, FaultOutcome, Hand, Lecture, Offer, OfferKind, Spotlight
 from courses.notices import learners_group_of
+
+# How long the state of a class is cached for its class bars. Changes by another process appear this late.
+CLASS_CACHE_SECONDS = 1.0
 
 OFFER_ORDER = (OfferKind.QUESTION, OfferKind.FORK, OfferKind.MESSAGE)
 """The order in which open offers are shown."""

@@ -16,12 +16,7 @@ from courses.classroom import presence
 from courses.classroom.class_bar.state import class_bar_of, parts_of, removal_notice
 from courses.classroom.consumers import INTERNAL_ERROR, without_indentation
 from courses.classroom.render_thread import in_render_thread, start_rendering, stop_rendering
-from courses.limits import (
-    CLASS_BAR_PERIOD_SECONDS,
-    CLASS_BAR_REFRESH_SECONDS,
-    CLASS_BAR_RETRY_SECONDS,
-    CLASS_BARS_PER_BROWSER,
-)
+from courses.limits import CLASS_BARS_PER_BROWSER
 from courses.models import Membership
 from courses.notices import latest_number, learners_group_of, listen, member_group_of, stop_listening
 from k8sarch.sandbox.web import open_sockets
@@ -30,6 +25,14 @@ from k8sarch.sandbox.web.consumers import GONE
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sharding.models import CLASS
 from k8sarch.site.limits import FULL, TRY_AGAIN
+
+# Shortest time between two updates of a learner's class bar. The first notice after a quiet time is shown at
+# once. A class fault sends a dozen notices in ten seconds, and a hundred class bars must not update for each.
+CLASS_BAR_PERIOD_SECONDS = 1.5
+# How often a class bar updates without a notice. A lost notice then costs half a minute at most.
+CLASS_BAR_REFRESH_SECONDS = 30
+# While the database is down, a class bar tries again this often.
+CLASS_BAR_RETRY_SECONDS = 2
 
 NO_HAND = '<details id="raise-hand" hx-swap-oob="delete"></details>'
 """Removes the button for raising a hand from the page of a browser that left the class."""

@@ -17,10 +17,14 @@ from courses.classroom.console.forms import ConsoleForm
 from courses.classroom.console.parts import PARTS, render_part
 from courses.classroom.consumers import LiveClassConsumer
 from courses.classroom.wall.tiles import Tile, Wall, wall_of
-from courses.limits import WALL_ACKNOWLEDGE_SECONDS, WALL_MESSAGE_CHARACTERS_MAX, WALL_UNACKNOWLEDGED_MAX
+from courses.limits import WALL_ACKNOWLEDGE_SECONDS, WALL_MESSAGE_CHARACTERS_MAX
 from courses.models import Classroom
 from k8sarch.sharding.process import process
 from k8sarch.site.limits import TRY_AGAIN
+
+# Messages that a console may leave unacknowledged. Then the server waits, and sends only the current state
+# afterwards. A slow browser therefore uses no extra memory and delays nobody.
+WALL_UNACKNOWLEDGED_MAX = 4
 
 
 class ConsoleConsumer(LiveClassConsumer):

@@ -14,6 +14,9 @@ from courses.catalogue.tour import tour_of
 from courses.learning import progress
 from courses.models import Attendance, Lecture
 
+# How often a process looks for followers whose progress lacks the results of a lecture.
+CREDIT_CHECK_SECONDS = 3
+
 
 def give_due(owner: str | None = None) -> None:
     """Give the credits that are due to one learner or to all, each in its own transaction. The server calls

@@ -11,6 +11,9 @@ from courses.errors import Refused
 from courses.limits import SESSION_EVENTS_MAX, SESSIONS_MAX
 from courses.models import Classroom, ClassSession, SessionEvent
 
+# How often an open console keeps its session running, and a process looks for abandoned sessions.
+SESSION_CHECK_SECONDS = 60
+
 LESSON, UNDONE = "lesson", "undone"
 """The kinds of events. Their messages are the number of a lesson, and the label of a class fault."""
 

@@ -8,7 +8,10 @@ from dataclasses import dataclass, field
 
 from cachetools import LRUCache
 
-from courses.limits import SPARKLINE_POINTS, SPARKLINES_KEPT
+# Points in a tile's sparkline of answered requests.
+SPARKLINE_POINTS = 120
+# Sparklines that one process keeps: enough for all sandboxes that may run and their classes.
+SPARKLINES_KEPT = 2_000
 
 SPARK_WIDTH, SPARK_HEIGHT = 80, 24
 WINDOW = 240_000_000

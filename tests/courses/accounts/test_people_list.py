@@ -6,9 +6,10 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
+from courses.accounts.views.people import PEOPLE_PER_PAGE
 from courses.classroom import roster, team
 from courses.learning import progress
-from courses.limits import MERGE_CHOICES_SHOWN, NOTES_MAX, PEOPLE_PER_PAGE
+from courses.limits import MERGE_CHOICES_SHOWN, NOTES_MAX
 from courses.models import Note
 from courses.term import assignments
 from tests.courses.members import member, member_url, people_url

@@ -7,7 +7,8 @@ from django.utils import timezone
 
 from courses.errors import Refused
 from courses.exams import capacity
-from courses.limits import EXAM_ROWS_SHOWN, EXAM_WRITERS_MAX
+from courses.exams.overview import EXAM_ROWS_SHOWN
+from courses.limits import EXAM_WRITERS_MAX
 from courses.models import ClassExam, Learner, Membership, Sitting
 from courses.term.assignments import assign
 

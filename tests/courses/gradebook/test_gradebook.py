@@ -12,10 +12,11 @@ from openpyxl import load_workbook
 
 from courses.classroom import classes, live, roster
 from courses.gradebook.evidence import parts_of
+from courses.gradebook.export import EXPORT_BATCH_SIZE
 from courses.gradebook.grades import load_gradebook
 from courses.gradebook.records import load_records
+from courses.gradebook.table import GRADEBOOK_PAGE_SIZE
 from courses.learning import progress
-from courses.limits import EXPORT_BATCH_SIZE, GRADEBOOK_PAGE_SIZE
 from courses.models import (
     Assignment,
     ClassFault,

@@ -1,7 +1,6 @@
 """Active time counts while a page is visible and in use."""
 
-from courses.learning.attention import Attention
-from courses.limits import ATTENTION_IDLE_SECONDS
+from courses.learning.attention import ATTENTION_IDLE_SECONDS, Attention
 from k8sarch.sandbox.protocol.requests import Attend, Inject, RunLine, Seen
 
 

@@ -9,9 +9,9 @@ from django.db.models import F
 from django.utils import timezone
 
 from courses.exams import background
-from courses.limits import EXAM_RECONNECT_TIME
 from courses.models import ClassExam, Sitting
 from courses.practice import clocks
+from courses.practice.clocks import EXAM_RECONNECT_TIME
 from courses.term.assignments import assign
 
 pytestmark = pytest.mark.django_db

@@ -8,9 +8,9 @@ from asgiref.sync import sync_to_async
 
 from courses import rights
 from courses.classroom import classes, live
+from courses.classroom.console.consumers import WALL_UNACKNOWLEDGED_MAX
 from courses.classroom.wall.tiles import wall_of
 from courses.learning import progress
-from courses.limits import WALL_UNACKNOWLEDGED_MAX
 from tests.courses.classroom.class_state import control, read_page
 from tests.courses.sockets import open_socket
 from tests.support.timeouts import TIMEOUT

@@ -10,10 +10,9 @@ from django.utils import timezone
 from courses.classroom import classes, live, presence
 from courses.classroom.consumers import LiveClassConsumer, seconds_until_update, updating, wall_period
 from courses.classroom.wall.glyph import GLYPH_WIDTH, boxes
-from courses.classroom.wall.sparklines import SPARK_WIDTH, STEP, WINDOW, Sparklines
+from courses.classroom.wall.sparklines import SPARK_WIDTH, SPARKLINE_POINTS, STEP, WINDOW, Sparklines
 from courses.classroom.wall.tiles import wall_of
 from courses.learning import progress, reports
-from courses.limits import SPARKLINE_POINTS
 from courses.models import Hand, LessonProgress, Step
 from courses.templatetags.walls import steps_bar
 from k8sarch.sandbox import api as sandboxes

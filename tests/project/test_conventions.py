@@ -41,6 +41,12 @@ LISTS = (
     "k8sarch/sandbox/checks",
 )
 
+# A constant with one of these words in its name is a tuning value, not a limit.
+TUNING_WORDS = {
+    "BATCH", "CACHE", "CHECK", "DEBOUNCE", "FACTOR", "INTERVAL", "POLL", "RETRY", "SAVE", "SLICE", "SPACING",
+    "THREADS", "TICK",
+}  # fmt: skip
+
 # In cluster/ time is virtual, randomness is seeded, and nothing is read or written.
 FORBIDDEN_MODULES = {
     "time", "random", "uuid", "secrets", "asyncio", "threading", "multiprocessing", "socket", "subprocess",
@@ -234,6 +240,24 @@ def test_no_test_module_is_imported():
     ]
 
     assert not broken, "move what they share to tests/support/ or beside them:\n" + "\n".join(broken)
+
+
+@pytest.mark.parametrize("package", ["courses", "k8sarch.sandbox", "k8sarch.sharding", "k8sarch.site"])
+def test_limits_file_has_no_unused_constant_and_no_tuning_value(package):
+    path = ROOT / package.replace(".", "/") / "limits.py"
+    constants = {ast.unparse(node.targets[0]) for node in tree(path).body if isinstance(node, ast.Assign)}
+    names = [node for node in nodes(tree(path)) if isinstance(node, ast.Name)]
+    used = {name.id for name in names if isinstance(name.ctx, ast.Load)}
+    for user in python_files("k8sarch", "courses"):
+        for node in nodes(tree(user)):
+            if isinstance(node, ast.ImportFrom) and node.module == f"{package}.limits":
+                used.update(alias.name for alias in node.names)
+            elif isinstance(node, ast.Attribute) and getattr(node.value, "id", "") == "limits":
+                used.add(node.attr)
+    tuning_values = {name for name in constants if TUNING_WORDS.intersection(name.split("_"))}
+
+    assert not constants - used, "delete these constants"
+    assert not tuning_values, "move these constants beside the code that uses them"
 
 
 def test_no_todo_markers():

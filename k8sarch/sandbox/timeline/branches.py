@@ -181,7 +181,7 @@ class Branch:
             snapshots=self.snapshots.up_to(cluster),
         )
 
-    def ended(self, cluster: Cluster, projection: Projection) -> None:
+    def keep_end(self, cluster: Cluster, projection: Projection) -> None:
         """Keep `cluster` as the end of this branch, after everything that is due now has happened."""
         while cluster.run(cluster.now, events_max=4_000):
             pass

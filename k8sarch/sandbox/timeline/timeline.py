@@ -1,14 +1,23 @@
 """The history of one sandbox: its branches, and the cluster at the instant that is shown.
 
-Going to another instant starts a seek: the tape is replayed from the nearest snapshot, in slices. The old
-instant stays visible until the new one is reached. Only the first slice restores the snapshot, so a page that
-asks for many instants in a row does not restore one for each. The result is exactly the cluster that was
-there before: if the digest of a branch's end is known, it is compared at each arrival there.
+A timeline is in one of four states. Only the methods in the table change it.
+
+| State    | What is shown                                      | Leaves it                                |
+|----------|----------------------------------------------------|------------------------------------------|
+| `LIVE`   | the end of the branch, where commands are run      | `depart` to a seek, `play` to a player   |
+| `Player` | that end too, but from a recording                 | `catch_up` to `LIVE`                     |
+| `PAST`   | an earlier instant                                 | `depart`; `reach_end`, `enter` to `LIVE` |
+| `Seek`   | the old instant, while the new one is replayed     | `depart` to another seek; `_arrive`      |
+
+Whatever replaces a seek is a seek, even if it leads back to the start. So every seek ends in `_arrive`, which
+tells the viewers, or else in a failure that stops the sandbox. A seek replays the tape from the nearest
+snapshot, in slices. If the digest of a branch's end is known, it is compared at each arrival there.
 """
 
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
+from enum import Enum
 from math import inf
 
 from k8sarch.cluster import Change, Cluster, Tape, cost
@@ -34,10 +43,20 @@ def fold(cluster: Cluster, projection: Projection) -> None:
         projection.fold(change)
 
 
+class Position(Enum):
+    """Where the shown cluster is in its branch."""
+
+    LIVE = "live"
+    PAST = "past"
+
+
+LIVE, PAST = Position.LIVE, Position.PAST
+
+
 @dataclass(slots=True)
 class Seek:
     """A replay on its way to another instant, perhaps of another branch. `cluster` is None until the first
-    slice."""
+    slice, so a page that asks for many instants in a row does not restore a snapshot for each."""
 
     branch: Branch
     at: int
@@ -68,14 +87,25 @@ class Timeline:
     computed: Cluster
     projection: Projection
     branches: dict[str, Branch] = field(default_factory=dict)
-    is_past: bool = False  # the instant that is shown is before the branch's end
-    seek: Seek | None = None
+    state: Position | Player | Seek = LIVE
     has_jumped: bool = False  # another instant is shown, and the viewers do not have it yet
     comparison: Comparison | None = None
-    player: Player | None = None
 
     def __post_init__(self) -> None:
         self.branches.setdefault(self.branch.letter, self.branch)
+
+    @property
+    def seek(self) -> Seek | None:
+        return self.state if isinstance(self.state, Seek) else None
+
+    @property
+    def player(self) -> Player | None:
+        return self.state if isinstance(self.state, Player) else None
+
+    @property
+    def is_past(self) -> bool:
+        """Whether it has left the end of the branch, which `branch.end` then has."""
+        return self.state is PAST or isinstance(self.state, Seek)
 
     @property
     def now(self) -> int:
@@ -110,39 +140,40 @@ class Timeline:
         return self.seek.branch if self.seek is not None else self.branch
 
     @property
-    def is_live(self) -> bool:
-        """Whether the end of the branch is shown, where commands are carried out."""
-        return self.seek is None and not self.is_past
+    def destination_end(self) -> int:
+        """The last instant of the `destination`."""
+        return self.destination.end if self.is_past else self.now
 
     # Seeks
 
     def depart(self, branch: Branch, at: int) -> bool:
-        """Start a seek to the instant `at` of `branch`, or to its end if that is earlier. Replaces a
-        seek that is in progress. Returns whether it has already arrived."""
-        if branch is self.branch and not self.is_past and at >= self.now:
-            self.seek = None
-            return False
-        self._keep_end()
-        at = min(at, branch.end)
+        """Start a seek to the instant `at` of `branch`, or to its end if that is earlier. Replaces a seek
+        that is in progress. Returns whether it has already arrived. A live timeline that is asked for its
+        own end stays as it is."""
+        if not self.is_past:
+            if branch is self.branch and at >= self.now:
+                return False
+            self.branch.keep_end(self.cluster, self.projection)
+        replaced = self.seek
+        seek = self.state = self._plan_seek(branch, min(at, branch.end))
+        if replaced is not None and replaced.cluster is not seek.cluster:
+            self.free(replaced.cluster)
+        is_at_head = branch.head is not None and seek.cluster is branch.head[0]
+        if is_at_head:
+            self._arrive(seek)
+        return is_at_head
+
+    def _plan_seek(self, branch: Branch, at: int) -> Seek:
+        """Return a seek that starts from the nearest cluster in memory, unless a snapshot is nearer."""
         if at == branch.end and branch.head is not None:
-            self.arrive(Seek(branch, at, *branch.head))
-            return True
-        current = self.seek
-        if (current is None or current.cluster is None) and self.is_past:
-            current = Seek(self.branch, at, self.cluster, self.projection)
+            return Seek(branch, at, *branch.head)
         snapshot = branch.snapshots.best(at)
-        if (
-            current is not None
-            and current.cluster is not None
-            and current.branch is branch
-            and current.cluster.now <= at
-            and (snapshot is None or snapshot.at <= current.cluster.now)
-        ):
-            self.seek = Seek(branch, at, current.cluster, current.projection)
-            return False
-        self.free(self.seek.cluster if self.seek else None)
-        self.seek = Seek(branch, at)
-        return False
+        earliest = 0 if snapshot is None else snapshot.at
+        shown = Seek(self.branch, at, self.computed, self.projection)
+        for start in filter(None, (self.seek, shown)):
+            if start.branch is branch and start.cluster is not None and earliest <= start.cluster.now <= at:
+                return Seek(branch, at, start.cluster, start.projection)
+        return Seek(branch, at)
 
     def travel(self, ends: float, create_start: StartFactory) -> bool:
         """Continue the seek until the deadline `ends`. Restoring or taking a snapshot uses up a whole
@@ -165,40 +196,37 @@ class Timeline:
             has_arrived = play(cluster, branch, seek.at, EVENTS_PER_CHECK)
         fold(cluster, seek.projection)
         if has_arrived:
-            self.arrive(seek)
+            self._arrive(seek)
         return has_arrived
 
-    def arrive(self, seek: Seek) -> None:
-        """Show the destination of the seek."""
-        branch, cluster = seek.branch, seek.cluster
+    def _arrive(self, seek: Seek) -> None:
+        """Show the destination of the seek. Raises HistoryDiverged."""
+        branch, cluster, before = seek.branch, seek.cluster, self.computed
         assert cluster is not None, "a seek that arrives has begun"
-        before, under_way = self.cluster, self.seek.cluster if self.seek else None
-        self.seek = None
-        self.branch, self.computed, self.projection = branch, cluster, seek.projection
-        self.is_past = cluster.now < branch.end or cluster.command_count < len(branch.tape.lines)
-        if not self.is_past:
+        self.branch, self.computed, self.projection, self.state = branch, cluster, seek.projection, PAST
+        if cluster.now >= branch.end and cluster.command_count == len(branch.tape.lines):
             self.reach_end()
-        for old in {id(candidate): candidate for candidate in (before, under_way)}.values():
-            self.free(old)
+        self.free(before)
         self.projection.take_patch()
         self.has_jumped = True
 
+    def abandon_seek(self) -> None:
+        """End a seek that cannot arrive, because the sandbox has stopped."""
+        if self.seek is not None:
+            self.state = PAST
+
     def reach_end(self) -> None:
         """Make the cluster live, at the end of its branch. Raises HistoryDiverged."""
-        branch, cluster = self.branch, self.cluster
+        assert self.state is PAST, "only the past leads to the end"
+        branch, cluster = self.branch, self.computed
         if branch.digest and branch.end == cluster.now and branch.digest != cluster.digest:
             raise HistoryDiverged(
                 f"branch {branch.letter} at {cluster.now}: {cluster.digest}, recorded {branch.digest}"
             )
         head = branch.head
-        self.is_past, branch.head, branch.digest = False, None, ""
+        self.state, branch.head, branch.digest = LIVE, None, ""
         if head is not None:
             self.free(head[0])
-
-    def _keep_end(self) -> None:
-        """Keep the cluster at the end of the branch before another instant is shown."""
-        if not self.is_past and self.branch.head is None:
-            self.branch.ended(self.cluster, self.projection)
 
     def recall(self, branch: Branch, cluster: Cluster) -> None:
         """Give a cluster of the past the changes that its branch still has."""
@@ -211,6 +239,11 @@ class Timeline:
             journal.recall(source.world.journal.recent(journal.count))
 
     # Recorded stretches
+
+    def play(self, player: Player) -> None:
+        """Show a recording from here on, instead of running the cluster."""
+        assert self.state is LIVE, "only what lies ahead of a branch's end is recorded"
+        self.state = player
 
     def catch_up(self, ends: float) -> None:
         """Stop the player, and bring the cluster to its position, until the deadline `ends`. The player is
@@ -238,7 +271,7 @@ class Timeline:
         if (count := self.computed.world.journal.count) != player.number:
             raise HistoryDiverged(f"{count} changes up to {self.now}, recorded {player.number}")
         self.computed.take_changes()  # the projection has them
-        self.player = None
+        self.state = LIVE
 
     def _skip_to(self, snapshot: Snapshot, stretch: Stretch) -> None:
         """Replace the cluster by that of a snapshot. It takes over what snapshots leave out."""
@@ -296,8 +329,9 @@ class Timeline:
 
     def enter(self, branch: Branch) -> None:
         """Continue in `branch`, which `fork` returned."""
+        assert self.state is PAST, "only the past can fork"
         self.branches[branch.letter] = self.branch = branch
-        self.is_past, self.has_jumped = False, True
+        self.state, self.has_jumped = LIVE, True
 
     def drop(self, branch: Branch) -> None:
         """Remove a branch that is not shown, and free its memory. No other branch has it as its parent
@@ -327,7 +361,7 @@ class Timeline:
         if comparison is None:
             return
         if comparison.cluster.now > comparison.branch.end:
-            comparison.branch.ended(comparison.cluster, comparison.projection)
+            comparison.branch.keep_end(comparison.cluster, comparison.projection)
         else:
             comparison.cluster.dispose()
 

@@ -67,7 +67,7 @@ def _may_read_in_copy(sandbox: Sandbox) -> bool:
     task, playback = sandbox.task, sandbox.playback
     if task is None or not sandbox.is_shared or sandbox.stopped or sandbox.tape.spec.hidden:
         return False
-    if not sandbox.timeline.is_live or not playback.is_paused or playback.search is not None:
+    if sandbox.is_past or not playback.is_paused or playback.search is not None:
         return False
     shows_requests = any(scene.focus.startswith(api_server.FOCUS) for scene in sandbox.output.scenes)
     return not shows_requests and not task.judge.awaits_output and sandbox.reasons.has_room(time.monotonic())

@@ -30,9 +30,7 @@ async def undo_own(host: Host, sandbox_id: UUID, at: int) -> None:
     async with host.lifecycle.locked(sandbox_id) as sandbox:
         if sandbox.stopped:
             raise RequestError(_(sandbox.stopped))
-        timeline = sandbox.timeline
-        end = timeline.end if timeline.seek is None else timeline.destination.end
-        if not sandbox.tape.spec.arrival <= at <= end:
+        if not sandbox.tape.spec.arrival <= at <= sandbox.timeline.destination_end:
             raise RequestError(_("The cluster has no history at that instant. Nothing was changed."))
         await _continue_from_before(host, sandbox, at, gives_up=True)
 
@@ -54,7 +52,7 @@ async def _continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_
     """Open a branch just before the instant `at`. The caller holds the sandbox's lock. `gives_up`: the
     learner no longer needs what came after it."""
     timeline, playback = sandbox.timeline, sandbox.playback
-    if timeline.is_live:
+    if not sandbox.is_past:
         await host.settle(sandbox)
     travel_requests.visit(host.worker, sandbox, at - 1)
     await sandbox.wait_for_arrival(UNDO_ARRIVAL_MAX)

@@ -127,7 +127,7 @@ def start_playing(sandbox: Sandbox) -> bool:
     if sample.at != cluster.now:
         sample = _create_sampler(sandbox).take(cluster, sandbox.projection)
     sandbox.output.timers.detach()
-    sandbox.timeline.player = Player(stretch, cluster.now, cluster.world.journal.count, sample)
+    sandbox.timeline.play(Player(stretch, cluster.now, cluster.world.journal.count, sample))
     return True
 
 

@@ -45,7 +45,7 @@ from k8sarch.sandbox.storage.cache import Cache
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshot
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play, play_in_steps, play_through
 from k8sarch.sandbox.timeline.snapshots import World, restore, self_disposing
-from k8sarch.sandbox.timeline.timeline import Timeline
+from k8sarch.sandbox.timeline.timeline import LIVE, PAST, Timeline
 from k8sarch.sandbox.watchdog import Place, StepFailed, watchdog
 from k8sarch.site.admission import Priority, current_client, get_visitor_slowdown
 
@@ -150,7 +150,7 @@ class Worker:
         else:
             cluster, projection, world = checkpoint
             branch.snapshots.add(self_disposing(cluster), world)
-        timeline = Timeline(branch, cluster, projection, branches, is_past)
+        timeline = Timeline(branch, cluster, projection, branches, PAST if is_past else LIVE)
         has_just_arrived = not is_past and position == spec.arrival
         is_paused = is_paused or (spec.waits_for_learner and has_just_arrived)
         playback = Playback(position, speed, is_paused)
@@ -630,7 +630,7 @@ class Worker:
                 has_moved = max(place.at, sandbox.now) > sandbox.branch.forked_at
                 sandbox.failed_at = place if has_moved or not sandbox.undone else None
             sandbox.stopped = UNDOING if sandbox.failed_at else stop_reason_for(error)
-            sandbox.timeline.seek = None
+            sandbox.timeline.abandon_seek()
             raise RequestError(_(sandbox.stopped)) from error
 
     def run_guarded(self, sandbox: Sandbox, function: Callable[..., Any], *arguments: Any) -> None:

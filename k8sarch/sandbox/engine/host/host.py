@@ -340,7 +340,7 @@ class Host:
             if not is_absolute:
                 await self.wait_for_turn(sandbox)
             _check_running(sandbox)
-            if isinstance(request, Go | Step | ToBranch) and sandbox.timeline.is_live:
+            if isinstance(request, Go | Step | ToBranch) and not sandbox.is_past:
                 await self.settle(sandbox)  # the end of a branch is kept with all events of its instant
             was_paused, branch_before = sandbox.playback.is_paused, sandbox.branch
             self.worker.change(sandbox, travel_requests.carry_out, self.worker, sandbox, request)

@@ -57,7 +57,7 @@ def check(sandbox: Sandbox) -> None:
     if len(sandbox.timeline.branches) > 1 and estimate_sandbox_bytes(sandbox) > SANDBOX_MEMORY_KEPT:
         sandbox.timeline.drop_other_ends()
     if (
-        sandbox.timeline.is_live
+        not sandbox.is_past
         and estimate_cluster_bytes(sandbox.timeline.computed, sandbox.branch) > CLUSTER_MEMORY_MAX
     ):
         raise TooLarge(watchdog.place)

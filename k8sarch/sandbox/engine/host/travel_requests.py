@@ -61,13 +61,13 @@ def carry_out(worker: Worker, sandbox: Sandbox, request: TravelRequest) -> None:
 
 
 def go_live(worker: Worker, sandbox: Sandbox) -> None:
-    worker.seek(sandbox, max(sandbox.timeline.end, sandbox.timeline.destination.end))
+    worker.seek(sandbox, sandbox.timeline.destination_end)
 
 
 def visit(worker: Worker, sandbox: Sandbox, at: int, letter: str | None = None) -> None:
     """Show another instant. In the past the clock is paused until somebody plays."""
     worker.seek(sandbox, at, letter)
-    if not sandbox.timeline.is_live:
+    if sandbox.is_past:
         sandbox.playback.visit_past()
 
 

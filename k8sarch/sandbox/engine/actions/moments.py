@@ -55,23 +55,18 @@ async def save_moment(
     """Save the sandbox as a moment, as it is shown now with `of` selected. `picture`: the preview of the
     link, in Base64.
 
-    Raises MomentRefused if a limit is reached, Overloaded, Hidden, and RequestError if the sandbox is gone.
+    Raises MomentRefused if a limit is reached, Overloaded, Hidden, and RequestError if the sandbox is gone
+    or has stopped.
     """
     await _check_export(sandbox_id)
     await sync_to_async(moments.check_room)(owner)
-    await (await host.open(sandbox_id)).wait_for_arrival()
-    async with host.lifecycle.locked(sandbox_id) as sandbox, host.moment_queue.acquire():
-        if sandbox.stopped:
-            raise moments.MomentRefused(sandbox.stopped)
+    async with host.locked_after_arrival(sandbox_id) as sandbox, host.moment_queue.acquire():
         sandbox.disclosure.check_history()
-        sandbox.is_saving = True
-        try:
+        with sandbox.holding_clock():
             await host.settle(sandbox)
             fields = await _collect_fields(host, sandbox, of)
             scenes = await _collect_scenes(host, sandbox, scene, of or "")
             fields["shown"] |= {"scene": [scene.name, scene.focus], "scenes": scenes, "picture": picture}
-        finally:
-            sandbox.is_saving = False
     # Packing takes a tenth of a second, so it does not run in the thread that writes all sandboxes.
     content = await sync_to_async(moments.pack_content, thread_sensitive=False)(fields.pop("shown"))
     return await sync_to_async(moments.create)(owner=owner, sandbox_id=sandbox_id, content=content, **fields)
@@ -86,8 +81,8 @@ async def export_tape(host: Host, sandbox_id: UUID) -> Tape:
     """Return the tape up to the instant that is shown, with its digest. Raises Hidden, and RequestError if
     the sandbox does not exist any more."""
     await _check_export(sandbox_id)
-    await (await host.open(sandbox_id)).wait_for_arrival()
     async with host.lifecycle.locked(sandbox_id) as sandbox:
+        await sandbox.wait_for_arrival()
         sandbox.disclosure.check_history()
         if sandbox.stopped:  # because of a bug, for which this tape is the report
             return replace(_tape_so_far(sandbox), end=sandbox.now)

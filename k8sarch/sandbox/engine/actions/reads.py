@@ -11,8 +11,6 @@ from collections.abc import Callable, Generator
 from typing import Any
 from uuid import UUID
 
-from django.utils.translation import gettext as _
-
 from k8sarch.cluster import ApiCall, Change, Cluster, Command, Fact, Kubectl, TerminalPrinted, TerminalWrote
 from k8sarch.explain.scenes import api_server
 from k8sarch.sandbox.engine.core import collector
@@ -23,7 +21,6 @@ from k8sarch.sandbox.engine.core.shown_messages import is_of_person
 from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.limits import CLIENT_READ_TIMEOUT, PAUSED_READ_TIMEOUT, Budget
 from k8sarch.sandbox.projection.commands import is_read_only
-from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage.cache import cache, make_key
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK
 from k8sarch.sandbox.timeline.snapshots import restore, take_snapshot
@@ -34,8 +31,7 @@ async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> F
     The computing time is taken from `budget`. Raises RequestError."""
     await sandbox.wait_for_arrival()
     await host.wait_for_turn(sandbox)
-    if sandbox.stopped:
-        raise RequestError(_(sandbox.stopped))
+    sandbox.check_running()
     steps = _read_in_steps(host, sandbox, call, CLIENT_READ_TIMEOUT, budget)
     answer = await host.slicer.run(steps, sandbox.client)
     return None if answer is None else answer.fact

@@ -28,8 +28,7 @@ from k8sarch.sandbox.timeline.branches import free_letter, is_instructors, next_
 async def undo_own(host: Host, sandbox_id: UUID, at: int) -> None:
     """Undo everything from the instant `at` on, as the learner asks. Raises RequestError."""
     async with host.lifecycle.locked(sandbox_id) as sandbox:
-        if sandbox.stopped:
-            raise RequestError(_(sandbox.stopped))
+        sandbox.check_running()
         if not sandbox.tape.spec.arrival <= at <= sandbox.timeline.destination_end:
             raise RequestError(_("The cluster has no history at that instant. Nothing was changed."))
         await _continue_from_before(host, sandbox, at, gives_up=True)
@@ -38,8 +37,7 @@ async def undo_own(host: Host, sandbox_id: UUID, at: int) -> None:
 async def undo_fault(host: Host, sandbox_id: UUID, at: int) -> None:
     """Undo an instructor's fault at the instant `at`. Raises RequestError."""
     async with host.lifecycle.locked(sandbox_id) as sandbox:
-        if sandbox.stopped:
-            raise RequestError(_(sandbox.stopped))
+        sandbox.check_running()
         if not class_faults.is_on_tape(sandbox, at):
             return
         try:
@@ -56,8 +54,7 @@ async def _continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_
         await host.settle(sandbox)
     travel_requests.visit(host.worker, sandbox, at - 1)
     await sandbox.wait_for_arrival(UNDO_ARRIVAL_MAX)
-    if sandbox.stopped:
-        raise RequestError(_(sandbox.stopped))
+    sandbox.check_running()
     old = timeline.branch
     if gives_up:
         replaces = not is_instructors(old, timeline.branches)
@@ -68,8 +65,7 @@ async def _continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_
     letter = next_letter(timeline.branches)
     branch = old.fork(letter, timeline.cluster) if replaces else travel_requests.make_fork(sandbox)
     await writing.written(store.add_branch, sandbox.id, sandbox.attempt, branch, replaces_parent=replaces)
-    timeline.enter(branch)
-    playback.leave_past()
+    sandbox.enter(branch)
     if replaces:
         timeline.drop(old)
     playback.set_speed(sandbox.now, 1)

@@ -2,6 +2,8 @@
 
 import asyncio
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Protocol
 from uuid import UUID
@@ -96,7 +98,7 @@ class Sandbox:
     client: Client = field(default_factory=current_client.get)  # who opened it, or its foremost viewer
     attempt: int = 1  # counts the restarts; results of an earlier attempt are dropped
     task: OpenTask | None = None
-    is_saving: bool = False  # a command is being saved: the clock does not run
+    is_held: bool = False  # see `holding_clock`
     stopped: str = ""  # why it cannot run any more, as a sentence
     failed_at: Place | None = None  # the step that failed, until the host has undone its command
     is_second_try: bool = False  # it was opened again after a step had failed in its past
@@ -219,6 +221,25 @@ class Sandbox:
     def is_quiet(self, now: float) -> bool:
         """Whether it is steady and has had no command shortly before the real time `now`."""
         return now - self.acted_at > QUIET_AFTER and self.is_steady
+
+    @contextmanager
+    def holding_clock(self) -> Iterator[None]:
+        """Keep ticks from running the cluster while the block waits, for example for the disk."""
+        was_held, self.is_held = self.is_held, True
+        try:
+            yield
+        finally:
+            self.is_held = was_held
+
+    def check_running(self) -> None:
+        """Raise RequestError if the sandbox has stopped because of an error."""
+        if self.stopped:
+            raise RequestError(_(self.stopped))
+
+    def enter(self, fork: Branch) -> None:
+        """Continue in a new branch that begins at the shown instant."""
+        self.timeline.enter(fork)
+        self.playback.leave_past()
 
     async def wait_for_arrival(self, seconds_max: float = ARRIVAL_MAX) -> None:
         """Wait until the sandbox shows the instant that it is on its way to. Raises RequestError if that

@@ -522,7 +522,7 @@ class Worker:
 
     def has_work(self, sandbox: Sandbox) -> bool:
         """Whether it may run and has something left to do."""
-        if sandbox.stopped or sandbox.is_saving or not self.is_open(sandbox):
+        if sandbox.stopped or sandbox.is_held or not self.is_open(sandbox):
             return False
         if self.is_resting(sandbox):
             return False

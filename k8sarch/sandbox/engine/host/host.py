@@ -8,8 +8,8 @@ import asyncio
 import contextvars
 import logging
 import time
-from collections.abc import Coroutine, Iterator
-from contextlib import contextmanager, nullcontext, suppress
+from collections.abc import AsyncIterator, Coroutine, Iterator
+from contextlib import asynccontextmanager, contextmanager, nullcontext, suppress
 from typing import Any, cast
 from uuid import UUID
 
@@ -106,6 +106,17 @@ class Host:
             await self._catch_up(sandbox)
             return sandbox
 
+    @asynccontextmanager
+    async def locked_after_arrival(self, sandbox_id: UUID) -> AsyncIterator[Sandbox]:
+        """Lock the sandbox for work at the instant that it shows. The block begins when a seek has ended, and
+        no other can start before the block ends. Raises RequestError."""
+        async with self.lifecycle.locked(sandbox_id) as sandbox:
+            self.wake()
+            await sandbox.wait_for_arrival()
+            await self.wait_for_turn(sandbox)
+            sandbox.check_running()
+            yield sandbox
+
     async def wait_for_turn(self, sandbox: Sandbox) -> None:
         """Wait until a request may compute for this sandbox: after its rest, when its account has time, and
         when its cluster has caught up with a recording."""
@@ -191,37 +202,29 @@ class Host:
         self, sandbox_id: UUID, command: Command, request_id: str, approach: int | None
     ) -> int:
         """Do the work of `execute`, which protects it from cancellation."""
-        async with self.lifecycle.locked(sandbox_id) as sandbox:
-            await sandbox.wait_for_arrival()
-            await self.wait_for_turn(sandbox)
-            _check_running(sandbox)
-            if isinstance(command, ApiCall | HangUp):
-                _check_client(sandbox)
-            _check_tape_length(sandbox)
-            self.worker.answer(sandbox, command.check, sandbox.cluster)
-            fork = travel_requests.make_fork(sandbox) if sandbox.is_past else None
-            sandbox.is_saving = True
-            try:
-                await self.settle(sandbox, 0 if approach is None else sandbox.choose_command_instant())
-                self.worker.change(sandbox, self.worker.step_past_output, sandbox)
-                await self.settle(sandbox)
+        async with self.locked_after_arrival(sandbox_id) as sandbox:
+            with sandbox.holding_clock():
+                self._check_command(sandbox, command)
+                fork = travel_requests.make_fork(sandbox) if sandbox.is_past else None
+                await self._move_to_command_instant(sandbox, is_approaching=approach is not None)
+                self._check_command(sandbox, command)  # its target may have gone meanwhile
                 await self._save_command(sandbox, command, fork)
-                if fork is not None:
-                    sandbox.timeline.enter(fork)
-                    sandbox.playback.leave_past()
-                if sandbox.undone:  # the clock was stopped only because of that command
-                    sandbox.undone = ""
-                    sandbox.playback.play(sandbox.now)
-                # Wait again: the commands of a whole network may have been saved together.
-                await self.wait_for_turn(sandbox)
-                number = self.worker.change(sandbox, self.worker.execute, sandbox, command, request_id)
-            finally:
-                sandbox.is_saving = False
-            if approach is not None:
-                sandbox.playback.run_to_next(sandbox.now, approach)
-            COMMANDS.inc()
-            await self.publisher.send_result(sandbox)
+                number = await self._execute_saved_command(sandbox, command, fork, request_id)
+            await self._show_result(sandbox, approach)
             return number
+
+    def _check_command(self, sandbox: Sandbox, command: Command) -> None:
+        """Raise RequestError unless the command can be saved and carried out at the instant that is shown."""
+        if isinstance(command, ApiCall | HangUp):
+            _check_client(sandbox)
+        _check_tape_length(sandbox)
+        self.worker.answer(sandbox, command.check, sandbox.cluster)
+
+    async def _move_to_command_instant(self, sandbox: Sandbox, *, is_approaching: bool) -> None:
+        """Run the cluster to the instant at which the command is given, and through all its events."""
+        await self.settle(sandbox, until=sandbox.choose_command_instant() if is_approaching else 0)
+        self.worker.change(sandbox, self.worker.step_past_output, sandbox)
+        await self.settle(sandbox)
 
     async def _save_command(self, sandbox: Sandbox, command: Command, fork: Branch | None) -> None:
         """Append a command to the tape on disk. `fork` is the branch that it opens, if any.
@@ -242,6 +245,25 @@ class Host:
         except DatabaseError as error:
             log.warning("a command of sandbox %s was not saved", sandbox.id, exc_info=True)
             raise RequestError(_(NOT_WRITTEN)) from error
+
+    async def _execute_saved_command(
+        self, sandbox: Sandbox, command: Command, fork: Branch | None, request_id: str
+    ) -> int:
+        """Bring the sandbox in line with its tape on disk. If that fails, the command is undone."""
+        if fork is not None:
+            sandbox.enter(fork)
+        if sandbox.undone:  # the clock was stopped only because of that command
+            sandbox.undone = ""
+            sandbox.playback.play(sandbox.now)
+        await self.wait_for_turn(sandbox)  # the commands of a whole network may have been saved together
+        number = self.worker.change(sandbox, self.worker.execute, sandbox, command, request_id)
+        COMMANDS.inc()
+        return number
+
+    async def _show_result(self, sandbox: Sandbox, approach: int | None) -> None:
+        if approach is not None:
+            sandbox.playback.run_to_next(sandbox.now, approach)
+        await self.publisher.send_result(sandbox)
 
     async def undo_failed_command(self, sandbox_id: UUID) -> None:
         """If a step of the sandbox has failed, undo its last command and show the instant before it. Returns
@@ -330,16 +352,11 @@ class Host:
 
     async def travel(self, sandbox_id: UUID, request: TravelRequest) -> None:
         """Move in time or between branches. Raises RequestError."""
-        sandbox = await self.open(sandbox_id)
-        is_absolute = isinstance(
-            request, Go | Live
-        )  # its target does not depend on the instant that is shown
-        if not is_absolute:
-            await sandbox.wait_for_arrival()  # a step starts where the last seek ends
-        async with self.lifecycle.locked(sandbox_id) as sandbox:
-            if not is_absolute:
-                await self.wait_for_turn(sandbox)
-            _check_running(sandbox)
+        await self.open(sandbox_id)
+        # These name their destination, so they replace a seek. The others start where it ends.
+        lock = self.lifecycle.locked if isinstance(request, Go | Live) else self.locked_after_arrival
+        async with lock(sandbox_id) as sandbox:
+            sandbox.check_running()
             if isinstance(request, Go | Step | ToBranch) and not sandbox.is_past:
                 await self.settle(sandbox)  # the end of a branch is kept with all events of its instant
             was_paused, branch_before = sandbox.playback.is_paused, sandbox.branch
@@ -359,15 +376,11 @@ class Host:
         """Process all events that are due now, or by the instant `until`, with pauses. Otherwise the next
         command would process them without a pause, and a hundred answers of kubectl can be among them. Raises
         RequestError."""
-        was_saving = sandbox.is_saving
-        sandbox.is_saving = True  # stops the clock, which would bring more events
-        try:
+        with sandbox.holding_clock():  # the clock would bring more events
             while not sandbox.stopped and not self.worker.change(sandbox, self.worker.settle, sandbox, until):
                 await asyncio.sleep(0)
                 await self.wait_for_turn(sandbox)
-        finally:
-            sandbox.is_saving = was_saving
-        _check_running(sandbox)
+        sandbox.check_running()
 
     async def start_over(self, sandbox_id: UUID) -> None:
         """Restart with the same machines and seed, and an empty tape."""
@@ -526,17 +539,11 @@ class Host:
         last_check = self._memory_checked_at
         self._memory_checked_at = time.perf_counter()
         for sandbox in self.worker.sandboxes.values():
-            if sandbox.dormant_since > last_check and sandbox.is_moving and not sandbox.is_saving:
+            if sandbox.dormant_since > last_check and sandbox.is_moving and not sandbox.is_held:
                 self.worker.run_guarded(sandbox, memory.check, sandbox)
         is_unloading = self._unloading is not None and not self._unloading.done()
         if not is_unloading and memory.find_surplus(self.worker.sandboxes.values()):
             self._unloading = self.spawn_with_clocks(self.lifecycle.unload_surplus())
-
-
-def _check_running(sandbox: Sandbox) -> None:
-    """Raise RequestError if the sandbox has stopped because of an error."""
-    if sandbox.stopped:
-        raise RequestError(_(sandbox.stopped))
 
 
 def _check_tape_length(sandbox: Sandbox) -> None:

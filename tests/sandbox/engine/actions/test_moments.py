@@ -323,7 +323,7 @@ async def test_oversized_moment_is_refused_and_releases_the_sandbox(monkeypatch)
     with pytest.raises(moments.MomentRefused, match="download the tape"):
         await create_moment()
     assert not await Moment.objects.aexists()
-    assert not any(sandbox.is_saving for sandbox in host.worker.sandboxes.values())
+    assert not any(sandbox.is_held for sandbox in host.worker.sandboxes.values())
 
 
 async def test_large_moment_drops_answers_but_keeps_the_selected_one(all_answers, monkeypatch):

@@ -102,7 +102,7 @@ async def test_saved_command_waits_if_its_network_has_used_its_time_meanwhile():
     sandbox.client = VISITOR
     await host.wait_for_turn(sandbox)
     command = asyncio.create_task(host.execute(sandbox.id, Say("hello")))
-    while not sandbox.is_saving:
+    while not sandbox.is_held:
         await asyncio.sleep(0)
 
     host.worker.cpu.charge(VISITOR.name, CPU_BURST + 0.1)

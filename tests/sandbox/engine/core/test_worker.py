@@ -202,7 +202,7 @@ def test_sandbox_closed_or_saving_during_a_tick_does_not_advance():
 
     assert next(pieces) is None
     worker.close(closed.id)
-    held.is_saving = True
+    held.is_held = True
     stood = closed.cluster.now, held.cluster.now
     sent = dict(piece for piece in pieces if piece is not None)
 

@@ -308,12 +308,20 @@ class StoppedMessage(TypedDict):
     message: str
 
 
+class DoneMessage(TypedDict):
+    """A request with an `id` was carried out, also if it changed nothing. It follows the replies to a
+    question. After a move in time it follows the `projection`, unless a later move has replaced this one."""
+
+    kind: Literal["done"]
+    id: str
+
+
 class ErrorMessage(TypedDict):
     """A request was refused, and nothing was changed."""
 
     kind: Literal["error"]
     message: str  # the reason
-    id: NotRequired[str]  # of the refused `kubectl` or `apply`
+    id: NotRequired[str]  # of the request
 
 
 class BeatMessage(TypedDict):
@@ -341,10 +349,12 @@ ServerMessage = (
     | MomentMessage
     | QueueMessage
     | StoppedMessage
+    | DoneMessage
     | ErrorMessage
     | BeatMessage
 )
-Notice = BranchesMessage | BesideMessage | PrintedMessage  # sent to all viewers, after the next frame
+# These are sent to all viewers, after the next frame.
+Notice = BranchesMessage | BesideMessage | PrintedMessage | ErrorMessage
 MESSAGE_TYPES = {get_args(get_type_hints(message)["kind"])[0]: message for message in get_args(ServerMessage)}
 
 

@@ -9,9 +9,9 @@ from pydantic import ConfigDict, Field, TypeAdapter, ValidationError
 from pydantic_core import ErrorDetails
 
 from k8sarch.sandbox.limits import MESSAGE_BYTES_MAX
-from k8sarch.sandbox.protocol.requests import COMMAND_ID_PATTERN, REQUEST_TYPES, Request, RequestError
+from k8sarch.sandbox.protocol.requests import REQUEST_ID_PATTERN, REQUEST_TYPES, Request, RequestError
 
-START_OF_COMMAND = re.compile(rf'{{"do":"(?:kubectl|apply)","id":"({COMMAND_ID_PATTERN})"')
+START_OF_REQUEST = re.compile(rf'{{"do":"[a-z_]{{1,40}}","id":"({REQUEST_ID_PATTERN})"')
 
 
 def parse_request(text: str | None) -> Request:
@@ -33,10 +33,10 @@ def is_acknowledgement(text: str | None) -> bool:
     return text is not None and len(text) < 50 and text.startswith('{"do":"seen"')
 
 
-def find_command_id(text: str | None) -> str | None:
-    """Return the ID of a `kubectl` or `apply` message without parsing it, or None for any other message."""
-    match = START_OF_COMMAND.match(text or "")
-    return match[1] if match else None
+def find_request_id(text: str | None) -> str:
+    """Return the ID of a message that begins with `do` and `id`, without parsing it, or else ""."""
+    match = START_OF_REQUEST.match(text or "")
+    return match[1] if match else ""
 
 
 def describe_unknown_request(do: str) -> str:

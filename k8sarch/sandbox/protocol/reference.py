@@ -28,6 +28,10 @@ request in `do`, and the server its message in `kind`:
     {{"do": "inject", "fault": "power_off", "machine": "worker-2"}}
     {{"kind": "error", "message": "There is no such machine."}}
 
+- A request can have an `id` of up to 20 lower-case letters and digits. It then gets exactly one answer with
+  that `id`: `done` or `error`, or the last `printed` for a line in the terminal. Send `do` and `id` first, so
+  that an error can name the `id` even if the rest cannot be read. When a page gets a `projection` with
+  `rights` or a frame with `resumed`, it has missed messages, and stops waiting for earlier answers.
 - Instants are whole microseconds since the cluster began.
 - A *branch* is a line of history. Its name is a letter.
 - A request has at most {MESSAGE_BYTES_MAX // 1024} KiB. Keys that the server does not know are ignored.

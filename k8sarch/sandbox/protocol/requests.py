@@ -35,7 +35,7 @@ DetailLevel = Literal["closer", "map", "crowd", "hidden"]
 ViewLevel = Literal["map", "messages", "bytes"]
 
 FAULT_SETTINGS = ("machine", "process", "controller")
-COMMAND_ID_PATTERN = "[a-z0-9]{1,20}"
+REQUEST_ID_PATTERN = "[a-z0-9]{1,20}"
 REQUEST_TYPES: dict[str, type["Request"]] = {}  # by `do`
 
 
@@ -105,14 +105,21 @@ SceneName = Annotated[str, allow_only(("", *SCENES))]
 BranchLetter = Annotated[str, allow_only(BRANCH_LETTERS)]
 TypedLine = Annotated[str, AfterValidator(check_typed_line)]
 ManifestText = Annotated[str, Field(max_length=MANIFEST_LENGTH_MAX)]
-CommandId = Annotated[str, Field(pattern=f"^{COMMAND_ID_PATTERN}$"), fall_back_to("")]
+RequestId = Annotated[str, Field(pattern=f"^{REQUEST_ID_PATTERN}$"), fall_back_to("")]
 ApproachSeconds = Annotated[int, allow_only(APPROACH_SECONDS)]
 
 
 # Base classes
 
 
-class Request:
+@dataclass(frozen=True, kw_only=True)
+class Envelope:
+    """What every request can have. It is no part of what is asked, so equal requests can differ in it."""
+
+    id: RequestId = field(default="", compare=False, repr=False)  # the answer names it
+
+
+class Request(Envelope):
     """A request of a page. Subclasses are frozen dataclasses, and are validated only when they are parsed."""
 
     do: str
@@ -140,6 +147,10 @@ class CommandRequest(Request):
     """A request that gives the cluster a command. `commands.py` builds that."""
 
     approach: ApproachSeconds | None = None  # if given, an `approach` with these seconds follows
+
+
+class LineRequest(CommandRequest):
+    """A command for the terminal. Its answer is the last `printed`, instead of `done`."""
 
 
 class PlaybackRequest(Request):
@@ -217,24 +228,21 @@ class Heal(FaultRequest):
 
 
 @dataclass(frozen=True)
-class RunLine(CommandRequest):
+class RunLine(LineRequest):
     """Run a line in the terminal: kubectl, where this word can be left out, or a script for the shell.
-    `printed` or `error` follows with the same `id`. Send `do` and `id` first, so that an error can name the
-    `id` even if the rest cannot be read."""
+    The answer is `printed`, or `error` if the line is refused or the sandbox leaves its branch."""
 
     line: TypedLine
-    id: CommandId = ""
     # What the user did, if the page wrote the line: "edited Deployment api: spec.replicas"
     action: Annotated[str, Field(max_length=ACTION_LENGTH_MAX)] = ""
     do: Literal["kubectl"] = "kubectl"
 
 
 @dataclass(frozen=True)
-class Apply(CommandRequest):
+class Apply(LineRequest):
     """Apply a manifest. It is answered like `kubectl`."""
 
     manifest: ManifestText  # YAML, with one or more documents
-    id: CommandId = ""
     do: Literal["apply"] = "apply"
 
 
@@ -328,8 +336,7 @@ class Undo(Request):
 
 @dataclass(frozen=True)
 class Go(TravelRequest):
-    """Show an instant of the branch, or its end if it is shorter. A newer request replaces one that is in
-    progress."""
+    """Show an instant of the branch, or its end if it is shorter. It replaces a seek that is in progress."""
 
     at: Count
     do: Literal["go"] = "go"

@@ -40,7 +40,8 @@ def generate_declarations() -> str:
     blocks = [_format_interface(interface) for interface in interfaces.values()]
     blocks.append(_format_union("ServerMessage", map(format_type, get_args(messages.ServerMessage))))
     requests = [f"{{ {'; '.join(list_members(request).values())} }}" for request in REQUEST_TYPES.values()]
-    blocks.append(_format_union("Request", requests))
+    blocks.append(_format_union("RequestBody", requests))
+    blocks.append("export type Request = RequestBody & { id?: string };\n")
     return "\n".join([HEADER, *blocks])
 
 
@@ -63,7 +64,8 @@ def format_type(annotation: Any) -> str:
 
 
 def list_members(declared: Any) -> dict[str, str]:
-    """Return the declaration of each field of a TypedDict or a request, such as `at?: number`, by name."""
+    """Return the declaration of each field of a TypedDict or a request, such as `at?: number`, by name. The
+    `id` that all requests share is left out."""
     types = get_type_hints(declared)
     if is_typeddict(declared):
         keys = {name: name if name in declared.__required_keys__ else f"{name}?" for name in types}
@@ -72,6 +74,7 @@ def list_members(declared: Any) -> dict[str, str]:
         for field in dataclasses.fields(declared):
             key = field.metadata.get("alias", field.name)
             keys.setdefault(field.name, key if field.default is dataclasses.MISSING else f"{key}?")
+        del keys["id"]
     return {name: f"{key}: {format_type(types[name])}" for name, key in keys.items()}
 
 

@@ -108,6 +108,11 @@ class Timeline:
         return self.state is PAST or isinstance(self.state, Seek)
 
     @property
+    def is_shown(self) -> bool:
+        """Whether the viewers have a projection that the next frame can build on."""
+        return self.seek is None and not self.has_jumped
+
+    @property
     def now(self) -> int:
         """The instant that is shown."""
         return (self.player or self.computed).now

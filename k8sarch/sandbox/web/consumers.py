@@ -47,7 +47,7 @@ from k8sarch.sandbox.protocol.commands import build_command
 from k8sarch.sandbox.protocol.messages import ErrorMessage, Resumed, ServerMessage, encode
 from k8sarch.sandbox.protocol.parsing import (
     describe_unknown_request,
-    find_command_id,
+    find_request_id,
     is_acknowledgement,
     parse_request,
 )
@@ -181,20 +181,33 @@ class SandboxConsumer(PromptConsumer):
         """Carry out the request in a message, or tell the page why not."""
         if not self.has_sandbox:
             return
+        request_id = find_request_id(text_data)
         try:
             self._check_rate(text_data)
             with self.connection.answering():
-                await self.carry_out(await self._parse(text_data))
+                request = await self._parse(text_data)
+                request_id = request.id
+                await self.carry_out(request)
+                await self._confirm(request)
         except StepFailed:
-            await self._send_error(_(NOT_ANSWERED), text_data)
+            await self._send_error(_(NOT_ANSWERED), request_id)
         except RequestError as error:
-            await self._send_error(str(error), text_data)
+            await self._send_error(str(error), request_id)
         except DatabaseError as error:
             log.warning("a request to sandbox %s failed: %s", self.sandbox_id, error)
             if self.connection.shown is None:  # without a projection the page can only reconnect
                 await self.refuse(_(NOT_OPENED), TRY_AGAIN)
             else:  # it could not connect again while the database is down
-                await self._send_error(_("The server could not save that. Try again in a moment."), text_data)
+                await self._send_error(_("The server could not save that. Try again in a moment."), request_id)
+
+    async def _confirm(self, request: Request) -> None:
+        """Answer a request that was carried out, if the page waits for that."""
+        if not request.id or isinstance(request, requests.LineRequest):
+            return
+        if isinstance(request, requests.TravelRequest | requests.Undo):
+            await host.publisher.confirm_after_arrival(self.sandbox_id, self.connection, request.id)
+        else:
+            await self.send_message({"kind": "done", "id": request.id})
 
     def _check_rate(self, text: str | None) -> None:
         """Raise RequestError if the page sends too fast. Acknowledgements are cheap, and counted apart."""
@@ -277,7 +290,7 @@ class SandboxConsumer(PromptConsumer):
                     await self._resynchronize()
             case requests.Attend(level):
                 await host.set_detail_level(self.sandbox_id, self.connection, level)
-            case requests.RunLine() | requests.Apply():
+            case requests.LineRequest():
                 await self.execute(self._build_command(request), request.id, request.approach)
             case requests.SendVisitors(service):
                 await self._check_visitors(service)
@@ -442,11 +455,10 @@ class SandboxConsumer(PromptConsumer):
     async def _send_queue_position(self, position: int) -> None:
         await self.send_message({"kind": "queue", "place": position})
 
-    async def _send_error(self, reason: str, refused_text: str | None = None) -> None:
-        """Send an error. If the refused message is for the terminal, the error has its ID."""
+    async def _send_error(self, reason: str, request_id: str = "") -> None:
         error: ErrorMessage = {"kind": "error", "message": reason}
-        if command_id := find_command_id(refused_text):
-            error["id"] = command_id
+        if request_id:
+            error["id"] = request_id
         await self.send_message(error)
 
     async def refuse(self, reason: str, code: int) -> None:

@@ -6,10 +6,11 @@ from uuid import UUID
 from k8sarch.sandbox.engine.core.frames import Update, describe_branches, describe_comparison
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
-from k8sarch.sandbox.engine.delivery.connection import CLOSER
+from k8sarch.sandbox.engine.delivery.connection import CLOSER, Connection
 from k8sarch.sandbox.engine.delivery.connections import Connections
 from k8sarch.sandbox.engine.delivery.verdicts import Verdicts
 from k8sarch.sandbox.engine.delivery.views import Views
+from k8sarch.sandbox.protocol.messages import encode
 
 
 class Publisher:
@@ -17,6 +18,7 @@ class Publisher:
 
     def __init__(self, worker: Worker, connections: Connections, verdicts: Verdicts, views: Views) -> None:
         self._worker, self._connections, self._verdicts, self._views = worker, connections, verdicts, views
+        self._moves: dict[Connection, tuple[UUID, str]] = {}  # the sandbox and the ID of an unanswered request
 
     async def send_everything(self, sandbox_id: UUID) -> None:
         """Send the whole projection and all branches to every connection."""
@@ -49,17 +51,36 @@ class Publisher:
 
     async def send_result(self, sandbox: Sandbox) -> None:
         """Show the result of a command at once."""
-        if sandbox.viewers and not sandbox.timeline.has_jumped and sandbox.timeline.seek is None:
+        if sandbox.viewers and sandbox.timeline.is_shown:
             frame = self._worker.take_update(sandbox, time.perf_counter())
             if frame is not None:
                 now = time.monotonic()
                 await self.send_frame(sandbox.id, frame, now)
                 await self._connections.send_frames(sandbox.id, now)
 
+    async def confirm_after_arrival(self, sandbox_id: UUID, connection: Connection, request_id: str) -> None:
+        """Answer a move in time when the page has its destination, or makes the next move."""
+        await self._confirm_move(connection)
+        self._moves[connection] = sandbox_id, request_id
+
+    async def _confirm_move(self, connection: Connection) -> None:
+        if move := self._moves.pop(connection, None):
+            sandbox_id, request_id = move
+            await self._connections.send(sandbox_id, connection, encode({"kind": "done", "id": request_id}))
+
+    async def _confirm_arrivals(self) -> None:
+        for connection in list(self._moves):
+            move = self._moves.get(connection)
+            sandbox = move and self._worker.sandboxes.get(move[0])
+            if not sandbox or sandbox.stopped or sandbox.timeline.is_shown:
+                await self._confirm_move(connection)
+
     async def send_due(self, now: float) -> None:
-        """Send the frames that are due at `now` (monotonic), and what is new in the views."""
+        """Send the frames that are due at `now` (monotonic), what is new in the views, and the answers to
+        the moves that have arrived."""
         for sandbox_id in self._connections.list_due_sandboxes(now):
             await self._connections.send_frames(sandbox_id, now)
         for sandbox_id, text, connections in self._views.due():
             for connection in connections:
                 await self._connections.send(sandbox_id, connection, text)
+        await self._confirm_arrivals()

@@ -76,7 +76,9 @@ class MachineFault(Fault):
         self.target(world)
 
     def target(self, world: World) -> Machine:
-        """Return the affected machine. Raises FaultError if it does not exist."""
+        """Return the affected machine. Raises FaultError if it does not exist, or runs the terminal."""
+        if self.machine == "workstation":
+            raise FaultError("The workstation runs your terminal, so it cannot have a fault.")
         if self.machine not in world.machines:
             raise FaultError(f"There is no machine {self.machine!r} in this cluster.")
         return world.machine(self.machine)

@@ -198,7 +198,9 @@ class SandboxConsumer(PromptConsumer):
             if self.connection.shown is None:  # without a projection the page can only reconnect
                 await self.refuse(_(NOT_OPENED), TRY_AGAIN)
             else:  # it could not connect again while the database is down
-                await self._send_error(_("The server could not save that. Try again in a moment."), request_id)
+                await self._send_error(
+                    _("The server could not save that. Try again in a moment."), request_id
+                )
 
     async def _confirm(self, request: Request) -> None:
         """Answer a request that was carried out, if the page waits for that."""

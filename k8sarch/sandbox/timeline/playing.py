@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from k8sarch.cluster import Cluster, CommandError, parse_command
+from k8sarch.cluster import Cluster, Command, CommandError, parse_command
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
@@ -10,6 +10,18 @@ from k8sarch.sandbox.watchdog import StepFailed, watchdog
 # Events of the cluster between two checks of the real clock. Most take less than 0.1 ms, but a long list that
 # kubectl prints takes 100 ms, and many can be due at the same instant.
 EVENTS_PER_CHECK = 4
+
+
+def execute_saved(cluster: Cluster, branch: Branch, command: Command | str) -> int:
+    """Execute the next command of a tape, or its line, and return the number of its change.
+
+    It is too late to refuse a saved command. So a CommandError becomes StepFailed, which has it undone.
+    """
+    watchdog.moved(branch.letter, cluster.command_count + 1, cluster.now)
+    try:
+        return cluster.execute(parse_command(command) if isinstance(command, str) else command)
+    except CommandError as error:
+        raise StepFailed(watchdog.place) from error
 
 
 def play(cluster: Cluster, branch: Branch, until: int, events_max: int) -> bool:
@@ -20,11 +32,7 @@ def play(cluster: Cluster, branch: Branch, until: int, events_max: int) -> bool:
     if cluster.command_count < len(lines) and lines[cluster.command_count][0] <= until:
         at, line = lines[cluster.command_count]
         if cluster.run(at, events_max) < events_max:
-            watchdog.moved(branch.letter, cluster.command_count + 1, cluster.now)
-            try:
-                cluster.execute(parse_command(line))
-            except CommandError as error:  # another release has accepted it
-                raise StepFailed(watchdog.place) from error
+            execute_saved(cluster, branch, line)
         return False
     return cluster.run(until, events_max) < events_max
 

@@ -43,7 +43,13 @@ from k8sarch.sandbox.protocol.messages import BecauseMessage, CausedMessage, Pro
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage.cache import Cache
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshot
-from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play, play_in_steps, play_through
+from k8sarch.sandbox.timeline.playing import (
+    EVENTS_PER_CHECK,
+    execute_saved,
+    play,
+    play_in_steps,
+    play_through,
+)
 from k8sarch.sandbox.timeline.snapshots import World, restore, self_disposing
 from k8sarch.sandbox.timeline.timeline import LIVE, PAST, Timeline
 from k8sarch.sandbox.watchdog import Place, StepFailed, watchdog
@@ -255,8 +261,7 @@ class Worker:
         branch, cluster = sandbox.branch, sandbox.cluster
         branch.note_digest(cluster)
         sandbox.differs = None
-        watchdog.moved(branch.letter, cluster.command_count + 1, cluster.now)
-        number = cluster.execute(command)
+        number = execute_saved(cluster, branch, command)
         if request_id:
             sandbox.output.kubectl[number] = request_id
         branch.tape = branch.tape.with_line(cluster.now, command.line())

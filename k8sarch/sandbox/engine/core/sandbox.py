@@ -9,6 +9,7 @@ from typing import Protocol
 from uuid import UUID
 
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop
 
 from k8sarch.cluster import (
     Change,
@@ -45,6 +46,7 @@ FRAME_PERIOD = 0.05  # real seconds: twenty frames a second look smooth, so no f
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet
 FIRST_COMMAND_STEP = 30_000_000  # the experiment on the home page begins at a multiple of these microseconds
 
+LEFT_BRANCH = gettext_noop("The cluster changed to another branch before the answer arrived.")
 FAILURES_SHOWN = 4  # failed requests of one frame
 
 
@@ -240,6 +242,13 @@ class Sandbox:
         """Continue in a new branch that begins at the shown instant."""
         self.timeline.enter(fork)
         self.playback.leave_past()
+        self.abandon_lines(_(LEFT_BRANCH))
+
+    def abandon_lines(self, reason: str) -> None:
+        """Answer the lines whose output a terminal still waits for, with an error after the next frame."""
+        for request_id in self.output.kubectl.values():
+            self.output.notices.append({"kind": "error", "message": reason, "id": request_id})
+        self.output.kubectl.clear()
 
     async def wait_for_arrival(self, seconds_max: float = ARRIVAL_MAX) -> None:
         """Wait until the sandbox shows the instant that it is on its way to. Raises RequestError if that

@@ -31,7 +31,7 @@ from k8sarch.sandbox.engine.core.collector import GC_THRESHOLDS
 from k8sarch.sandbox.engine.core.cpu_shares import LONG_SLICE, Account, CpuShares, choose_account
 from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED, UNDOING, call_guarded, stop_reason_for
 from k8sarch.sandbox.engine.core.playback import Playback
-from k8sarch.sandbox.engine.core.sandbox import FRAME_PERIOD, QUIET_AFTER, Sandbox
+from k8sarch.sandbox.engine.core.sandbox import FRAME_PERIOD, LEFT_BRANCH, QUIET_AFTER, Sandbox
 from k8sarch.sandbox.engine.core.tasks import OpenTask, TaskSpec
 from k8sarch.sandbox.engine.core.template import Template, identify
 from k8sarch.sandbox.limits import ANSWER_COST_MAX, HISTORY_REPLAY_PERIOD
@@ -351,6 +351,8 @@ class Worker:
     def _start_seek(self, sandbox: Sandbox, branch: Branch, at: int) -> None:
         if not sandbox.is_past:
             sandbox.absorb()  # the next changes belong to another history
+        if branch is not sandbox.branch:
+            sandbox.abandon_lines(_(LEFT_BRANCH))
         sandbox.output.timers.cluster = sandbox.cluster  # so that they notice when it is replaced
         sandbox.playback.jump(sandbox.now)
         if sandbox.timeline.depart(branch, at):

@@ -60,6 +60,12 @@ class Publisher:
                 await self.send_frame(sandbox.id, frame, now)
                 await self._connections.send_frames(sandbox.id, now)
 
+    async def send_last_output(self, sandbox: Sandbox, reason: str) -> None:
+        """Answer all lines of a sandbox that is about to be replaced. Those that still run get `reason`."""
+        sandbox.abandon_lines(reason)
+        notices, sandbox.output.notices = sandbox.output.notices, []
+        await self._connections.send_notices(sandbox.id, notices, time.monotonic())
+
     async def confirm_after_arrival(self, sandbox_id: UUID, connection: Connection, request_id: str) -> None:
         """Answer a move in time when the page has its destination, or makes the next move."""
         await self._confirm_move(connection)

@@ -17,6 +17,7 @@ from asgiref.sync import sync_to_async
 from django.db import DatabaseError
 from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop
 
 from k8sarch.cluster import ApiCall, ByInstructor, Command, HangUp, Tape, release
 from k8sarch.sandbox.engine.core import dormancy
@@ -37,7 +38,6 @@ from k8sarch.sandbox.engine.host.saving import Saver
 from k8sarch.sandbox.engine.host.slicer import Slicer
 from k8sarch.sandbox.limits import MOMENT_QUEUE_TIMEOUT, START_OVER_PERIOD, TAPE_LINES_MAX
 from k8sarch.sandbox.metrics import COMMANDS, LATENESS
-from k8sarch.sandbox.protocol.messages import ErrorMessage
 from k8sarch.sandbox.protocol.requests import (
     DetailLevel,
     DropBranch,
@@ -68,6 +68,8 @@ IDLE_TICK_PERIOD = 0.5  # real seconds between two ticks while all sandboxes are
 TICK_BUDGET_IN_FAILOVER = 0.008
 RESTART_DELAY = 1.0  # real seconds until the clock task restarts after an error
 CLOCK_PERIOD = 1.0  # real seconds between two saves of the clocks
+
+STARTED_OVER = gettext_noop("The cluster was started over before the answer arrived.")
 
 
 class Host:
@@ -291,9 +293,7 @@ class Host:
 
     async def _reopen_after_failure(self, failed: Sandbox, *, is_retry: bool) -> None:
         """Replace a sandbox by what the database has of it, and show that to its viewers."""
-        for request_id in failed.output.kubectl.values():  # the terminal waits for their output
-            error: ErrorMessage = {"kind": "error", "message": _(UNDOING), "id": request_id}
-            await self.connections.broadcast(failed.id, error)
+        await self.publisher.send_last_output(failed, _(UNDOING))
         try:
             reopened = await self.lifecycle.reopen(failed)
         except (RequestError, DatabaseError):
@@ -388,6 +388,7 @@ class Host:
             await self.wait_for_turn(sandbox)
             await asyncio.sleep(max(0.0, sandbox.opened_at + START_OVER_PERIOD - time.monotonic()))
             attempt = await sync_to_async(store.start_over)(sandbox_id)
+            await self.publisher.send_last_output(sandbox, _(STARTED_OVER))
             spec = sandbox.tape.spec
             try:
                 await self.slicer.run(self.worker.warm_up_in_steps(sandbox_id, spec), sandbox.client)

@@ -266,6 +266,8 @@ class Worker:
             sandbox.output.kubectl[number] = request_id
         branch.tape = branch.tape.with_line(cluster.now, command.line())
         branch.end = cluster.now
+        if len(branch.tape.lines) == branch.own_from + 1:  # a branch is named after its first command
+            sandbox.output.notices.append(frames.describe_branches(sandbox))
         sandbox.acted_at = time.perf_counter()
         sandbox.absorb()
         sandbox.playback.start_again(cluster.now)

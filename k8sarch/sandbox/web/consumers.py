@@ -388,14 +388,22 @@ class SandboxConsumer(PromptConsumer):
         await self.before_projection(sandbox)
         if self.is_exercise and await sync_to_async(store.find_command_refusal)(self.sandbox_id):
             sandbox.playback.pause(sandbox.now)
-        # handed over or deleted meanwhile
-        if self.connection not in host.connections.get_viewers(self.sandbox_id):
+        if not self._is_viewer:
+            return
+        sandbox = await host.open(self.sandbox_id)  # it may have started over meanwhile
+        await host.publisher.update_stream(sandbox)
+        if not self._is_viewer:
             return
         if not await self._resume_stream(hello):
             await self._send_projection(sandbox, hello.since)
         self.connection.printed = host.connections.streams[self.sandbox_id].printed_last
         await self._send_output_since(hello.printed)
         await self._send_branches(sandbox)
+
+    @property
+    def _is_viewer(self) -> bool:
+        """Whether the page has joined, and the sandbox was not handed over or deleted since."""
+        return self.connection in host.connections.get_viewers(self.sandbox_id)
 
     async def before_projection(self, sandbox: Sandbox) -> None:
         """Hook for subclasses: the sandbox is in memory, and its projection is about to be sent."""
@@ -410,7 +418,7 @@ class SandboxConsumer(PromptConsumer):
         if frame is None:
             return False
         frame["resumed"] = {"changes": frame["number"] - frame["after"], "from": hello.since}
-        self.connection.shown = frame["number"]
+        host.connections.attach(self.sandbox_id, self.connection, frame["number"])
         await self.send_message(frame)
         return True
 
@@ -418,6 +426,7 @@ class SandboxConsumer(PromptConsumer):
         """Send the present state to a page that was behind and has caught up."""
         await host.worker.cpu.turn(self._account)
         sandbox = await host.open(self.sandbox_id)
+        await host.publisher.update_stream(sandbox)
         await self._send_projection(sandbox, self.connection.shown)
         await self._send_branches(sandbox)
         await self._send_output_since(self.connection.printed)
@@ -430,7 +439,7 @@ class SandboxConsumer(PromptConsumer):
         if since is not None and since <= number:
             resumed = {"changes": number - since, "from": since}
         streams = host.connections.streams[sandbox.id]
-        self.connection.shown = number
+        host.connections.attach(sandbox.id, self.connection, number)
         projection.update(
             {
                 "rights": self.right,

@@ -44,6 +44,11 @@ class Connections:
         if not connections:
             self.by_sandbox.pop(sandbox_id, None)
 
+    def attach(self, sandbox_id: UUID, connection: Connection, number: int) -> None:
+        """Let the next frames follow on a message for this connection alone, which shows that number."""
+        connection.shown = number
+        self.streams[sandbox_id].repeat_state(connection.level)
+
     # Closing
 
     async def close_all(self, sandbox_id: UUID, code: int = TRY_AGAIN) -> None:
@@ -144,7 +149,7 @@ class Connections:
             return
         frame = self.merge_missed_frames(sandbox_id, connection.shown)
         if frame is not None:
-            connection.shown = frame["number"]
+            self.attach(sandbox_id, connection, frame["number"])
             await self.send(sandbox_id, connection, encode(frame))
 
     def merge_missed_frames(self, sandbox_id: UUID, since: int, stream_id: str | None = None) -> Frame | None:

@@ -20,7 +20,7 @@ class Publisher:
         self._worker, self._connections, self._verdicts, self._views = worker, connections, verdicts, views
         self._moves: dict[
             Connection, tuple[UUID, str]
-        ] = {}  # the sandbox and the ID of an unanswered request
+        ] = {}  # unanswered: the sandbox and the request ID
 
     async def send_everything(self, sandbox_id: UUID) -> None:
         """Send the whole projection and all branches to every connection."""
@@ -51,14 +51,18 @@ class Publisher:
         if verdict is not None:
             self._verdicts.add(sandbox_id, verdict)
 
-    async def send_result(self, sandbox: Sandbox) -> None:
-        """Show the result of a command at once."""
+    async def update_stream(self, sandbox: Sandbox) -> None:
+        """Put what has changed into the stream now, instead of at the next tick. Call this before a page
+        joins the stream, so that no earlier state can reach it afterwards."""
         if sandbox.viewers and sandbox.timeline.is_shown:
             frame = self._worker.take_update(sandbox, time.perf_counter())
             if frame is not None:
-                now = time.monotonic()
-                await self.send_frame(sandbox.id, frame, now)
-                await self._connections.send_frames(sandbox.id, now)
+                await self.send_frame(sandbox.id, frame, time.monotonic())
+
+    async def send_result(self, sandbox: Sandbox) -> None:
+        """Show the result of a command at once."""
+        await self.update_stream(sandbox)
+        await self._connections.send_frames(sandbox.id, time.monotonic())
 
     async def send_last_output(self, sandbox: Sandbox, reason: str) -> None:
         """Answer all lines of a sandbox that is about to be replaced. Those that still run get `reason`."""

@@ -153,6 +153,7 @@ class Streams:
         self.due_at = inf  # real clock; no frame is due before it
         self.kept: deque[Kept] = deque()
         self._kept_rows = 0
+        self._dropped_number = -1  # of the last frame that is no longer kept
         self.state: dict[str, object] = {}
 
     def numbered(self, notice: Notice) -> Notice:
@@ -196,6 +197,11 @@ class Streams:
             self.pending[HIDDEN].add({**frame, "messages": []}, HIDDEN_PERIOD)
         self._note_due()
 
+    def repeat_state(self, level: DetailLevel) -> None:
+        """Put the whole state of the clock into the next frame of a level. A page that has just come to this
+        level can have another state than the last frame had."""
+        self.pending[level].state = {}
+
     def _note_due(self) -> None:
         due_times = [
             pending.sent_at + pending.wait for pending in self.pending.values() if pending.frame is not None
@@ -228,15 +234,22 @@ class Streams:
         self.kept.append(Kept(now, after, frame["number"], rows, is_still(frame), text))
         self._kept_rows += rows
         while self.kept and (self._kept_rows > KEPT_ROWS_MAX or now - self.kept[0].added_at > KEPT_SECONDS):
-            self._kept_rows -= self.kept.popleft().rows
+            dropped = self.kept.popleft()
+            self._kept_rows -= dropped.rows
+            self._dropped_number = dropped.number
 
     def gap(self, since: int, now: float) -> Frame | None:
-        """Return everything after the number `since` as one frame; None if that is not kept any more."""
-        if not self.kept or self.kept[0].after > since or since > self.kept[-1].number:
+        """Return what a page may have missed since it got the number `since`, as one frame; None if that is
+        not kept any more.
+
+        Timers and verdicts change without a new number, so this includes the frames with that very number.
+        A page that has them already gets the same rows again.
+        """
+        if not self.kept or since <= self._dropped_number:
             return None
-        missed = [orjson.loads(kept.text) for kept in self.kept if kept.number > since]
-        if not missed:
-            missed = [{**orjson.loads(self.kept[-1].text), "rows": [], "after": since}]
+        if not self.kept[0].after <= since <= self.kept[-1].number:
+            return None
+        missed = [orjson.loads(kept.text) for kept in self.kept if kept.number >= since]
         pending = Pending()
         for frame in missed:
             pending.add(frame, 0.0)

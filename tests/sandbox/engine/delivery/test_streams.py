@@ -214,11 +214,11 @@ def test_gap_is_limited_by_rows_and_age():
         streams.add(frame(number, URGENT), 0.0)
     assert streams.gap(0, 0.0) is not None
     streams.add(frame(KEPT_ROWS_MAX + 1, URGENT), 0.0)
-    assert streams.gap(0, 0.0) is None and streams.gap(1, 0.0) is not None
+    assert streams.gap(1, 0.0) is None and streams.gap(2, 0.0) is not None
     streams.add(frame(KEPT_ROWS_MAX + 2, URGENT), KEPT_SECONDS + 1)
 
-    assert streams.gap(KEPT_ROWS_MAX, 0.0) is None
-    assert streams.gap(KEPT_ROWS_MAX + 1, 0.0) is not None
+    assert streams.gap(KEPT_ROWS_MAX + 1, 0.0) is None
+    assert streams.gap(KEPT_ROWS_MAX + 2, 0.0) is not None
     assert streams.gap(KEPT_ROWS_MAX + 3, 0.0) is None, "nobody has seen what was never sent"
 
 
@@ -228,7 +228,23 @@ def test_clock_only_frames_are_merged():
         streams.add(frame(number, *[URGENT] * (number == 50)), number / 20)
 
     assert len(streams.kept) == 3
-    assert [streams.gap(since, 5.0)["rows"] for since in (0, 20, 49, 50, 80)] == [[URGENT]] * 3 + [[]] * 2
+    assert [streams.gap(since, 5.0)["rows"] for since in (0, 20, 50, 51, 80)] == [[URGENT]] * 3 + [[]] * 2
+
+
+def test_gap_includes_what_changed_without_a_new_number():
+    streams, timer = started(), ("timers", "eviction", {"due": 300})
+    streams.add(frame(1, timer, after=1), 0.1)
+
+    assert timer in streams.gap(1, 0.2)["rows"]
+
+
+def test_page_that_joins_gets_the_whole_state_with_the_next_frame():
+    streams = started()
+    streams.add(frame(1, paused=True), 0.1)
+    streams.repeat_state(HIDDEN)
+    streams.add(frame(1, paused=False), 0.2)
+
+    assert dict(streams.due(HIDDEN_PERIOD))[HIDDEN]["paused"] is False
 
 
 def test_restart_discards_old_frames():

@@ -1,5 +1,6 @@
-"""Create the tables. A database of commit 05e1644a skips this migration, and the next one converts it."""
+"""Create the tables. A database that has all the replaced migrations already has them."""
 
+import datetime
 import uuid
 
 import django.db.models.deletion
@@ -61,6 +62,16 @@ class Migration(migrations.Migration):
         ('courses', '0042_possible_points'),
         ('courses', '0043_excused_predictions'),
         ('courses', '0044_reopenings'),
+        ('courses', '0002_convert_old_tables'),
+        ('courses', '0003_scored_steps'),
+        ('courses', '0004_groups'),
+        ('courses', '0005_final_grades'),
+        ('courses', '0006_exam_questions'),
+        ('courses', '0007_lms_columns'),
+        ('courses', '0008_overview'),
+        ('courses', '0009_live_classes'),
+        ('courses', '0010_exam_entry_and_predictions'),
+        ('courses', '0011_exam_clocks'),
     ]
 
     initial = True
@@ -146,6 +157,8 @@ class Migration(migrations.Migration):
                 ('opened_at', models.DateTimeField(auto_now_add=True)),
                 ('progressed_at', models.DateTimeField()),
                 ('finished_at', models.DateTimeField(blank=True, null=True)),
+                ('scored_steps', models.JSONField(blank=True, null=True)),
+                ('is_skip_graded', models.BooleanField(db_default=False, default=False)),
             ],
             options={
                 'verbose_name_plural': 'lesson progress',
@@ -187,6 +200,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'constraints': [models.UniqueConstraint(fields=('learner', 'lesson', 'quiz'), name='one_answer_a_quiz')],
+                'indexes': [models.Index(fields=['learner', 'lesson', 'is_right', 'tries'], name='first_tries')],
             },
         ),
         migrations.CreateModel(
@@ -203,9 +217,11 @@ class Migration(migrations.Migration):
                 ('changed', models.JSONField(blank=True, default=dict)),
                 ('measured', models.JSONField(blank=True, default=dict)),
                 ('created_at', models.DateTimeField(auto_now_add=True)),
+                ('is_graded', models.BooleanField(db_default=False, default=False)),
             ],
             options={
                 'constraints': [models.UniqueConstraint(fields=('learner', 'lesson'), name='one_prediction_a_lesson'), models.CheckConstraint(condition=models.Q(('number__isnull', False), models.Q(('choice', ''), _negated=True), models.Q(('shape', ''), _negated=True), _connector='OR'), name='a_prediction_says_something')],
+                'indexes': [models.Index(fields=['learner', 'lesson', 'is_right'], name='right_predictions')],
             },
         ),
         migrations.CreateModel(
@@ -240,10 +256,11 @@ class Migration(migrations.Migration):
                 ('misconception', models.CharField(blank=True, max_length=60)),
                 ('seconds', models.PositiveIntegerField(blank=True, null=True)),
                 ('created_at', models.DateTimeField()),
+                ('is_held', models.BooleanField(db_default=False, default=False)),
             ],
             options={
                 'verbose_name_plural': 'tries',
-                'indexes': [models.Index(fields=['learner', 'subject'], name='tries_of_a_subject')],
+                'indexes': [models.Index(fields=['learner', 'subject'], name='tries_of_a_subject'), models.Index(condition=models.Q(('is_held', True)), fields=['learner', 'misconception', 'subject', 'question', 'is_held'], name='held_misconceptions')],
             },
         ),
         migrations.CreateModel(
@@ -314,17 +331,17 @@ class Migration(migrations.Migration):
                 ('closes_at', models.DateTimeField(blank=True, null=True)),
                 ('unlock_expires_at', models.DateTimeField(blank=True, null=True)),
                 ('lesson', models.CharField(blank=True, max_length=8)),
-                ('pace', models.CharField(choices=[('free', 'Work freely'), ('gathered', 'Gather here'), ('locked', 'Locked to me')], default='free', max_length=8)),
-                ('is_paused', models.BooleanField(default=False)),
                 ('held_before', models.PositiveSmallIntegerField(blank=True, choices=[(2, 'Act'), (4, 'Explain')], null=True)),
-                ('plan', models.CharField(blank=True, db_default='', default='', max_length=60)),
                 ('time_zone', models.CharField(blank=True, db_default='', default='', max_length=60)),
-                ('plan_step', models.PositiveSmallIntegerField(blank=True, null=True)),
                 ('called_at', models.DateTimeField(blank=True, null=True)),
-                ('joining_shown_at', models.DateTimeField(blank=True, null=True)),
                 ('created_at', models.DateTimeField(auto_now_add=True)),
                 ('instructors', models.ManyToManyField(related_name='classrooms', to=settings.AUTH_USER_MODEL)),
                 ('assistants', models.ManyToManyField(blank=True, related_name='assisted_classrooms', to=settings.AUTH_USER_MODEL)),
+                ('drops', models.JSONField(blank=True, db_default={}, default=dict)),
+                ('weights', models.JSONField(blank=True, db_default={}, default=dict)),
+                ('demo', models.CharField(blank=True, choices=[('pending', 'Pending'), ('filled', 'Filled')], db_default='', default='', max_length=8)),
+                ('live_group', models.CharField(blank=True, db_default='', default='', max_length=60)),
+                ('projector', models.CharField(choices=[('join', 'how to join'), ('votes', 'the predictions'), ('results', 'predictions and results'), ('curves', 'the recovery curves')], db_default='join', default='join', max_length=8)),
             ],
         ),
         migrations.CreateModel(
@@ -354,21 +371,10 @@ class Migration(migrations.Migration):
                 ('name', models.CharField(blank=True, max_length=60)),
                 ('started_at', models.DateTimeField(auto_now_add=True)),
                 ('ended_at', models.DateTimeField(blank=True, null=True)),
+                ('seen_at', models.DateTimeField(db_default=django.db.models.functions.datetime.Now(), default=django.utils.timezone.now)),
             ],
             options={
                 'constraints': [models.UniqueConstraint(condition=models.Q(('ended_at__isnull', True)), fields=('classroom',), name='one_running_session_a_class')],
-            },
-        ),
-        migrations.CreateModel(
-            name='SessionFrame',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('session', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='frames', to='courses.classsession')),
-                ('recorded_at', models.DateTimeField()),
-                ('shown', models.BinaryField()),
-            ],
-            options={
-                'indexes': [models.Index(fields=['session', 'recorded_at'], name='frames_in_order')],
             },
         ),
         migrations.CreateModel(
@@ -392,10 +398,10 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('membership', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='hands', to='courses.membership')),
                 ('lesson', models.CharField(blank=True, max_length=8)),
-                ('sandbox', models.UUIDField()),
-                ('attempt', models.PositiveIntegerField()),
-                ('branch', models.CharField(max_length=1)),
-                ('at', models.BigIntegerField()),
+                ('sandbox', models.UUIDField(blank=True, null=True)),
+                ('attempt', models.PositiveIntegerField(default=0)),
+                ('branch', models.CharField(blank=True, max_length=1)),
+                ('at', models.BigIntegerField(default=0)),
                 ('of', models.CharField(blank=True, max_length=300)),
                 ('message', models.CharField(blank=True, max_length=200)),
                 ('raised_at', models.DateTimeField(auto_now_add=True)),
@@ -412,13 +418,14 @@ class Migration(migrations.Migration):
                 ('classroom', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='offers', to='courses.classroom')),
                 ('membership', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='offers', to='courses.membership')),
                 ('by', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL)),
-                ('kind', models.CharField(choices=[('hint', 'hint'), ('question', 'question'), ('pointer', 'pointer'), ('fork', 'fork'), ('scenario', 'scenario')], max_length=10)),
+                ('kind', models.CharField(choices=[('message', 'message'), ('question', 'question'), ('fork', 'fork')], max_length=10)),
                 ('lesson', models.CharField(blank=True, max_length=8)),
                 ('message', models.CharField(blank=True, max_length=500)),
                 ('content', models.JSONField(blank=True, default=dict)),
                 ('created_at', models.DateTimeField(auto_now_add=True)),
                 ('revealed_at', models.DateTimeField(blank=True, null=True)),
                 ('withdrawn_at', models.DateTimeField(blank=True, null=True)),
+                ('exam', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='announcements', to='courses.classexam')),
             ],
             options={
                 'indexes': [models.Index(fields=['classroom', 'kind', 'id'], name='offers_of_a_class')],
@@ -439,18 +446,6 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
-            name='Board',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('classroom', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='boards', to='courses.classroom')),
-                ('lesson', models.CharField(max_length=8)),
-                ('shown_at', models.DateTimeField(auto_now_add=True)),
-                ('votes_shown_at', models.DateTimeField(blank=True, null=True)),
-                ('revealed_at', models.DateTimeField(blank=True, null=True)),
-                ('closed_at', models.DateTimeField(blank=True, null=True)),
-            ],
-        ),
-        migrations.CreateModel(
             name='ClassFault',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
@@ -458,12 +453,8 @@ class Migration(migrations.Migration):
                 ('lesson', models.CharField(max_length=8)),
                 ('lines', models.JSONField()),
                 ('label', models.CharField(max_length=120)),
-                ('at', models.BigIntegerField()),
-                ('event', models.PositiveSmallIntegerField(default=1)),
                 ('by', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL)),
                 ('created_at', models.DateTimeField(auto_now_add=True)),
-                ('shown_at', models.DateTimeField(db_default=django.db.models.functions.datetime.Now())),
-                ('shows_curves', models.BooleanField(db_default=False, default=False)),
                 ('closed_at', models.DateTimeField(blank=True, null=True)),
             ],
         ),
@@ -482,8 +473,7 @@ class Migration(migrations.Migration):
                 ('curve', models.JSONField(blank=True, default=list)),
                 ('reached', models.BigIntegerField(default=0)),
                 ('marks', models.JSONField(blank=True, default=dict)),
-                ('events', models.JSONField(blank=True, default=list)),
-                ('arrived', models.PositiveSmallIntegerField(default=0)),
+                ('at', models.BigIntegerField(db_default=0, default=0)),
             ],
             options={
                 'verbose_name_plural': 'outcomes of class faults',
@@ -616,6 +606,10 @@ class Migration(migrations.Migration):
                 ('proofs', models.JSONField(blank=True, default=dict)),
                 ('proved_under', models.CharField(blank=True, max_length=32)),
                 ('released_at', models.DateTimeField(blank=True, null=True)),
+                ('has_partial_credit', models.BooleanField(db_default=False, default=False)),
+                ('questions', models.PositiveSmallIntegerField(db_default=0, default=0)),
+                ('task_weight', models.PositiveSmallIntegerField(db_default=5, default=5)),
+                ('start_code', models.CharField(blank=True, db_default='', default='', max_length=8)),
             ],
         ),
         migrations.CreateModel(
@@ -629,6 +623,9 @@ class Migration(migrations.Migration):
                 ('ends_at', models.DateTimeField()),
                 ('is_collected', models.BooleanField(db_default=False, default=False)),
                 ('share', models.FloatField(blank=True, null=True)),
+                ('device', models.CharField(blank=True, db_default='', default='', max_length=64)),
+                ('clock_checked_at', models.DateTimeField(blank=True, db_index=True, null=True)),
+                ('time_added', models.DurationField(db_default=datetime.timedelta(0), default=datetime.timedelta)),
             ],
         ),
         migrations.CreateModel(
@@ -729,6 +726,7 @@ class Migration(migrations.Migration):
                 ('line_items_url', models.TextField(blank=True)),
                 ('roster_tried_at', models.DateTimeField(blank=True, null=True)),
                 ('roster_error', models.TextField(blank=True)),
+                ('appointed', models.ManyToManyField(blank=True, related_name='+', to=settings.AUTH_USER_MODEL)),
             ],
             options={
                 'constraints': [models.UniqueConstraint(fields=('deployment', 'context_id'), name='one_class_an_lms_course')],
@@ -741,6 +739,7 @@ class Migration(migrations.Migration):
                 ('membership', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='lms_member', to='courses.membership')),
                 ('subject', models.CharField(max_length=255)),
                 ('is_enrolled', models.BooleanField(default=True)),
+                ('group', models.CharField(blank=True, db_default='', default='', max_length=60)),
             ],
             options={
                 'verbose_name': 'LMS member',
@@ -750,9 +749,14 @@ class Migration(migrations.Migration):
             name='LineItem',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('assignment', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='line_item', to='courses.assignment')),
+                ('assignment', models.OneToOneField(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='line_item', to='courses.assignment')),
                 ('deployment', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to='lti_tool.ltideployment')),
                 ('url', models.TextField()),
+                ('checked_for', models.TextField(blank=True, db_default='', default='')),
+                ('classroom', models.OneToOneField(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='line_item', to='courses.classroom')),
+                ('label', models.TextField(blank=True, db_default='', default='')),
+                ('warning', models.TextField(blank=True, db_default='', default='')),
+                ('week', models.OneToOneField(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='line_item', to='courses.week')),
             ],
         ),
         migrations.CreateModel(
@@ -775,6 +779,7 @@ class Migration(migrations.Migration):
                 ('possible', models.PositiveSmallIntegerField(blank=True, null=True)),
                 ('before', models.DecimalField(blank=True, decimal_places=2, max_digits=7, null=True)),
                 ('reason', models.CharField(max_length=500)),
+                ('is_excused', models.BooleanField(db_default=False, default=False)),
             ],
         ),
         migrations.CreateModel(
@@ -795,7 +800,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('membership', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to='courses.membership')),
-                ('assignment', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to='courses.assignment')),
+                ('assignment', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='+', to='courses.assignment')),
                 ('content', models.JSONField(default=dict)),
                 ('target', models.CharField(max_length=16)),
                 ('state', models.CharField(default='waiting', max_length=8)),
@@ -803,10 +808,11 @@ class Migration(migrations.Migration):
                 ('failures', models.PositiveIntegerField(default=0)),
                 ('retry_at', models.DateTimeField(blank=True, null=True)),
                 ('error', models.CharField(blank=True, max_length=300)),
+                ('week', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='+', to='courses.week')),
             ],
             options={
                 'verbose_name_plural': 'score deliveries',
-                'constraints': [models.UniqueConstraint(fields=('membership', 'assignment'), name='one_delivery_a_score')],
+                'constraints': [models.UniqueConstraint(fields=('membership', 'assignment'), name='one_delivery_a_score'), models.UniqueConstraint(fields=('membership', 'week'), name='one_delivery_a_week'), models.UniqueConstraint(condition=models.Q(('assignment', None), ('week', None)), fields=('membership',), name='one_delivery_of_the_final_grade')],
             },
         ),
         migrations.CreateModel(
@@ -821,5 +827,149 @@ class Migration(migrations.Migration):
                 ('failures', models.PositiveIntegerField(default=0)),
                 ('error', models.CharField(blank=True, max_length=300)),
             ],
+        ),
+        migrations.CreateModel(
+            name='GroupDates',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('group', models.CharField(max_length=60)),
+                ('starts_at', models.DateTimeField(blank=True, null=True)),
+                ('due_at', models.DateTimeField(blank=True, null=True)),
+                ('assignment', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='group_dates', to='courses.assignment')),
+                ('days', models.SmallIntegerField(blank=True, null=True)),
+            ],
+            options={
+                'verbose_name_plural': 'group dates',
+                'constraints': [models.UniqueConstraint(fields=('assignment', 'group'), name='dated_once_a_group')],
+            },
+        ),
+        migrations.CreateModel(
+            name='Tutor',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('group', models.CharField(max_length=60)),
+                ('classroom', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='tutors', to='courses.classroom')),
+                ('user', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to=settings.AUTH_USER_MODEL)),
+            ],
+            options={
+                'constraints': [models.UniqueConstraint(fields=('classroom', 'user', 'group'), name='tutors_once')],
+            },
+        ),
+        migrations.CreateModel(
+            name='WorkSummary',
+            fields=[
+                ('learner', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, primary_key=True, related_name='+', serialize=False, to='courses.learner')),
+                ('basis', models.CharField(blank=True, max_length=16)),
+                ('revision', models.PositiveIntegerField(default=0)),
+                ('subjects', models.JSONField(default=dict)),
+            ],
+            options={
+                'verbose_name_plural': 'work summaries',
+            },
+        ),
+        migrations.CreateModel(
+            name='WorkChange',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('subject', models.CharField(max_length=80)),
+                ('learner', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to='courses.learner')),
+            ],
+        ),
+        migrations.CreateModel(
+            name='ExamQuestion',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('lesson', models.CharField(blank=True, max_length=8)),
+                ('name', models.CharField(max_length=80)),
+                ('kind', models.CharField(max_length=8)),
+                ('ask', models.TextField()),
+                ('because', models.TextField(blank=True)),
+                ('content', models.JSONField(blank=True, default=dict)),
+                ('picture', models.TextField(blank=True)),
+                ('exam', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='question_pool', to='courses.classexam')),
+            ],
+            options={
+                'ordering': ['pk'],
+                'constraints': [models.UniqueConstraint(fields=('exam', 'lesson', 'name'), name='pooled_once')],
+            },
+        ),
+        migrations.CreateModel(
+            name='ExamAnswer',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('number', models.PositiveSmallIntegerField()),
+                ('order', models.JSONField(blank=True, default=list)),
+                ('value', models.JSONField(blank=True, null=True)),
+                ('answered_at', models.DateTimeField(blank=True, null=True)),
+                ('credit', models.FloatField(blank=True, null=True)),
+                ('sitting', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.CASCADE, related_name='answers', to='courses.sitting')),
+                ('question', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='answers', to='courses.examquestion')),
+            ],
+            options={
+                'constraints': [models.UniqueConstraint(fields=('sitting', 'number'), name='numbered_once_a_sitting')],
+            },
+        ),
+        migrations.CreateModel(
+            name='Lecture',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('lesson', models.CharField(max_length=8)),
+                ('sandbox', models.UUIDField(blank=True, null=True)),
+                ('view', models.JSONField(blank=True, default=dict)),
+                ('slide_html', models.TextField(blank=True)),
+                ('slide_number', models.PositiveIntegerField(default=0)),
+                ('revealed', models.JSONField(blank=True, default=list)),
+                ('has_acted', models.BooleanField(default=False)),
+                ('measured', models.JSONField(blank=True, default=dict)),
+                ('is_passed', models.BooleanField(default=False)),
+                ('cards', models.JSONField(blank=True, null=True)),
+                ('end', models.JSONField(blank=True, null=True)),
+                ('started_at', models.DateTimeField(auto_now_add=True)),
+                ('ended_at', models.DateTimeField(blank=True, null=True)),
+                ('classroom', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='lectures', to='courses.classroom')),
+                ('session', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='lectures', to='courses.classsession')),
+            ],
+            options={
+                'constraints': [models.UniqueConstraint(condition=models.Q(('ended_at__isnull', True)), fields=('classroom',), name='one_running_lecture_a_class')],
+            },
+        ),
+        migrations.CreateModel(
+            name='Attendance',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('is_credit_due', models.BooleanField(default=False)),
+                ('membership', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='attendances', to='courses.membership')),
+                ('lecture', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='attendances', to='courses.lecture')),
+            ],
+            options={
+                'indexes': [models.Index(condition=models.Q(('is_credit_due', True)), fields=['id'], name='credit_is_due')],
+                'constraints': [models.UniqueConstraint(fields=('lecture', 'membership'), name='attended_once')],
+            },
+        ),
+        migrations.CreateModel(
+            name='DeviceUse',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('device', models.CharField(max_length=64)),
+                ('browser', models.CharField(blank=True, max_length=40)),
+                ('address', models.CharField(blank=True, max_length=45)),
+                ('started_at', models.DateTimeField(default=django.utils.timezone.now)),
+                ('seen_at', models.DateTimeField(default=django.utils.timezone.now)),
+                ('sitting', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='device_uses', to='courses.sitting')),
+            ],
+            options={
+                'ordering': ['pk'],
+            },
+        ),
+        migrations.CreateModel(
+            name='ExamGuest',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('exam', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.CASCADE, related_name='guests', to='courses.classexam')),
+                ('membership', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to='courses.membership')),
+            ],
+            options={
+                'constraints': [models.UniqueConstraint(fields=('exam', 'membership'), name='admitted_once')],
+            },
         ),
     ])]

@@ -1,8 +1,8 @@
 """`restore FILE`: restores the data folder from a file that `backup` has written. The server must be stopped.
 
-FILE is not trusted: it must contain exactly the files that `backup` writes, with an intact database. The
-earlier data are moved to a new folder, which can itself be used as a data folder. Either all files are
-exchanged or none.
+FILE is not trusted: it must contain exactly the files that `backup` writes, with an intact database that
+this release can upgrade. The earlier data are moved to a new folder, which can itself be used as a data
+folder. Either all files are exchanged or none.
 """
 
 import argparse
@@ -11,7 +11,7 @@ import shutil
 import sqlite3
 import sys
 import zipfile
-from contextlib import suppress
+from contextlib import closing, suppress
 from itertools import count
 from pathlib import Path
 
@@ -53,6 +53,7 @@ def run(arguments: list[str]) -> int:
         check_integrity(unpacked_dir / DATABASE)
         if not is_django_database(unpacked_dir / DATABASE):
             raise ValueError("its database does not belong to k8sarch")
+        refuse_older_backup(source, unpacked_dir / DATABASE)
         copy_owner(data_dir, [previous_dir, data_dir / running.LOCK_FILE, *unpacked_dir.iterdir()])
         swap_files(unpacked_dir, data_dir, previous_dir)
     except (zipfile.BadZipFile, ValueError, OSError, sqlite3.DatabaseError) as error:
@@ -82,6 +83,24 @@ def unpack_archive(source: Path, folder: Path) -> None:
             descriptor = os.open(folder / name, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
             with os.fdopen(descriptor, "wb") as file, archive.open(name) as stream:
                 shutil.copyfileobj(stream, file)
+
+
+def refuse_older_backup(source: Path, database: Path) -> None:
+    """Exit if this release cannot upgrade `database`, which was unpacked from the backup `source`."""
+    os.environ["DJANGO_SETTINGS_MODULE"] = "k8sarch.settings"
+    import django
+
+    django.setup()
+    from k8sarch.database import schema
+
+    with closing(sqlite3.connect(database)) as connection:
+        applied = set(connection.execute("SELECT app, name FROM django_migrations"))
+    if schema.is_too_old(applied):
+        sys.exit(
+            f"{source} is too old for this release. Nothing was changed. Upgrade it with commit "
+            f"{schema.OLDEST_COMMIT} first: check out that commit, and run `restore` and `migrate`. "
+            "Then return to this release."
+        )
 
 
 def choose_previous_dir(data_dir: Path) -> Path:

@@ -11,7 +11,7 @@ from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 
-OLDEST_COMMIT = "05e1644a"
+OLDEST_COMMIT = "70db0fbd"
 
 Migrations = set[tuple[str, str]]  # each is (app, name)
 
@@ -35,11 +35,16 @@ def has_pending_migrations() -> bool:
 
 def refuse_older_database(applied: Migrations) -> None:
     """Exit if a database with these migrations is older than OLDEST_COMMIT."""
-    if not is_new(applied) and find_replaced_migrations() - applied:
+    if is_too_old(applied):
         sys.exit(
             f"The database is too old for this release. Nothing was changed. Upgrade it with commit "
             f"{OLDEST_COMMIT} first: check out that commit and run `migrate`. Then return to this release."
         )
+
+
+def is_too_old(applied: Migrations) -> bool:
+    """Whether a database with these migrations has our tables, but lacks a migration of OLDEST_COMMIT."""
+    return not is_new(applied) and not find_replaced_migrations() <= applied
 
 
 def is_new(applied: Migrations) -> bool:

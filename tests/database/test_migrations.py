@@ -1,11 +1,8 @@
-"""A database of commit 05e1644a keeps its data, and one that this release cannot use stays unchanged."""
+"""A database of the oldest supported commit keeps its data, and an older one stays unchanged."""
 
-import json
 import sqlite3
-import zlib
 from collections.abc import Iterator
 from contextlib import closing
-from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -13,24 +10,12 @@ from django.core.management import call_command
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
-from k8sarch.cli.backup import DATABASE
+from k8sarch.cli.backup import DATABASE, SECRET_KEY
 from k8sarch.database import schema
 from tests.support.servers import manage
 
-OLD_SCHEMA = Path(__file__).parent / "schema_05e1644a.sql"
-RENAMED_TABLES = {"courses_deed": "courses_learneraction", "courses_mockexam": "courses_sitting"}
-RENAMED_COLUMNS = {
-    **import_module("courses.migrations.0002_convert_old_tables").COLUMNS,
-    **import_module("k8sarch.sandbox.migrations.0002_convert_old_tables").COLUMNS,
-    "gateway_clientkey": {"expires": "expires_at"},
-}
-REMOVED_TABLES = {"courses_board", "courses_sessionframe", "sandbox_scheduledfaultrecord"}
-REMOVED_COLUMNS = {
-    "courses_classfault": {"at", "event", "shown", "shows_curves"},
-    "courses_classroom": {"door_shown", "is_paused", "pace", "plan", "plan_step"},
-    "courses_faultoutcome": {"arrived", "events"},
-    "sandbox_sandboxrecord": {"halted", "held", "read_only"},
-}
+OLDEST_SCHEMA = Path(__file__).parent / "oldest_schema.sql"
+REFUSAL = f"too old for this release. Nothing was changed. Upgrade it with commit {schema.OLDEST_COMMIT}"
 # By type of column. All keys of a type are equal, so every foreign key finds its row.
 VALUES = {
     "char": "a" * 32,
@@ -38,37 +23,6 @@ VALUES = {
     "text": "{}",
     "blob": b"x",
     "datetime": "2026-01-01 09:00:00",
-}
-OLD_JSON = [
-    ("courses_certificate", "content"),
-    ("courses_chainattempt", "cards"),
-    ("courses_mastery", "judged"),
-    ("courses_prediction", "measured"),
-    ("courses_taskpass", "judged"),
-    ("sandbox_branchrecord", "bands"),
-    ("sandbox_moment", "outcome"),
-]
-OLD_MOMENT = zlib.compress(b'{"projection": {"tables": {"price": {"a": {"says": "x"}}}}}')
-OLD_BLOCKS = {
-    "tour": {"is_done": True},
-    "point-a": {"is_done": False},
-    "challenge-a": {"is_done": True, "best": {"score": 80}},
-    "challenge-b": {"is_done": True, "done_at": "then", "records": [["then", 70]]},
-}
-OLD_VALUES = {
-    **dict.fromkeys(OLD_JSON, '{"z": [{"says": "says"}], "a": 1}'),
-    ("courses_chainattempt", "finished"): None,
-    ("courses_classfault", "at"): 40_000_000,
-    ("courses_classroom", "held_before"): 2,
-    ("courses_classroom", "lesson"): "6.1",
-    ("courses_faultoutcome", "state"): "waiting",
-    ("courses_offer", "kind"): "pointer",
-    ("courses_lessonprogress", "blocks"): json.dumps(OLD_BLOCKS),
-    ("courses_lessonprogress", "finished"): "2026-02-02 09:00:00",
-    ("courses_taskpass", "passed"): "2026-03-03 09:00:00",
-    ("django_content_type", "app_label"): "homes",
-    ("sandbox_moment", "shown"): OLD_MOMENT,
-    ("sandbox_moment", "size"): len(OLD_MOMENT) + 5,
 }
 DIE_WHILE_RECORDING = """
 import os
@@ -84,42 +38,52 @@ with connection.execute_wrapper(die):
     call_command("migrate")
 """
 
+Rows = dict[str, dict[str, object]]  # one row of each table, by column
+
 
 def list_tables(database: sqlite3.Connection) -> list[str]:
     query = "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
     return [name for (name,) in database.execute(query)]
 
 
-def create_old_database(database: sqlite3.Connection) -> dict[str, dict[str, object]]:
-    """Create the tables of commit 05e1644a with one row in each. Return these rows by table."""
-    database.executescript(f"BEGIN; {OLD_SCHEMA.read_text()}")
+def create_oldest_database(data: Path) -> Rows:
+    """Create the tables of the oldest supported commit with one row in each, and return these rows."""
     rows = {}
-    for table in list_tables(database):
-        if table == "django_migrations" or table.startswith("homes_"):
-            continue
-        row = {}
-        for column, kind in database.execute("SELECT name, lower(type) FROM pragma_table_info(?)", [table]):
-            row[column] = OLD_VALUES.get((table, column), VALUES.get(kind.partition("(")[0], 1))
-        database.execute(f"INSERT INTO {table} VALUES ({', '.join('?' * len(row))})", list(row.values()))
-        rows[table] = row
-    database.commit()
+    with closing(sqlite3.connect(data / DATABASE)) as database, database:
+        database.executescript(f"PRAGMA journal_mode=WAL; BEGIN; {OLDEST_SCHEMA.read_text()}")
+        for table in set(list_tables(database)) - {"django_migrations"}:
+            columns = database.execute("SELECT name, lower(type) FROM pragma_table_info(?)", [table])
+            row = {column: VALUES.get(kind.partition("(")[0], 1) for column, kind in columns}
+            database.execute(f"INSERT INTO {table} VALUES ({', '.join('?' * len(row))})", list(row.values()))
+            rows[table] = row
     return rows
 
 
+def read_files(data: Path) -> dict[str, bytes]:
+    return {name: (data / name).read_bytes() for name in (DATABASE, SECRET_KEY)}
+
+
 @pytest.fixture(scope="module")
-def upgrade(tmp_path_factory) -> Iterator[tuple[dict[str, dict[str, object]], sqlite3.Connection]]:
-    """The rows of a database of commit 05e1644a, and that database after `migrate`."""
+def upgrade(tmp_path_factory) -> Iterator[tuple[Rows, sqlite3.Connection]]:
+    """The rows of a database of the oldest supported commit, and that database after `migrate`."""
     data = tmp_path_factory.mktemp("upgrade")
-    with closing(sqlite3.connect(data / DATABASE)) as database:
-        rows = create_old_database(database)
+    rows = create_oldest_database(data)
     result = manage(data, "migrate", "--skip-checks")
     assert result.returncode == 0, result.stderr
     with closing(sqlite3.connect(data / DATABASE)) as database:
         yield rows, database
 
 
-def read(database: sqlite3.Connection, table: str, column: str):
-    return database.execute(f"SELECT {column} FROM {table} ORDER BY rowid").fetchone()[0]
+@pytest.fixture
+def older_data(tmp_path) -> Path:
+    """A data folder that lacks one migration of the oldest supported commit."""
+    data = tmp_path / "older"
+    data.mkdir()
+    create_oldest_database(data)
+    with closing(sqlite3.connect(data / DATABASE)) as database, database:
+        database.execute("DELETE FROM django_migrations WHERE name = '0011_exam_clocks'")
+    (data / SECRET_KEY).write_text("older" * 12)
+    return data
 
 
 @pytest.mark.slow
@@ -136,57 +100,20 @@ class TestUpgrade:
                 expected = {column[0] for column in cursor.description}
             assert {column[0] for column in database.execute(query).description} == expected
 
-    def test_other_values_stay(self, upgrade):
+    def test_remaining_columns_keep_their_values(self, upgrade):
         rows, database = upgrade
 
-        for old_table in rows.keys() - REMOVED_TABLES:
-            table = RENAMED_TABLES.get(old_table, old_table)
-            for column, before in rows[old_table].items():
-                if column not in REMOVED_COLUMNS.get(table, ()) and (table, column) not in OLD_VALUES:
-                    name = RENAMED_COLUMNS.get(table, {}).get(column, column)
-                    assert read(database, table, f"`{name}`") == before, (table, column)
+        for table in rows.keys() & list_tables(database):
+            cursor = database.execute(f"SELECT * FROM {table} ORDER BY rowid")
+            after = dict(zip([column[0] for column in cursor.description], cursor.fetchone(), strict=True))
+            for column in after.keys() & rows[table].keys():
+                assert after[column] == rows[table][column], (table, column)
 
-    def test_live_class_gets_the_current_form(self, upgrade):
+    def test_no_migration_looks_like_one_of_a_later_release(self, upgrade):
         _rows, database = upgrade
+        applied = set(database.execute("SELECT app, name FROM django_migrations"))
 
-        assert read(database, "courses_faultoutcome", "at") == 40_000_000
-        assert read(database, "courses_faultoutcome", "state") == "refused"
-        assert read(database, "courses_offer", "kind") == "message"
-        assert read(database, "courses_classroom", "lesson") == "", "its session has ended"
-        assert read(database, "courses_classroom", "held_before") is None
-
-    def test_json_keys_are_renamed(self, upgrade):
-        _rows, database = upgrade
-
-        for table, column in OLD_JSON:
-            assert read(database, table, column) == '{"z": [{"message": "says"}], "a": 1}', table
-
-    def test_moment_gets_the_current_form(self, upgrade):
-        _rows, database = upgrade
-        shown = read(database, "sandbox_moment", "shown")
-
-        assert json.loads(zlib.decompress(shown)) == {
-            "projection": {"tables": {"metrics": {"a": {"message": "x"}}}},
-            "scene": ["cluster", ""],
-            "scenes": {},
-            "picture": "",
-        }
-        assert read(database, "sandbox_moment", "size") == len(shown) + 5
-
-    def test_finished_work_gets_a_time(self, upgrade):
-        _rows, database = upgrade
-        finished = "2026-02-02T09:00:00+00:00"
-
-        assert read(database, "courses_chainattempt", "finished_at") == "2026-03-03 09:00:00"
-        assert json.loads(read(database, "courses_lessonprogress", "blocks")) == OLD_BLOCKS | {
-            "tour": {"is_done": True, "done_at": finished},
-            "challenge-a": OLD_BLOCKS["challenge-a"] | {"done_at": finished, "records": [[finished, 80]]},
-        }
-
-    def test_content_types_follow_the_label_of_their_app(self, upgrade):
-        _rows, database = upgrade
-
-        assert read(database, "django_content_type", "app_label") == "sharding"
+        assert schema.find_unknown_migrations(applied) == set()
 
 
 @pytest.mark.slow
@@ -198,15 +125,42 @@ def test_interrupted_first_migration_leaves_no_tables(tmp_path):
         assert list_tables(database) == []
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("command", ["up --port 0", "migrate"])
+def test_older_data_folder_is_refused_unchanged(older_data, command):
+    before = read_files(older_data)
+
+    result = manage(older_data, *command.split())
+
+    assert result.returncode == 1 and REFUSAL in result.stderr, result.stderr
+    assert read_files(older_data) == before
+
+
+@pytest.mark.slow
+def test_older_backup_is_not_restored(older_data, tmp_path):
+    file, data = tmp_path / "older.zip", tmp_path / "data"
+    assert manage(older_data, "backup", str(file)).returncode == 0
+    data.mkdir()
+    create_oldest_database(data)
+    (data / SECRET_KEY).write_text("newer" * 12)
+    before = read_files(data), file.read_bytes()
+
+    result = manage(data, "restore", str(file))
+
+    assert result.returncode == 1 and REFUSAL in result.stderr, result.stderr
+    assert (read_files(data), file.read_bytes()) == before
+
+
 @pytest.mark.django_db
 @pytest.mark.parametrize(
     "migrate", [schema.has_pending_migrations, lambda: call_command("migrate")], ids=["up", "migrate"]
 )
-def test_older_database_is_refused(migrate):
-    MigrationRecorder(connection).record_unapplied("courses", "0044_reopenings")
+@pytest.mark.parametrize("missing", [("courses", "0044_reopenings"), ("sandbox", "0004_run_copies")], ids=str)
+def test_database_that_lacks_a_replaced_migration_is_refused(migrate, missing):
+    MigrationRecorder(connection).record_unapplied(*missing)
     applied = schema.load_applied_migrations()
 
-    with pytest.raises(SystemExit, match="Nothing was changed. Upgrade it with commit 05e1644a first"):
+    with pytest.raises(SystemExit, match=REFUSAL):
         migrate()
 
     assert schema.load_applied_migrations() == applied
@@ -217,7 +171,7 @@ def test_pending_migration_is_noticed():
     assert not schema.has_pending_migrations()
     assert schema.is_current(schema.load_applied_migrations())
 
-    MigrationRecorder(connection).record_unapplied("gateway", "0002_convert_old_tables")
+    MigrationRecorder(connection).record_unapplied("sessions", "0001_initial")
 
     assert schema.has_pending_migrations()
     assert not schema.is_current(schema.load_applied_migrations())

@@ -1,4 +1,4 @@
-"""Create the tables. A database of commit 05e1644a skips this migration, and the next one converts it."""
+"""Create the tables. A database that has all the replaced migrations already has them."""
 
 import django.db.models.deletion
 from django.db import migrations, models
@@ -8,6 +8,7 @@ class Migration(migrations.Migration):
 
     replaces = [
         ('gateway', '0001_client_keys'),
+        ('gateway', '0002_convert_old_tables'),
     ]
 
     initial = True

@@ -1,4 +1,4 @@
-"""Create the tables. A database of commit 05e1644a skips this migration, and the next one converts it."""
+"""Create the tables. A database that has all the replaced migrations already has them."""
 
 import uuid
 
@@ -36,6 +36,9 @@ class Migration(migrations.Migration):
         ('sandbox', '0017_read_only'),
         ('sandbox', '0018_exercises'),
         ('sandbox', '0019_recordings_of_moments'),
+        ('sandbox', '0002_convert_old_tables'),
+        ('sandbox', '0003_live_classes'),
+        ('sandbox', '0004_run_copies'),
     ]
 
     initial = True
@@ -46,7 +49,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.UUIDField(default=uuid.uuid4, editable=False, primary_key=True, serialize=False)),
                 ('owner', models.CharField(db_index=True, max_length=64)),
-                ('kind', models.CharField(choices=[('home', 'home'), ('lesson', 'lesson'), ('own', 'own'), ('again', 'again'), ('help', 'help'), ('exercise', 'exercise')], max_length=8)),
+                ('kind', models.CharField(choices=[('home', 'home'), ('lesson', 'lesson'), ('own', 'own'), ('again', 'again'), ('help', 'help'), ('exercise', 'exercise'), ('run', 'run')], max_length=8)),
                 ('lesson', models.CharField(blank=True, max_length=80)),
                 ('name', models.CharField(max_length=80)),
                 ('spec', models.JSONField()),
@@ -54,9 +57,6 @@ class Migration(migrations.Migration):
                 ('position', models.BigIntegerField(default=0)),
                 ('speed', models.FloatField(default=1)),
                 ('paused', models.BooleanField(default=False)),
-                ('held', models.BooleanField(default=False)),
-                ('halted', models.BooleanField(default=False)),
-                ('read_only', models.BooleanField(db_default=False, default=False)),
                 ('attempt', models.PositiveIntegerField(default=1)),
                 ('branch', models.CharField(default='A', max_length=1)),
                 ('undone', models.TextField(blank=True, default='')),
@@ -66,7 +66,7 @@ class Migration(migrations.Migration):
                 ('used_at', models.DateTimeField(auto_now=True)),
             ],
             options={
-                'constraints': [models.UniqueConstraint(condition=models.Q(('kind__in', ('own', 'help')), _negated=True), fields=('owner', 'kind', 'lesson'), name='one_home_and_one_a_lesson')],
+                'constraints': [models.UniqueConstraint(condition=models.Q(('kind__in', ('own', 'help', 'run')), _negated=True), fields=('owner', 'kind', 'lesson'), name='one_home_and_one_a_lesson')],
             },
         ),
         migrations.CreateModel(
@@ -104,19 +104,6 @@ class Migration(migrations.Migration):
                 'ordering': ['index'],
                 'constraints': [models.UniqueConstraint(fields=('branch', 'index'), name='one_line_a_place_of_a_branch')],
             },
-        ),
-        migrations.CreateModel(
-            name='ScheduledFaultRecord',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('sandbox', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='scheduled_fault', to='sandbox.sandboxrecord')),
-                ('name', models.CharField(max_length=40)),
-                ('at', models.BigIntegerField()),
-                ('lines', models.JSONField()),
-                ('event', models.PositiveSmallIntegerField(default=1)),
-                ('turning_points', models.JSONField(default=list)),
-                ('created_at', models.DateTimeField(auto_now_add=True)),
-            ],
         ),
         migrations.CreateModel(
             name='CheckpointRecord',

@@ -1,4 +1,4 @@
-"""Create the tables. A database of commit 05e1644a skips this migration, and the next one converts it."""
+"""Create the tables. A database that has all the replaced migrations already has them."""
 
 import uuid
 
@@ -14,6 +14,8 @@ class Migration(migrations.Migration):
         ('homes', '0002_awaited_clusters'),
         ('homes', '0003_rename_to_shard'),
         ('homes', '0004_forget_awaited'),
+        ('sharding', '0002_convert_old_tables'),
+        ('sharding', '0003_remove_process_proxied'),
     ]
 
     initial = True
@@ -30,7 +32,6 @@ class Migration(migrations.Migration):
                 ('expires_at', models.DateTimeField()),
                 ('is_leaving', models.BooleanField(default=False)),
                 ('sockets', models.PositiveIntegerField(default=0)),
-                ('proxied', models.PositiveIntegerField(default=0)),
                 ('cpu', models.FloatField(default=0)),
             ],
             options={

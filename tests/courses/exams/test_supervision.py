@@ -2,11 +2,9 @@
 
 from copy import deepcopy
 from datetime import timedelta
-from importlib import import_module
 
 import pytest
 from asgiref.sync import sync_to_async
-from django.apps import apps
 from django.test import Client
 from django.utils import timezone
 
@@ -104,14 +102,6 @@ def test_lms_decides_who_is_on_its_roster(exam, room, amara, join, name, is_enro
     LmsMember.objects.create(membership=room.memberships.get(), subject="1", is_enrolled=is_enrolled)
 
     assert can_start(amara, exam) == is_enrolled and not can_start(join(room, "Birk"), exam)
-
-
-def test_upgrade_admits_the_present_members_to_existing_exams(exam, room, amara, join):
-    roster.update(classroom=room, entries=[roster.Entry(name="Chidi")])
-
-    import_module("courses.migrations.0010_exam_entry_and_predictions").admit_present_members(apps, None)
-
-    assert can_start(amara, exam) and not can_start(join(room, "Birk"), exam)
 
 
 # The start code

@@ -2,11 +2,9 @@
 
 from datetime import timedelta
 from decimal import Decimal
-from importlib import import_module
 from uuid import uuid4
 
 import pytest
-from django.apps import apps
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -21,6 +19,7 @@ from courses.models import (
     Assignment,
     ClassExam,
     Help,
+    LessonProgress,
     Prediction,
     ScoreChange,
     ScoreComment,
@@ -35,7 +34,6 @@ from k8sarch.sandbox.api import get_or_create_for_lesson
 pytestmark = pytest.mark.django_db
 HOUR = timedelta(hours=1)
 OTHER = "b" * 32
-MIGRATION = import_module("courses.migrations.0010_exam_entry_and_predictions")
 
 
 @pytest.fixture
@@ -285,23 +283,15 @@ def test_work_from_when_predictions_were_graded_keeps_its_score(
     answer(False, True, **work)
     room.grades_predictions = is_graded
 
-    MIGRATION.keep_scores(apps, None)
+    Prediction.objects.update(is_graded=True)
+    LessonProgress.objects.update(is_skip_graded=True)
 
     assert score_of(amara).points == Decimal(expected)
 
 
-def test_an_earlier_lecture_still_excuses_a_skipped_prediction(amara, work):
-    progress.pass_task(**work, task="cut-it", with_class=True)
-    answer(True, **work)
-
-    MIGRATION.keep_scores(apps, None)
-
-    assert score_of(amara).points == 10
-
-
 def test_a_new_prediction_in_a_lesson_that_was_begun_earlier_is_not_graded(amara, work):
     progress.open_lesson(**work)
-    MIGRATION.keep_scores(apps, None)
+    LessonProgress.objects.update(is_skip_graded=True)
 
     progress.commit_prediction(**work, choice="The pods move.")
     progress.score_prediction(**work, measured={"choice": {"value": True}})

@@ -1,10 +1,8 @@
 """What the Overview says about a class whose answers are known."""
 
 from datetime import timedelta
-from importlib import import_module
 
 import pytest
-from django.apps import apps
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
@@ -174,11 +172,6 @@ def test_a_review_corrects_a_misconception_and_a_second_try_does_not(get, learne
     assert (found.tag, found.holders) == (SAFER, [0, 3, 2])
     assert found.outcomes == {"reviewed": 1, "again": 1, "once": 1}
     assert get().context["repeats"][0].holders == 2
-    Try.objects.update(is_held=False)
-    import_module("courses.migrations.0008_overview").mark_held_misconceptions(
-        apps, connection.schema_editor()
-    )
-    assert get().context["repeats"][0].holders == 2, "the migration applies the same rule"
     beliefs = [get(f"members/{member.pk}/").context["work"].beliefs for member in members]
     assert list(map(len, beliefs)) == [0, 1, 1]
 

@@ -263,8 +263,7 @@ def check_disk_space(data_dir: Path) -> None:
 
 
 def check_database(data_dir: Path) -> None:
-    """Exit if the database is damaged, because a running server would make it worse. Also make it private:
-    earlier releases let other users read it."""
+    """Exit if the database is damaged, because a running server would make it worse."""
     database = data_dir / backup.DATABASE
     if not database.exists():
         return
@@ -272,8 +271,6 @@ def check_database(data_dir: Path) -> None:
         backup.has_data(database, data_dir)
     except sqlite3.DatabaseError as error:
         sys.exit(backup.describe_damage(data_dir, error))
-    for path in data_dir.glob(f"{database.name}*"):  # also -wal and -shm
-        path.chmod(0o600)
 
 
 def collect_static_files() -> None:

@@ -322,8 +322,7 @@ KEPT_DAYS = {
     for name, days in (
         ("sandboxes", 90),  # a cluster that was not used for a term
         ("moments", 400),  # links in lecture notes should last for more than a year
-        # Useful only while a course is running. K8SARCH_KEEP_DEEDS is the name from before version 1.0.
-        ("actions", env.number("K8SARCH_KEEP_DEEDS", 120)),
+        ("actions", 120),  # useful only while a course is running
         ("sessions", 400),
         ("notes", 400),
         ("memberships", 400),

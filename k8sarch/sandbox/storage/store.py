@@ -30,9 +30,7 @@ from k8sarch.sandbox.protocol.messages import Difference
 from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.storage.quotas import TooMany as TooMany
 from k8sarch.sandbox.storage.quotas import charge_network
-from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.branches import FIRST, Branch
-from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Digest
 from k8sarch.sandbox.watchdog import Place as StepPlace
 from k8sarch.sharding.process import reload_elsewhere
 
@@ -157,16 +155,9 @@ def _build_branch(row: BranchRecord, tape: Tape) -> Branch:
         end=row.end,
         bands=row.bands,
         digest=row.digest if is_same_release else "",
-        digests=bytes(row.digests) if is_same_release else _read_old_digests(row),
+        digests=bytes(row.digests),
         is_sent=row.is_sent,
     )
-
-
-def _read_old_digests(branch: BranchRecord) -> bytes:
-    """Return the digests that another release saved. Version 1.0.0 saved at most one, for its end."""
-    if branch.digests or not branch.digest:
-        return bytes(branch.digests)
-    return digests.pack([Digest(branch.end, ALL_CHANGES, bytes.fromhex(branch.digest)[:4])])
 
 
 def adopt_release(sandbox_id: UUID, branches: list[Branch], differs: Difference | None) -> None:

@@ -13,7 +13,6 @@ import orjson
 from k8sarch.cluster import Change, Cluster
 
 DIGESTS_MAX = 32  # of one branch, spread evenly over its history
-ALL_CHANGES = 2**32 - 1  # as `number`: after everything that happens at that instant
 PACKED = Struct(">QI4s")
 CHANGE_HASH_BYTES = 4
 

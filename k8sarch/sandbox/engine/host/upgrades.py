@@ -12,7 +12,7 @@ from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.protocol.messages import Difference
 from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.branches import Branch
-from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Digest
+from k8sarch.sandbox.timeline.digests import Digest
 from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play
 from k8sarch.sandbox.timeline.snapshots import restore
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
@@ -30,9 +30,7 @@ def compare(sandbox: Sandbox) -> Generator[None, None, Difference | None]:
             same_count = len(saved)  # a digest covers all that came before
         elif saved and branch.tape.lines:
             same_count = yield from _count_same(sandbox, branch, saved)
-        branch.digests = digests.pack(
-            [digest for digest in saved[:same_count] if digest.number != ALL_CHANGES]
-        )
+        branch.digests = digests.pack(saved[:same_count])
         after = saved[same_count - 1].at if same_count else 0
         by = saved[same_count].at if same_count < len(saved) else None
         if branch.tape.lines and (by is not None or branch.tape.lines[-1][0] > after):

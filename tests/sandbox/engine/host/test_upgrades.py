@@ -70,19 +70,13 @@ async def test_a_difference_in_a_branch_that_is_not_shown_is_told():
     assert await shown_difference(record) == {"branch": "A", "after": seconds(50), "by": seconds(50)}
 
 
-@pytest.mark.parametrize("has_digest", [True, False])
-async def test_a_sandbox_of_version_1_0_0_is_told_as_exactly_as_its_digest_allows(has_digest):
-    """That version saved a digest only for the end of a branch, and only when the learner had left it."""
+async def test_a_sandbox_without_digests_is_told_that_it_may_differ():
     tape = parse_tape((FOLDER / "1.0.0" / "pods-by-name.tape.txt").read_text(encoding="utf-8"))
     record = await sync_to_async(store.create_from_tape)(owner="a", name="Old", tape=tape, position=tape.end)
-    await BranchRecord.objects.aupdate(digest=tape.digest if has_digest else "")
+    await BranchRecord.objects.aupdate(digest=tape.digest)
     await SandboxRecord.objects.aupdate(release=tape.release)
 
-    assert await shown_difference(record) == {
-        "branch": "A",
-        "after": 0,
-        "by": tape.end if has_digest else None,
-    }
+    assert await shown_difference(record) == {"branch": "A", "after": 0, "by": None}
 
 
 async def test_a_command_that_this_release_refuses_is_undone():

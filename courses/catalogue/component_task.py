@@ -6,7 +6,7 @@ from typing import Annotated
 
 from pydantic import AfterValidator
 
-from courses.catalogue.document import Derived, Mistake, Model
+from courses.catalogue.document import Mistake, Model
 from courses.catalogue.fields import NOT_EMPTY, Focus, Line, Number, OneOrMore, Scene, Text
 from courses.catalogue.lesson import Task, TaskPart
 from courses.catalogue.task_block import TaskKeys, WrittenPart
@@ -51,7 +51,6 @@ class ComponentBlock(TaskKeys):
 
     rounds: tuple[Round, ...]
     parts: Annotated[tuple[WrittenPart, ...], NOT_EMPTY] = ()
-    invite: Derived[None] = None
 
     def to_part(self, name: str) -> Task:
         rounds = [written.to_task_part(number) for number, written in enumerate(self.rounds, 1)]

@@ -122,7 +122,7 @@ def texts_of(lesson: Lesson) -> Iterator[str]:
                         task_part.judged.done,
                         *dict(task_part.judged.instead).values(),
                     )
-                yield from (part.watch, *(hint.say for hint in part.hints))
+                yield from (hint.say for hint in part.hints)
                 yield from (stop.text for stop in part.stop_texts)
                 yield from (point.message for point in part.turning_points)
             case Explain():

@@ -59,7 +59,6 @@ def _build_task(exercise: Exercise, seed: int) -> ExerciseTask:
         exercise=exercise,
         variant=variant,
         parts=(TaskPart(variant.goal, "", part),),
-        watch="",
         hints=tuple(Hint.model_construct(say=hint) for hint in variant.hints),
         another=_to_tape_lines(variant.another),
         wrong=_to_tape_lines(variant.wrong),

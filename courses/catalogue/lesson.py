@@ -153,7 +153,6 @@ class Task:
 
     name: str
     parts: tuple[TaskPart, ...]
-    watch: str
     hints: tuple[Hint, ...]
     another: tuple[str, ...]
     wrong: tuple[str, ...]
@@ -256,7 +255,6 @@ class Lesson:
     parts: tuple[Part, ...] = field(repr=False)
     module_slug: str = ""
     words: tuple[Word, ...] = ()
-    subtitle: str = ""
     scene: str = "cluster"
     focus: str = ""
     own_cluster: dict[str, Any] | None = field(default=None, repr=False)  # of an exercise or a challenge

@@ -55,7 +55,6 @@ class FrontMatter(Model):
     """
 
     title: Text
-    subtitle: Text = ""
     number: str | None = None
     minutes: Number
     cluster: Text = ""
@@ -116,7 +115,6 @@ def parse(
         slug=slug,
         module_slug=module_slug,
         title=front_matter.title,
-        subtitle=front_matter.subtitle,
         minutes=front_matter.minutes,
         cluster=f"lesson-{slug}" if own_cluster else front_matter.cluster,
         own_cluster=own_cluster,

@@ -49,7 +49,6 @@ class PlanStep(Model):
     live: Text
     ask: tuple[PlanQuestion, ...] = ()
     skip: Text = ""
-    locked: Text = ""  # of earlier releases; it has no effect any more
 
     @model_validator(mode="after")
     def _require_title(self) -> Self:

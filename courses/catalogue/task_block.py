@@ -22,7 +22,6 @@ from courses.catalogue.fields import (
     Single,
     Text,
     YesOrNo,
-    must_match,
     text_stands_for,
 )
 from courses.catalogue.lesson import Hint, StopText, Task, TaskPart
@@ -166,20 +165,11 @@ class Stop(Model):
         return Named(self.on, self.of or "*", self.say, command=self.command, wait=self.wait, **picture)
 
 
-class Invitation(Model):
-    """A button in the picture, in lessons of earlier releases. It has no effect any more."""
-
-    act: Annotated[Text, must_match(r"[a-z_]+(:[a-z0-9-]+){1,2}", "an act like power_off:worker-2")]
-    message: Text
-
-
 class TaskKeys(NamedModel):
     """The keys of a task that do not belong to one of its parts."""
 
-    watch: Text = ""
     hint: ListOrText[Annotated[Hint, text_stands_for("say", Hint)]] = ()
     stops: ListOrText[Annotated[Stop, text_stands_for("on", Stop)]] = ()
-    invite: Invitation | None = None
     another: ScriptLines = ()
     wrong: ScriptLines = ()
     seeds: Annotated[Text, AfterValidator(_check_seeds)] = ""
@@ -191,7 +181,6 @@ class TaskKeys(NamedModel):
         return task_class(
             name=name,
             parts=tuple(parts),
-            watch=self.watch,
             hints=self.hint,
             another=self.another,
             wrong=self.wrong,

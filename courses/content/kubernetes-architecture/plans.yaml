@@ -1,6 +1,5 @@
 # Plans for teachers. Each step has its minutes, and usually a lesson: what to do at the front ("live"), what to ask the
-# class, and what to leave out if time is short ("skip"). Starting a step on the console gathers the class at its lesson,
-# with the teacher's clock if it is "locked", and holds it before Act. A question without answers is for discussion.
+# class, and what to leave out if time is short ("skip"). A question without answers is for discussion.
 plans:
   - slug: two-hours
     title: A two-hour class
@@ -56,7 +55,6 @@ plans:
         skip: Leave the rollback to version 1 for home.
       - lesson: "6.1"
         minutes: 30
-        locked: true
         live: >-
           At each event, ask the room what comes next. After the result, choose **Work alone**:
           the learners put the causes in order.
@@ -156,7 +154,6 @@ plans:
         skip: Leave this lesson for home.
       - lesson: "6.1"
         minutes: 35
-        locked: true
         live: >-
           When everybody has predicted, choose **Work alone**, and click **Break all clusters**. While the learners let time pass,
           put the recovery curves on the projector. Let the class explain where they fall and rise.

@@ -49,14 +49,6 @@ CASES = [
 IDLE = ("run 120s",)
 for_some_lessons = pytest.mark.lesson_sample(*QUICK, *NUMBERS[::4])  # these tests need a run of their own
 SEED = "a" * 32
-FORMER_MEASURES = {  # instructors' copies of earlier lessons still name them
-    "kubelet_heard_by_watch",
-    "machine_of_next_etcd_leader",
-    "machine_of_next_leader",
-    "pods_were_made_anew",
-    "recorded_shape",
-    "writer_of_replacement",
-}
 
 
 @pytest.fixture(scope="module", params=CASES)
@@ -305,13 +297,13 @@ def test_wrong_answer_measures_no_number(lesson):
 @pytest.mark.slow
 def test_replaced_pod_is_paired_with_its_own_replacement():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "6.1")
-    evidence = trial_after(lesson, lesson.task.answer).evidence
-    message = MEASURES["pods_were_made_anew"](evidence, machine="worker-2").message
+    pods = trial_after(lesson, lesson.task.answer).evidence.now["pods"]
 
-    pairs = re.findall(r"\b([a-z]+)-[\w-]+ replaced shop/([a-z]+)-", message)
+    pairs = [(key, row["replaces"]) for key, row in pods.items() if row["replaces"]]
+    workloads = [(new.partition("-")[0], old.partition("-")[0]) for new, old in pairs]
 
-    assert len({new for new, _ in pairs}) > 1
-    assert all(new == old for new, old in pairs), message
+    assert len(set(workloads)) > 1
+    assert all(new == old for new, old in workloads), pairs
 
 
 @pytest.mark.slow
@@ -583,7 +575,7 @@ def test_every_check_measure_and_effect_is_used_by_a_lesson():
     used = {part.check for lesson in LESSONS if lesson.task for part in lesson.task.judged}
     assert used == CHECKS.keys() - {"status_forged", "too_few_ready"}  # exercises use these
     measures = {question.measure for lesson in LESSONS for question in predictions_in(lesson)}
-    assert measures == MEASURES.keys() - FORMER_MEASURES
+    assert measures == MEASURES.keys() - {"recorded_shape"}  # the lesson format offers it to authors
     assert {lesson.explain.asked.effect for lesson in LESSONS if lesson.explain} >= set(EFFECTS)
     links = {link for lesson in LESSONS if lesson.explain for link in lesson.explain.asked.links}
     assert links | set(EFFECTS) >= set(LINKS)

@@ -122,14 +122,6 @@ def seconds_text(span: int) -> str:
     return f"{span / 1_000_000:.1f} s"
 
 
-def replacements(evidence: Evidence, pods: Iterable[str]) -> list[tuple[str, str]]:
-    """Return (old, new) for each of `pods` that was replaced, as the map pairs them."""
-    rows = evidence.now["pods"]
-    successors = {row["replaces"]: key for key, row in rows.items() if row["replaces"]}
-    pairs = [(old, rows.get(old, {}).get("replaced") or successors.get(old)) for old in sorted(pods)]
-    return [(old, new) for old, new in pairs if new]
-
-
 def bindings(evidence: Evidence, workload: str) -> Iterator[Write]:
     """Yield the write that assigned a node to each pod of the workload, oldest first."""
     seen: set[str] = set()

@@ -10,28 +10,23 @@ from typing import Any
 
 from k8sarch.cluster import (
     Change,
-    LeadershipAcquired,
     MachineWentDown,
     MoveJudged,
     ProcessFrozen,
     ProcessStopped,
     RequestFailed,
-    SandboxCreated,
 )
 from k8sarch.explain.events import NODE_UNKNOWN, POD_READY
 from k8sarch.sandbox.checks.evidence import DONE, Begun, Evidence, Measured, Write
 from k8sarch.sandbox.checks.history import (
     StateChange,
     belongs_to,
-    bindings,
     finished_outages,
-    join_names,
     learners_commands,
     outages,
     plural,
     pods_deleted_by_hand,
     ready_pods,
-    replacements,
     seconds_text,
     stored,
 )
@@ -107,60 +102,6 @@ def seconds_from_crash_to_next_leader(evidence: Evidence, program: str) -> Measu
 # Shapes
 
 
-def machine_of_next_etcd_leader(evidence: Evidence) -> Measured | None:
-    """The machine of the etcd member that was elected after the leader's machine lost its power."""
-    cut, election = election_after_cut(evidence)
-    if cut is None or election is None:
-        return None
-    machine = election.fact.member.partition("/")[0]
-    return Measured(
-        f"machines/{machine}",
-        cut.at,
-        election.at,
-        election.number,
-        f"etcd on {machine} was elected, in term {election.fact.term}",
-    )
-
-
-def machine_of_next_leader(evidence: Evidence, program: str) -> Measured | None:
-    """The machine of the copy that took a program's Lease after the leading one crashed."""
-    crashed, taken = takeover(evidence, program)
-    if crashed is None or taken is None:
-        return None
-    machine = taken.fact.leader.partition("/")[0]
-    return Measured(
-        f"machines/{machine}",
-        crashed[1],
-        taken.at,
-        taken.number,
-        f"the {program} on {machine} took the Lease",
-    )
-
-
-def writer_of_replacement(evidence: Evidence, workload: str) -> Measured | None:
-    """The component that created the new pod after a person had deleted one of the workload's pods."""
-    deleted, created = _find_replacement(evidence, workload)
-    if deleted is None or created is None:
-        return None
-    leader = next(
-        (
-            change.fact.leader.partition("/")[0]
-            for change in reversed(evidence.of(LeadershipAcquired))
-            if change.fact.lease == "kube-controller-manager" and change.at <= created.at
-        ),
-        None,
-    )
-    if not created.fact.by.startswith("system:serviceaccount:kube-system:") or leader is None:
-        return None
-    return Measured(
-        f"components/{leader}/controller-manager",
-        deleted.at,
-        created.at,
-        created.number,
-        f"the controller manager on {leader} created the new pod",
-    )
-
-
 def node_that_the_scheduler_prefers(evidence: Evidence) -> Measured | None:
     """The worker that the scheduler would have chosen for the first pod that the learner had to bind."""
     for change in evidence.of(MoveJudged):
@@ -190,51 +131,6 @@ def replaced_by_a_new_name(evidence: Evidence, workload: str) -> Measured | None
         created.number,
         f"{plural(len(ready), 'pod')} are ready, and {created.fact.key} is new",
     )
-
-
-def pods_were_made_anew(evidence: Evidence, machine: str) -> Measured | None:
-    """Each pod of a machine without power has a ready replacement with a new name."""
-    cut = find_last_power_cut(evidence, machine)
-    if cut is None:
-        return None
-    pods, ready = replaced(evidence, machine, cut.at)
-    if not ready:
-        return None
-    pairs = replacements(evidence, pods)
-    return Measured(
-        True,
-        cut.at,
-        ready[-1].at,
-        ready[-1].number,
-        join_names(f"{new} replaced {old}" for old, new in pairs)
-        if len(pairs) == len(pods)
-        else f"new pods replaced {join_names(sorted(pods))}",
-    )
-
-
-def kubelet_heard_by_watch(evidence: Evidence, workload: str) -> Measured | None:
-    """Between the binding of a pod and its sandbox nobody wrote to its node: the kubelet learned of it from
-    its own watch."""
-    for bound in bindings(evidence, workload):
-        sandbox_created = next(
-            (
-                change
-                for change in evidence.of(SandboxCreated)
-                if change.at > bound.at and change.fact.pod == bound.fact.key
-            ),
-            None,
-        )
-        if sandbox_created is not None:
-            node = bound.fact.document["spec"]["nodeName"]
-            return Measured(
-                True,
-                bound.at,
-                sandbox_created.at,
-                sandbox_created.number,
-                f"the scheduler wrote {node} into the pod; the kubelet of {node} saw it in its watch, "
-                f"and had begun {(sandbox_created.at - bound.at) // 1_000} ms later",
-            )
-    return None
 
 
 def nobody_noticed_the_outage(evidence: Evidence, process: str, seconds: str) -> Measured | None:
@@ -358,16 +254,11 @@ MEASURES: dict[str, Callable[..., Measured | Begun | None]] = {
         seconds_from_kubelet_crash_to_unknown,
         seconds_from_power_cut_to_replacements_ready,
         seconds_from_crash_to_next_leader,
-        machine_of_next_etcd_leader,
-        machine_of_next_leader,
-        writer_of_replacement,
         node_that_the_scheduler_prefers,
         replaced_by_a_new_name,
-        kubelet_heard_by_watch,
         nobody_noticed_the_outage,
         nobody_followed_up,
         only_requests_by_way_of,
-        pods_were_made_anew,
         recorded_shape,
         happened,
     )

@@ -1,10 +1,11 @@
-"""Durations in the messages of a lesson's checks."""
+"""What measures and checks read from a history."""
 
 from k8sarch.cluster import Change
 from k8sarch.cluster.kernel.facts import ProcessStarted, ProcessStopped
 from k8sarch.sandbox.checks.evidence import Evidence
 from k8sarch.sandbox.checks.machines import outage_lasted
 from k8sarch.sandbox.checks.measures import nobody_noticed_the_outage
+from k8sarch.sandbox.checks.pointing import recorded_shape
 
 
 def test_checks_report_the_actual_outage_duration():
@@ -20,3 +21,13 @@ def test_checks_report_the_actual_outage_duration():
     whole = nobody_noticed_the_outage(evidence, "api-server", "30")
     assert whole and whole.message == "no request failed in the 146.0 s of the outage"
     assert "146.0 s" in outage_lasted(evidence, 0, "api-server", "30").message
+
+
+def test_recorded_shape_is_named_by_the_first_such_fact():
+    evidence = Evidence(0)
+    evidence.take(Change(1, 100_000_000, (), ProcessStopped("worker-1", "kubelet")))
+    evidence.take(Change(2, 110_000_000, (), ProcessStopped("worker-2", "kubelet")))
+
+    measured = recorded_shape(evidence, "ProcessStopped", "machines/{machine}", "it stopped on {machine}")
+
+    assert measured and (measured.value, measured.message) == ("machines/worker-1", "it stopped on worker-1")

@@ -109,10 +109,10 @@ def texts_of(lesson: Lesson) -> Iterator[str]:
             case Figure():
                 yield from (part.caption, *map(str, part.data.values()))
             case Predict():
-                for question in part.questions:
-                    yield question.ask
-                    yield str(question.arguments.get("message", ""))
-                    yield from (choice.text for choice in question.choices if choice.is_right)
+                question = part.question
+                yield question.ask
+                yield str(question.arguments.get("message", ""))
+                yield from (choice.text for choice in question.choices if choice.is_right)
                 yield part.because
             case Task():
                 for task_part in part.parts:

@@ -169,36 +169,29 @@ class Question(Model):
 
 @dataclass(frozen=True, slots=True)
 class Predict:
-    """Questions before the experiment: one, or two of different kinds. `because` is shown with the measured
-    result. `is_reviewable`: whether a review can ask the question again, without the cluster.
+    """The question before the experiment. `because` is shown with the measured result.
+
+    `is_reviewable`: whether a review can ask the question again, without the cluster.
     """
 
     name: str
-    questions: tuple[Question, ...]
+    question: Question
     because: str
     is_reviewable: bool
     kind: str = "predict"
     exam_ask: str = ""
 
-    def question(self, kind: str) -> Question | None:
-        """The question of that kind, or None."""
-        return next((question for question in self.questions if question.kind == kind), None)
-
 
 class PredictBlock(Question, NamedModel):
-    """A question before the experiment, and in `also` a second one of another kind."""
+    """A question before the experiment."""
 
-    also: Question | None = None
     because: Text = ""
     again: YesOrNo = True
     exam_ask: Text = ""
 
     def to_part(self, name: str) -> Predict:
-        if self.also and self.also.kind == self.kind:
-            raise Mistake("the two questions must differ in kind", "also")
-        written = (self, self.also) if self.also else (self,)
-        questions = tuple(question.add_choices(seed=f"predict {name}") for question in written)
-        return Predict(name, questions, self.because, is_reviewable=self.again, exam_ask=self.exam_ask)
+        question = self.add_choices(seed=f"predict {name}")
+        return Predict(name, question, self.because, is_reviewable=self.again, exam_ask=self.exam_ask)
 
 
 @dataclass(frozen=True, slots=True)

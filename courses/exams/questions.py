@@ -49,7 +49,7 @@ def _copy_part(lesson: Lesson, part: Part) -> ExamQuestion | None:
 
 
 def _copy_prediction(predict: Predict) -> ExamQuestion | None:
-    question = predict.questions[0]
+    question = predict.question
     ask = predict.exam_ask or question.ask
     if question.kind == "choice":
         return _build_choice(ask, question.choices, predict.because)

@@ -12,10 +12,11 @@ from django.utils.translation import ngettext
 
 from courses import formats
 from courses.catalogue.lesson import Block, Lesson
+from courses.catalogue.questions import Question
 from courses.formats import in_seconds
 from courses.gradebook.records import Key, Records
 from courses.learning import incidents, reports
-from courses.models import ExerciseAttempt, MarkKind, Mastery, TaskPass
+from courses.models import ExerciseAttempt, MarkKind, Mastery, Prediction, TaskPass
 from courses.practice import attempts as practice
 from k8sarch.sandbox import api as sandboxes
 
@@ -129,28 +130,27 @@ def _prediction_facts(key: Key, lesson: Lesson, records: Records) -> Iterator[Fa
             yield Fact(_("Submitted after a fault for the whole class, before the learner's first action."))
         else:
             yield Fact(_("Submitted before the first action."))
-        for question in lesson.predict.questions:
-            score = reports.score_of(question, prediction)
-            values = {"ask": question.ask, "yours": score.yours.removesuffix(".")}
-            yield Fact(_("“%(ask)s” Predicted: %(yours)s.") % values)
-            if score.later:
-                later = {"later": score.later.removesuffix(".")}
-                yield Fact(_("Changed on the way to: %(later)s. The first answer is compared.") % later)
-            if score.true is None:
-                yield Fact(_("The cluster's history has not answered it yet."))
-                continue
-            measured = {"message": score.message, "true": score.true.removesuffix(".")}
-            yield Fact(
-                (
-                    _("History: %(message)s. So it was right.")
-                    if score.is_right
-                    else _("History: %(message)s. It was: %(true)s.")
-                )
-                % measured,
-                **_where_measured(prediction.measured.get(question.kind, {})),
-            )
+        yield from _answer_facts(lesson.predict.question, prediction)
     if prediction is None and progress is not None and progress.prediction_excused and lesson.predict:
         yield Fact(_("The class went on before the learner could predict, so this step is left out."))
+
+
+def _answer_facts(question: Question, prediction: Prediction) -> Iterator[Fact]:
+    score = reports.score_of(question, prediction)
+    values = {"ask": question.ask, "yours": score.yours.removesuffix(".")}
+    yield Fact(_("“%(ask)s” Predicted: %(yours)s.") % values)
+    if score.later:
+        later = {"later": score.later.removesuffix(".")}
+        yield Fact(_("Changed on the way to: %(later)s. The first answer is compared.") % later)
+    if score.true is None:
+        yield Fact(_("The cluster's history has not answered it yet."))
+        return
+    if score.is_right:
+        message = _("History: %(message)s. So it was right.")
+    else:
+        message = _("History: %(message)s. It was: %(true)s.")
+    measured = {"message": score.message, "true": score.true.removesuffix(".")}
+    yield Fact(message % measured, **_where_measured(prediction.measured.get(question.kind, {})))
 
 
 def _where_measured(measured: dict[str, Any]) -> dict[str, Any]:

@@ -196,7 +196,7 @@ def items_in(lesson: Lesson) -> Iterator[Item]:
     """What can be right or wrong in a lesson, in its order."""
     for part in lesson.parts:
         if isinstance(part, Predict):
-            yield from map(_prediction_item, part.questions)
+            yield _prediction_item(part.question)
         elif isinstance(part, Task) and part.variant:
             yield exercise_item()
         elif isinstance(part, Task):

@@ -284,14 +284,13 @@ def questions_of(lesson: Lesson) -> TaskSpec | None:
     """What the sandbox should check and measure for a lesson; None without a task."""
     if lesson.task is None:
         return None
-    questions = lesson.predict.questions if lesson.predict else ()
+    measures = {}
+    if lesson.predict and lesson.predict.question.measure:
+        question = lesson.predict.question
+        measures[question.kind] = (question.measure, dict(question.arguments))
     return TaskSpec(
         parts=lesson.task.judged,
-        measures={
-            question.kind: (question.measure, dict(question.arguments))
-            for question in questions
-            if question.measure
-        },
+        measures=measures,
         explained=lesson.explain.asked if lesson.explain else None,
         turning_points=lesson.task.turning_points,
         is_stepped=lesson.variant is None,

@@ -12,30 +12,30 @@ from k8sarch.sandbox.checks import LINKS_MAX, WRONG_MAX
 
 
 class PredictionForm(forms.Form):
-    """The fields for the questions in `predict`. `spec` describes the lesson's cluster."""
+    """The field for the question of `predict`. `spec` describes the lesson's cluster."""
 
     def __init__(self, *args: Any, predict: Predict, spec: Mapping[str, object], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        for question in predict.questions:
-            if question.kind == "number":
-                self.fields["number"] = forms.IntegerField(
-                    min_value=question.smallest, max_value=question.largest
-                )
-                continue
-            offered = (
-                [(choice.text, choice.text) for choice in question.choices]
+        question = predict.question
+        if question.kind == "number":
+            self.fields["number"] = forms.IntegerField(
+                min_value=question.smallest, max_value=question.largest
+            )
+            return
+        offered = (
+            [(choice.text, choice.text) for choice in question.choices]
+            if question.kind == "choice"
+            else [(shape, shapes.name_of(shape)) for shape in shapes.choices_for(question, spec)]
+        )
+        self.fields[question.kind] = forms.ChoiceField(
+            choices=offered,
+            error_messages={
+                "required": _("Choose one answer first.")
                 if question.kind == "choice"
-                else [(shape, shapes.name_of(shape)) for shape in shapes.choices_for(question, spec)]
-            )
-            self.fields[question.kind] = forms.ChoiceField(
-                choices=offered,
-                error_messages={
-                    "required": _("Choose one answer first.")
-                    if question.kind == "choice"
-                    else _("Choose one first, in the picture or here."),
-                    "invalid_choice": _("Choose one of the offered answers."),
-                },
-            )
+                else _("Choose one first, in the picture or here."),
+                "invalid_choice": _("Choose one of the offered answers."),
+            },
+        )
 
 
 class CardsForm(forms.Form):

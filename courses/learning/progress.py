@@ -34,7 +34,7 @@ from django.utils import timezone
 from courses import notices
 from courses.catalogue import shapes
 from courses.catalogue.lesson import Block, Hint, Lesson
-from courses.catalogue.questions import Choice, Predict, Question, Quiz
+from courses.catalogue.questions import Choice, Question, Quiz
 from courses.learning import activity, tries
 from courses.learning.chain_cards import Card, first_mistake, solution
 from courses.learning.lesson_rows import LessonRows, progress_in, rows_of
@@ -168,7 +168,7 @@ def commit_prediction(
     prediction, is_new = Prediction.objects.get_or_create(
         learner_id=progress.learner_id,
         lesson=lesson.number,
-        defaults={**answers, "misconception": expected_misconception(predict, answers)},
+        defaults={**answers, "misconception": find_misconception(predict.question, answers, {})},
     )
     if is_new:
         activity.add(learner_id=owner, lesson=lesson.number, kind="predict")
@@ -203,23 +203,18 @@ def score_prediction(*, owner: str, lesson: Lesson, measured: Mapping[str, Mappi
         if predict and measured:
             close_predictions(lesson=lesson, owners=[owner])
         return False
-    scored = dict(prediction.measured)
-    for kind, result in measured.items():
-        question = predict.question(kind)
-        predicted = getattr(prediction, kind)
-        if question is not None and kind not in scored and predicted not in ("", None):
-            is_right, misconception = grade(question, predicted, result["value"])
-            scored[kind] = {**result, "is_right": is_right, "misconception": misconception}
-            tries.add_prediction(prediction, kind, Choice(str(predicted), is_right, misconception))
-    if scored == prediction.measured:
+    question = predict.question
+    kind = question.kind
+    predicted = getattr(prediction, kind)
+    if kind not in measured or kind in prediction.measured or predicted in ("", None):
         return False
-    prediction.measured = scored
-    if all(question.kind in scored for question in predict.questions if question.measure):
-        prediction.is_right = all(outcome["is_right"] for outcome in scored.values())
-    prediction.misconception = next(
-        (outcome["misconception"] for outcome in scored.values() if outcome["misconception"]),
-        "" if prediction.is_right is not None else prediction.misconception,
-    )
+    is_right, misconception = grade(question, predicted, measured[kind]["value"])
+    tries.add_prediction(prediction, kind, Choice(str(predicted), is_right, misconception))
+    prediction.measured[kind] = {**measured[kind], "is_right": is_right, "misconception": misconception}
+    # A stored prediction can also have the result of a question that its lesson no longer asks.
+    results = prediction.measured.values()
+    prediction.is_right = all(result["is_right"] for result in results)
+    prediction.misconception = next(filter(None, (result["misconception"] for result in results)), "")
     prediction.save()
     _notify_classes(prediction.learner_id)
     return True
@@ -508,27 +503,20 @@ def grade(question: Question, predicted: Any, value: Any) -> tuple[bool, str]:
     return False, min(near)[1] if near else ""
 
 
-def expected_misconception(predict: Predict, answers: Mapping[str, Any]) -> str:
-    """The misconception that a prediction shows before anything is measured, or ""."""
-    return next(iter(misconceptions_of(predict, answers, {})), "")
+def find_misconception(
+    question: Question, answers: Mapping[str, Any], measured: Mapping[str, Mapping[str, Any]]
+) -> str:
+    """Return the misconception behind a prediction, or "". Without a result, the lesson's answer counts.
 
-
-def misconceptions_of(
-    predict: Predict, answers: Mapping[str, Any], measured: Mapping[str, Mapping[str, Any]]
-) -> tuple[str, ...]:
-    """The misconceptions behind the answers of one prediction, each once. That of a chosen sentence comes
-    first, because it says most. `answers` and `measured` are by kind of question, as in Prediction.
+    `answers` and `measured` are by kind of question, as in Prediction.
     """
-    misconceptions = []
-    for question in sorted(predict.questions, key=lambda candidate: candidate.kind != "choice"):
-        value = answers[question.kind]
-        if question.kind in measured:
-            misconceptions.append(measured[question.kind].get("misconception", ""))
-        elif question.kind != "shape" and value not in ("", None):
-            misconceptions.append(
-                grade(question, value, question.nominal if question.kind == "number" else True)[1]
-            )
-    return tuple(dict.fromkeys(filter(None, misconceptions)))
+    if question.kind in measured:
+        return str(measured[question.kind].get("misconception", ""))
+    answer = answers[question.kind]
+    if question.kind == "shape" or answer in ("", None):
+        return ""
+    expected = question.nominal if question.kind == "number" else True
+    return grade(question, answer, expected)[1]
 
 
 def _is_near(number: float, other: float, percent: int) -> bool:

@@ -28,7 +28,7 @@ from courses.learning.progress import (
     TRIES_BEFORE_SOLUTION,
     catch_up,
     facts_of,
-    misconceptions_of,
+    find_misconception,
     seconds_until_hint,
 )
 from courses.learning.tries import quiz_key
@@ -208,7 +208,7 @@ class StripState:
     is_new: bool
     step: Step
     prediction: Prediction | None
-    scores: tuple[Score, ...]
+    score: Score | None
     is_closed: bool
     quizzes: tuple[QuizState, ...]
     withheld: frozenset[str]
@@ -240,16 +240,16 @@ class StripState:
     @property
     def has_outcome(self) -> bool:
         """Whether there is a result to show for the prediction, or for a closed one."""
-        return self.is_passed and self.is_closed or any(score.true is not None for score in self.scores)
+        return self.is_passed and self.is_closed or (self.score is not None and self.score.true is not None)
 
     @property
     def result(self) -> dict[str, Any] | None:
-        """What the line of the result shows about the first question, once its answer is known: {begun, at,
+        """What the line of the result shows about the prediction, once its answer is known: {begun, at,
         until (microseconds), after and later (the predicted seconds, and those to which they were changed,
         or None)}. A number is known at the instant `at`, another answer when the task is done. After a
         command later than `until`, the line is out of date.
         """
-        score = next(iter(self.scores), None)
+        score = self.score
         if self.prediction is None or score is None or score.true is None:
             return None
         is_time = score.question.kind == "number" and score.question.unit == "s"
@@ -265,14 +265,11 @@ class StripState:
         }
 
     @property
-    def changeable(self) -> tuple[Score, ...]:
-        """The answers that may still be changed, because nothing has decided them yet. Choices come first: a
-        number can be changed at more than one turning point.
-        """
-        is_open = not self.is_passed
-        undecided = [score for score in self.scores if is_open and score.true is None]
-        choices = [score for score in undecided if score.question.kind == "choice"]
-        return (*choices, *(score for score in undecided if score.question.yet))
+    def is_changeable(self) -> bool:
+        """Whether the prediction may still be changed, because nothing has decided it yet."""
+        if self.is_passed or self.score is None or self.score.true is not None:
+            return False
+        return self.score.question.kind == "choice" or bool(self.score.question.yet)
 
     @property
     def drawn(self) -> dict[str, Any] | None:
@@ -281,7 +278,7 @@ class StripState:
         """
         if self.prediction is None:
             return None
-        number = next((score for score in self.scores if score.question.kind == "number"), None)
+        number = self.score if self.score and self.score.question.kind == "number" else None
         measured = self.prediction.measured.get("number", {})
         return {
             "after": self.prediction.number,
@@ -455,7 +452,7 @@ def strip_of(owner: str, lesson: Lesson) -> StripState:
         step=step,
         withheld=withheld,
         prediction=prediction,
-        scores=scores_of(lesson, prediction),
+        score=_find_score(lesson, prediction),
         is_closed=progress is not None and progress.closed and lesson.predict is not None,
         quizzes=tuple(_quiz_state(quiz, answers.get(quiz.name)) for quiz in lesson.quizzes),
         chain=ChainState(
@@ -485,15 +482,14 @@ def steps_in(lesson: Lesson) -> tuple[Step, ...]:
     )
 
 
-def scores_of(lesson: Lesson, prediction: Prediction | None) -> tuple[Score, ...]:
-    """The questions of the lesson's prediction that the learner has answered."""
+def _find_score(lesson: Lesson, prediction: Prediction | None) -> Score | None:
+    """Return the score of the lesson's prediction, or None if the learner has not answered its question."""
     if lesson.predict is None or prediction is None:
-        return ()
-    return tuple(
-        score_of(question, prediction)
-        for question in lesson.predict.questions
-        if getattr(prediction, question.kind) not in ("", None)
-    )
+        return None
+    question = lesson.predict.question
+    if getattr(prediction, question.kind) in ("", None):
+        return None
+    return score_of(question, prediction)
 
 
 def score_of(question: Question, prediction: Prediction) -> Score:
@@ -613,9 +609,10 @@ def _load_answers(latest: dict[str, _LatestLesson]) -> _Answers:
         predict = predicts.get(number)
         if predict and owner in latest and latest[owner].number == number:
             answers_by_kind: dict[str, Any] = {"choice": choice, "number": predicted_number, "shape": shape}
-            first = predict.questions[0]
-            text = describe_prediction(first, answers_by_kind[first.kind])
-            result.predictions[owner] = (misconceptions_of(predict, answers_by_kind, measured), text)
+            question = predict.question
+            text = describe_prediction(question, answers_by_kind[question.kind])
+            misconception = find_misconception(question, answers_by_kind, measured)
+            result.predictions[owner] = ((misconception,) if misconception else (), text)
     return result
 
 

@@ -96,7 +96,7 @@ def _as_quiz(predict: Predict) -> Quiz | None:
 
     Returns None for a question about a shape: its answer depends on the learner's own cluster.
     """
-    question = predict.questions[0]
+    question = predict.question
     choices = question.choices
     if question.kind == "number":
         choices = tuple(

@@ -41,7 +41,8 @@ def list_offered(lesson: Lesson) -> dict[str, set[str]]:
     offered = {
         quiz_key(quiz): {choice.misconception for choice in quiz.choices} for quiz in lesson.all_quizzes
     }
-    for question in lesson.predict.questions if lesson.predict else ():
+    if lesson.predict:
+        question = lesson.predict.question
         tags = {choice.misconception for choice in question.choices}
         tags |= {tag for _answer, tag in (*question.misconceptions, *question.wrong)}
         offered[prediction_key(question.kind)] = tags
@@ -104,7 +105,7 @@ def add_review(owner: str, lesson: Lesson, quiz: Quiz, given: Choice, now: datet
     """Record an answer in a review. Only the latest TRIES_KEPT to a question are kept."""
     question = quiz_key(quiz)
     if lesson.predict and quiz.kind == lesson.predict.kind:
-        question = prediction_key(lesson.predict.questions[0].kind)
+        question = prediction_key(lesson.predict.question.kind)
     row = build(owner, lesson.number, question, given, None, now)
     row.is_review = True
     _save_evidence(row)

@@ -125,7 +125,7 @@ class InventedLearner:
 
     def review(self, lesson: Lesson) -> None:
         asked = [(tries.quiz_key(quiz), quiz.ask, quiz.choices) for quiz in lesson.general_quizzes]
-        if lesson.predict and (question := lesson.predict.questions[0]).choices:
+        if lesson.predict and (question := lesson.predict.question).choices:
             asked.append((tries.prediction_key(question.kind), question.ask, question.choices))
         for key, ask, choices in asked:
             row = tries.build(self.owner, lesson.number, key, self.choose(ask, choices, 1), None, self.now)
@@ -137,20 +137,20 @@ class InventedLearner:
         self.rows.append(tries.build(self.owner, subject, question, choice, started_at, self.now))
 
     def _predict(self, lesson: Lesson, predict: Predict) -> None:
-        row = Prediction(learner_id=self.owner, lesson=lesson.number, created_at=self.now, is_right=True)
-        for question in predict.questions:
-            answer, value = self.guess(lesson, question)
-            is_right, misconception = progress.grade(question, answer, value)
-            self._try(
-                lesson.number,
-                tries.prediction_key(question.kind),
-                Choice(str(answer), is_right, misconception),
-                60,
-            )
-            setattr(row, question.kind, answer)
-            result = {"value": value, "begun": 0, "at": 0, "message": "invented for the demo"}
-            row.measured[question.kind] = {**result, "is_right": is_right, "misconception": misconception}
-            row.is_right, row.misconception = row.is_right and is_right, row.misconception or misconception
+        row = Prediction(learner_id=self.owner, lesson=lesson.number, created_at=self.now)
+        question = predict.question
+        answer, value = self.guess(lesson, question)
+        is_right, misconception = progress.grade(question, answer, value)
+        self._try(
+            lesson.number,
+            tries.prediction_key(question.kind),
+            Choice(str(answer), is_right, misconception),
+            60,
+        )
+        setattr(row, question.kind, answer)
+        result = {"value": value, "begun": 0, "at": 0, "message": "invented for the demo"}
+        row.measured[question.kind] = {**result, "is_right": is_right, "misconception": misconception}
+        row.is_right, row.misconception = is_right, misconception
         self.rows.append(row)
 
     def _do_task(self, lesson: Lesson, task: Task, *, gives_up: bool) -> None:

@@ -147,9 +147,10 @@ class Person:
             await self.stage.send({"do": "predict", **self.choose_prediction(is_right=is_right)})
 
     def choose_prediction(self, *, is_right: bool) -> dict[str, Any]:
-        """An answer for each kind of question. A wrong one is a misconception that the lesson knows."""
+        """The answer, by the kind of its question. A wrong one is a misconception that the lesson knows."""
         request: dict[str, Any] = {}
-        for question in self.lesson.predict.questions if self.lesson.predict else ():
+        if self.lesson.predict:
+            question = self.lesson.predict.question
             if question.kind == "choice":
                 candidates = [choice.text for choice in question.choices if choice.is_right == is_right]
                 request["choice"] = self.rng.choice(candidates)

@@ -18,7 +18,7 @@ QUESTION_KINDS = ("quiz", "prediction", "tour")
 
 
 def predictions_in(lesson):
-    return lesson.predict.questions if lesson.predict else ()
+    return [lesson.predict.question] if lesson.predict else []
 
 
 def wrong_answers_in(lesson):
@@ -64,10 +64,6 @@ def count_by_chance(questions):
     """Return how many of the questions a blind guess gets right, and the standard deviation of that."""
     chances = [1 / len(choices) for choices in questions]
     return sum(chances), sqrt(sum(chance * (1 - chance) for chance in chances))
-
-
-def test_a_lesson_has_at_most_one_prediction():
-    assert [lesson.number for lesson in LESSONS if len(predictions_in(lesson)) > 1] == []
 
 
 def test_a_lesson_has_one_closing_exercise():

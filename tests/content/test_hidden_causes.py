@@ -280,7 +280,7 @@ async def test_export_has_only_own_commands_until_the_task_is_done():
 
 def test_export_does_not_judge_a_prediction_before_the_cluster_does():
     client, lesson, record = opened_lesson("0.1")
-    wrong = next(choice for choice in lesson.predict.question("choice").choices if not choice.is_right)
+    wrong = next(choice for choice in lesson.predict.question.choices if not choice.is_right)
     progress.commit_prediction(owner=record.owner, lesson=lesson, choice=wrong.text)
 
     export = client.get("/me/export/").content.decode()

@@ -80,7 +80,7 @@ def cards_of(lesson, lines, seed=SEED):
 
 
 def predictions_in(lesson):
-    return lesson.predict.questions if lesson.predict else ()
+    return [lesson.predict.question] if lesson.predict else []
 
 
 def test_command_in_the_wrong_namespace_does_not_start_a_part():
@@ -250,7 +250,7 @@ def test_doing_nothing_measures_no_prediction(lesson):
 def test_answer_measures_every_prediction(lesson):
     measured = played(lesson, lesson.task.answer)["measured"]
 
-    assert set(measured) == {question.kind for question in lesson.predict.questions}
+    assert set(measured) == {lesson.predict.question.kind}
     for found in measured.values():
         assert found["begun"] <= found["at"]
         assert len(found["message"].split()) >= 4
@@ -261,19 +261,19 @@ def test_expected_prediction_is_graded_as_right(lesson):
     measured = played(lesson, lesson.task.answer)["measured"]
     spec = catalogue.current().clusters[lesson.cluster]
 
-    for question in lesson.predict.questions:
-        value = measured[question.kind]["value"]
-        if question.kind == "number":
-            assert grade(question, question.nominal, value) == (True, "")
-            assert not any(grade(question, end, value)[0] for end in (question.smallest, question.largest))
-            for guess, misconception in question.misconceptions:
-                assert grade(question, guess, value) == (False, misconception)
-        elif question.kind == "choice":
-            grades = {choice.is_right: grade(question, choice.text, value) for choice in question.choices}
-            assert grades[True] == (True, "") and grades[False][0] is False and grades[False][1]
-        else:
-            assert value in shapes.choices_for(question, spec)
-            assert grade(question, value, value) == (True, "")
+    question = lesson.predict.question
+    value = measured[question.kind]["value"]
+    if question.kind == "number":
+        assert grade(question, question.nominal, value) == (True, "")
+        assert not any(grade(question, end, value)[0] for end in (question.smallest, question.largest))
+        for guess, misconception in question.misconceptions:
+            assert grade(question, guess, value) == (False, misconception)
+    elif question.kind == "choice":
+        grades = {choice.is_right: grade(question, choice.text, value) for choice in question.choices}
+        assert grades[True] == (True, "") and grades[False][0] is False and grades[False][1]
+    else:
+        assert value in shapes.choices_for(question, spec)
+        assert grade(question, value, value) == (True, "")
 
 
 def test_every_duration_in_the_text_has_a_source_or_is_measured(lesson):

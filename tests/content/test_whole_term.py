@@ -111,11 +111,10 @@ class Student:
         """Return what was right. A task counts twice."""
         own, results = {"owner": self.mind.owner, "lesson": lesson}, []
         if lesson.predict:
-            guesses = [(each, *self.mind.guess(lesson, each)) for each in lesson.predict.questions]
-            progress.commit_prediction(**own, **{each.kind: answer for each, answer, _value in guesses})
-            progress.score_prediction(
-                **own, measured={each.kind: {"value": value} for each, _answer, value in guesses}
-            )
+            question = lesson.predict.question
+            answer, value = self.mind.guess(lesson, question)
+            progress.commit_prediction(**own, **{question.kind: answer})
+            progress.score_prediction(**own, measured={question.kind: {"value": value}})
         cards = cards_of(lesson) if lesson.explain else None
         if lesson.task:
             progress.pass_task(**own, task=lesson.task.name, cards=cards)

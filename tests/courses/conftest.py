@@ -2,6 +2,7 @@
 
 import shutil
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -11,6 +12,7 @@ from django.core.cache import caches
 from django.test import Client
 
 from courses import catalogue
+from courses.catalogue.lesson_file import read_block
 from courses.classroom import classes
 from courses.identity import users
 from k8sarch.cluster import Change, MachineWentDown
@@ -64,8 +66,7 @@ def power_went(evidence: Evidence, machine: str) -> Measured | None:
 def short_course(settings, monkeypatch):
     monkeypatch.setitem(CHECKS, "power_is_off", power_is_off)
     monkeypatch.setitem(MEASURES, "power_went", power_went)
-    for name in ("seconds_of_darkness", "dark_machine"):
-        monkeypatch.setitem(MEASURES, name, lambda evidence: None)
+    monkeypatch.setitem(MEASURES, "seconds_of_darkness", lambda evidence: None)
     monkeypatch.setitem(EFFECTS, "machine_down", machine_down)
     for name, message in STEPS.items():
         monkeypatch.setitem(LINKS, name, link_with_message(message))
@@ -92,6 +93,18 @@ def choice_lesson(short_course):
 @pytest.fixture
 def number_lesson(short_course):
     return short_course.lessons[1]
+
+
+@pytest.fixture
+def shape_lesson(number_lesson):
+    """The same lesson, with the prediction of a shape."""
+    text = """
+ask: Which machine?
+kind: shape
+among: [machines/cp-*, components/worker-*/kubelet]
+wrong: {components/*: kubelets-are-machines}
+"""
+    return replace(number_lesson, parts=(read_block("predict", "dark", text, "lesson.md", 1),))
 
 
 def teacher(name: str) -> User:

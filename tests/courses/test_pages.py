@@ -64,7 +64,7 @@ def finish(owner: str, lesson) -> None:
     """Do all that `lesson` asks of a learner."""
     progress.open_lesson(owner=owner, lesson=lesson)
     if lesson.predict:
-        question = lesson.predict.questions[0]
+        question = lesson.predict.question
         given = {"number": 350} if question.kind == "number" else {"choice": question.choices[0].text}
         progress.commit_prediction(owner=owner, lesson=lesson, **given)
     if lesson.task:
@@ -159,7 +159,7 @@ def test_continue_leads_to_the_lesson_that_was_left_half_done(number_lesson):
 
 
 def test_the_prediction_is_printed_once(choice_lesson):
-    choice = choice_lesson.predict.questions[0].choices[0].text
+    choice = choice_lesson.predict.question.choices[0].text
 
     page = (
         Client().post("/lessons/first/one-choice/predict/", {"choice": choice}, follow=True).content.decode()

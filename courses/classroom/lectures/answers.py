@@ -40,11 +40,7 @@ def list_own(lecture: Lecture, lesson: Lesson, owner: str) -> list[OwnAnswer]:
     answers = []
     if lesson.predict:
         row = Prediction.objects.filter(learner=owner, lesson=lesson.number).first()
-        given = (
-            [_judge_prediction(lecture, question, row) for question in lesson.predict.questions]
-            if row
-            else []
-        )
+        given = [_judge_prediction(lecture, lesson.predict.question, row)] if row else []
         answers.append(OwnAnswer(slides.PREDICTION, None, given, slides.is_open(lecture, slides.PREDICTION)))
     rows = QuizAnswer.objects.filter(learner=owner, lesson=lesson.number) if lesson.quizzes else ()
     chosen = {row.quiz: row for row in rows}

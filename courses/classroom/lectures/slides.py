@@ -51,9 +51,10 @@ class Slide:
     is_reveal: bool = False
 
     @property
-    def questions(self) -> tuple[Question | Quiz, ...]:
+    def asked(self) -> Question | Quiz:
         """What a slide with a `question` asks."""
-        return self.content.questions if self.question == PREDICTION else (self.content,)
+        asked: Question | Quiz = self.content.question if self.question == PREDICTION else self.content
+        return asked
 
 
 @lru_cache(maxsize=256)

@@ -39,12 +39,13 @@ class Tally:
 def tally_prediction(
     lesson: Lesson, members: QuerySet[Membership], *, measured: Measured | None = None
 ) -> list[Tally]:
-    """One tally for each question. Each answer is compared with the learner's own cluster, or with
-    `measured` if that is given; {} leaves the results out."""
+    """Return the tally of the lesson's prediction, if it has one. Each answer is compared with the learner's
+    own cluster, or with `measured` if that is given; {} leaves the results out."""
+    if lesson.predict is None:
+        return []
     rows = Prediction.objects.filter(lesson=lesson.number, learner__in=members.values("learner"))
     predictions = list(rows.values("choice", "number", "shape", *(["measured"] if measured is None else [])))
-    questions = lesson.predict.questions if lesson.predict else ()
-    return [_tally_question(question, predictions, measured) for question in questions]
+    return [_tally_question(lesson.predict.question, predictions, measured)]
 
 
 def _tally_question(

@@ -217,17 +217,17 @@ class Command(BaseCommand):
         problems = find_unproven(lesson, trial.durations()) + [
             text for text, failed in failures.items() if failed
         ]
-        for question in lesson.predict.questions if lesson.predict else ():
-            if question.kind not in verdict["measured"]:
-                remedy = (
-                    "Correct its 'with', or let the answer run longer"
-                    if question.measure
-                    else "Add 'measure' and 'with'"
-                )
-                problems.append(
-                    f"{place_of('```predict', path)}: The answer decides no prediction. {remedy}; "
-                    'see "A prediction" in docs/reference/lesson-format.md.'
-                )
+        question = lesson.predict.question if lesson.predict else None
+        if question and question.kind not in verdict["measured"]:
+            remedy = (
+                "Correct its 'with', or let the answer run longer"
+                if question.measure
+                else "Add 'measure' and 'with'"
+            )
+            problems.append(
+                f"{place_of('```predict', path)}: The answer decides no prediction. {remedy}; "
+                'see "A prediction" in docs/reference/lesson-format.md.'
+            )
         return self.report(problems)
 
     def report(self, problems: list[str]) -> int:
@@ -239,10 +239,9 @@ class Command(BaseCommand):
 def unknown_misconceptions(lesson: Lesson, path: Path) -> list[str]:
     """One problem for each misconception that has no correction."""
     file = path.parents[2] / "misconceptions.yaml"
-    questions = lesson.predict.questions if lesson.predict else ()
-    choice_lists = [each.choices for each in lesson.all_quizzes] + [each.choices for each in questions]
-    tags = {choice.misconception for choices in choice_lists for choice in choices}
-    tags |= {pair[1] for question in questions for pair in (*question.misconceptions, *question.wrong)}
+    tags = {choice.misconception for quiz in lesson.all_quizzes for choice in quiz.choices}
+    if lesson.predict:
+        tags |= {wrong.belief for wrong in lesson.predict.question.wrong_answers.values()}
     return [
         f"{place_of(tag, path)}: The misconception {tag!r} has no correction. Add one to {file}."
         for tag in sorted(tags - {"", *catalogue.read_corrections(file.parent)})

@@ -163,11 +163,11 @@ class Learner(Person):
             picked = step.section.data.get("picked")
             fields["shape"] = shapes[shapes.index(picked) + 1 if picked else 0]
         if step.id == "predict":
-            for question in self.lesson.predict.questions:
-                if question.kind == "number":
-                    fields["number"] = str(question.nominal)
-                elif question.kind == "choice":
-                    fields["choice"] = next(choice.text for choice in question.choices if choice.is_right)
+            question = self.lesson.predict.question
+            if question.kind == "number":
+                fields["number"] = str(question.nominal)
+            elif question.kind == "choice":
+                fields["choice"] = next(choice.text for choice in question.choices if choice.is_right)
         elif step.id.startswith("quiz-"):
             choices = self.lesson.quiz(step.id.removeprefix("quiz-")).choices
             fields["choice"] = str([choice.is_right for choice in choices].index(True))

@@ -204,7 +204,7 @@ def test_front_matter_is_checked(front, message):
 
 
 def test_number_scale_does_not_reveal_answer():
-    number = lesson_file.read(CONTENT / "01-second" / "01-a-number.md").predict.question("number")
+    number = lesson_file.read(CONTENT / "01-second" / "01-a-number.md").predict.question
 
     assert (number.nominal, number.pace, number.middle) == (350, 5, 240)
     assert number.marks == (0, 120, 240, 360, 480)

@@ -1,7 +1,6 @@
 """Progress in lessons is saved once, graded by the server, and never credited twice."""
 
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 from datetime import datetime, timedelta
 
 import pytest
@@ -60,21 +59,20 @@ def test_the_experiment_is_open_until_every_part_of_it_is_done(choice_lesson):
 
 
 def test_first_prediction_is_scored_and_later_one_is_kept(number_lesson):
-    def scores() -> list[tuple]:
-        found = reports.strip_of(OWNER, number_lesson).scores
-        return [(score.yours, score.later, score.is_right) for score in found]
+    def read_score() -> tuple:
+        score = reports.strip_of(OWNER, number_lesson).score
+        return score.yours, score.later, score.is_right
 
-    worker = "machines/worker-1"
     for number in (30, 200, 350):
-        progress.commit_prediction(owner=OWNER, lesson=number_lesson, number=number, shape=worker)
-    assert scores() == [("30 s", "350 s", None), ("worker-1", "", None)]
+        progress.commit_prediction(owner=OWNER, lesson=number_lesson, number=number)
+    assert read_score() == ("30 s", "350 s", None)
 
     measured = {"number": {"value": 353.4, "begun": 0, "at": 1, "message": "it took long"}}
     progress.score_prediction(owner=OWNER, lesson=number_lesson, measured=measured)
-    progress.commit_prediction(owner=OWNER, lesson=number_lesson, number=353, shape=worker)  # too late
+    progress.commit_prediction(owner=OWNER, lesson=number_lesson, number=353)  # too late
 
-    assert scores()[0] == ("30 s", "350 s", False)
-    assert own_answer(reports.strip_of(OWNER, number_lesson).scores[0]) == "30 s, then 5 min 50 s"
+    assert read_score() == ("30 s", "350 s", False)
+    assert own_answer(reports.strip_of(OWNER, number_lesson).score) == "30 s, then 5 min 50 s"
 
 
 @pytest.mark.parametrize(
@@ -95,22 +93,13 @@ def test_first_prediction_is_scored_and_later_one_is_kept(number_lesson):
 def test_number_is_scored_by_measurement_and_names_misconception(
     number_lesson, number, is_right, misconception
 ):
-    question = number_lesson.predict.question("number")
+    question = number_lesson.predict.question
 
     assert progress.grade(question, number, 353.4) == (is_right, misconception)
 
 
-def test_chosen_misconception_comes_before_that_of_a_number(choice_lesson, number_lesson):
-    questions = (number_lesson.predict.question("number"), choice_lesson.predict.question("choice"))
-    both = replace(number_lesson.predict, questions=questions)
-
-    found = progress.misconceptions_of(both, {"number": 0, "choice": "The pods move."}, {})
-
-    assert found == ("pods-move", "failover-is-instant")
-
-
-def test_shape_is_scored_by_measurement(number_lesson):
-    question = number_lesson.predict.question("shape")
+def test_shape_is_scored_by_measurement(shape_lesson):
+    question = shape_lesson.predict.question
 
     assert progress.grade(question, "machines/cp-1", "machines/cp-1") == (True, "")
     assert progress.grade(question, "components/worker-1/kubelet", "machines/cp-1") == (
@@ -120,23 +109,31 @@ def test_shape_is_scored_by_measurement(number_lesson):
 
 
 def test_prediction_is_scored_once_from_history(number_lesson):
-    given = {"number": 350, "shape": "machines/cp-1"}
-    progress.commit_prediction(owner=OWNER, lesson=number_lesson, **given)
+    progress.commit_prediction(owner=OWNER, lesson=number_lesson, number=350)
     first = {"number": {"value": 353.4, "begun": 60, "at": 413, "message": "it took 353.4 s"}}
-    both = {**first, "shape": {"value": "machines/cp-2", "begun": 60, "at": 99, "message": "cp-2 went dark"}}
     forged = {"number": {"value": 1.0, "begun": 0, "at": 1, "message": "no"}}
 
     scored = progress.score_prediction(owner=OWNER, lesson=number_lesson, measured=first)
-    half = Prediction.objects.get().is_right
-    progress.score_prediction(owner=OWNER, lesson=number_lesson, measured=both)
     again = progress.score_prediction(owner=OWNER, lesson=number_lesson, measured=forged)
 
     row = Prediction.objects.get()
-    number, shape = reports.strip_of(OWNER, number_lesson).scores
-    assert (scored, half, again) == (True, None, False)
-    assert (row.is_right, row.measured["number"]["value"]) == (False, 353.4)
-    assert (number.yours, number.true, number.is_right) == ("350 s", "353.4 s", True)
-    assert (shape.yours, shape.true, shape.is_right) == ("cp-1", "cp-2", False)
+    score = reports.strip_of(OWNER, number_lesson).score
+    assert (scored, again) == (True, False)
+    assert (row.is_right, row.measured["number"]["value"]) == (True, 353.4)
+    assert (score.yours, score.true, score.is_right) == ("350 s", "353.4 s", True)
+
+
+def test_stored_result_of_a_removed_question_still_counts(shape_lesson):
+    progress.commit_prediction(owner=OWNER, lesson=shape_lesson, number=50, shape="machines/cp-1")
+    Prediction.objects.update(measured={"number": {"is_right": False, "misconception": "only-the-grace"}})
+
+    measured = {"shape": {"value": "machines/cp-1"}}
+    progress.score_prediction(owner=OWNER, lesson=shape_lesson, measured=measured)
+
+    row = Prediction.objects.get()
+    score = reports.score_of(shape_lesson.predict.question, row)
+    assert (score.yours, score.true, score.is_right) == ("cp-1", "cp-1", True)
+    assert (row.is_right, row.misconception) == (False, "only-the-grace")
 
 
 def test_acting_first_closes_prediction(choice_lesson):

@@ -2,6 +2,7 @@
 
 import pytest
 
+from courses import catalogue
 from courses.catalogue.lesson_file import read_block
 from courses.learning import progress, reports
 from courses.models import Prediction
@@ -22,7 +23,7 @@ WRONG = "{belief: same, reply: First.}", "{belief: same, reply: Second.}"
     ],
 )
 def test_a_prediction_of_each_kind_gets_the_reply_to_its_own_answer(keys, answer, value):
-    [question] = read_block("predict", "", f"ask: Which?\n{keys % WRONG}", "lesson.md", 1).questions
+    question = read_block("predict", "", f"ask: Which?\n{keys % WRONG}", "lesson.md", 1).question
     is_right, misconception = progress.grade(question, answer, value)
     result = {"value": value, "is_right": is_right, "misconception": misconception}
 
@@ -41,3 +42,18 @@ def test_a_quiz_replies_after_the_first_try(choice_lesson):
     progress.answer_quiz(owner=owner, lesson=choice_lesson, quiz=quiz, choice=wrong)
 
     assert reports.strip_of(owner, choice_lesson).quizzes[0].reply == "Two of four are no majority."
+
+
+@pytest.mark.django_db
+def test_correction_stands_in_for_a_missing_reply_after_the_last_try(own_content):
+    (own_content / "misconceptions.yaml").write_text("even-is-illegal: Raft allows any number.")
+    lesson = catalogue.current().lessons[0]
+    owner, [quiz] = "a" * 32, lesson.quizzes
+    wrong = [choice.misconception for choice in quiz.choices].index("even-is-illegal")
+    replies = []
+
+    for _try in range(2):
+        progress.answer_quiz(owner=owner, lesson=lesson, quiz=quiz, choice=wrong)
+        replies.append(reports.strip_of(owner, lesson).quizzes[0].reply)
+
+    assert replies == ["", "Raft allows any number."]

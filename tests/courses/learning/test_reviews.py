@@ -124,7 +124,7 @@ def test_review_page_corrects_misconception_and_continues(choice_lesson):
     assert "Review 2 questions" in client.get("/").content.decode()
     page = client.get("/review/").content.decode()
     assert "What happens to the pods?" in page and "The kubelet reports." in page
-    asked = choice_lesson.predict.questions[0]
+    asked = choice_lesson.predict.question
     wrong = next(index for index, choice in enumerate(asked.choices) if not choice.is_right)
     given = {"lesson": choice_lesson.number, "question": "predict/who", "choice": wrong}
     result = client.post("/review/", given).content.decode()

@@ -61,15 +61,24 @@ def test_choices_of_a_question_keep_their_order():
 
 
 def test_result_is_the_median_of_what_the_clusters_measured(room, number_lesson):
-    answers = [{"number": number, "shape": "machines/cp-1"} for number in (350, 340, 50, 0)]
+    answers = [{"number": number} for number in (350, 340, 50, 0)]
     owners = add_predictions(room, number_lesson, answers)
     for owner, value in zip(owners, (353.4, 354.0, 352.0), strict=False):
-        save_measurements(owner, number_lesson, number=value, shape="components/worker-1/kubelet")
+        save_measurements(owner, number_lesson, number=value)
 
-    number, shape = tally_prediction(lesson=number_lesson, members=room.live_members)
+    [number] = tally_prediction(lesson=number_lesson, members=room.live_members)
 
     assert (number.truth, number.right, number.judged) == ("353.4 s", 2, 3)
     assert number.misconceptions == [("only-the-grace", 1)]
+
+
+def test_shapes_are_counted_beside_those_that_the_clusters_measured(room, shape_lesson):
+    owners = add_predictions(room, shape_lesson, [{"shape": "machines/cp-1"}] * 4)
+    for owner in owners[:3]:
+        save_measurements(owner, shape_lesson, shape="components/worker-1/kubelet")
+
+    [shape] = tally_prediction(lesson=shape_lesson, members=room.live_members)
+
     assert (shape.truth, shape.right, shape.judged) == ("kubelet of worker-1", 0, 3)
     assert [(bar.message, bar.count, bar.was) for bar in shape.distribution.bars] == [
         ("cp-1", 4, 0),
@@ -99,8 +108,8 @@ def test_other_classes_and_groups_are_not_counted(room, other_room, choice_lesso
 
 def test_projector_shows_votes_and_results_only_when_asked_and_no_names(room, signed_in, number_lesson):
     live.teach(classroom=room, lesson=number_lesson, is_lecture=False)
-    (owner,) = add_predictions(room, number_lesson, [{"number": 50, "shape": "machines/cp-1"}])
-    save_measurements(owner, number_lesson, number=353.4, shape="machines/cp-1")
+    (owner,) = add_predictions(room, number_lesson, [{"number": 350}])
+    save_measurements(owner, number_lesson, number=353.4)
     pages = []
 
     for shown in ("join", "votes", "results"):

@@ -44,11 +44,6 @@ def format_time(when: datetime, zone: tzinfo | None = None) -> str:
     return f"{date_format(local, 'j M Y, H:i')} {local.tzname()}"
 
 
-def format_day(when: datetime) -> str:
-    """Format as "4 Dec 2026"."""
-    return date_format(timezone.localtime(when), "j M Y")
-
-
 def format_duration(seconds: float) -> str:
     """Format as "40 s", "24 min", "3 h 10 min" or "2 days"."""
     if seconds < MINUTE:

@@ -219,17 +219,11 @@ POINTS_MAX = 1_000
 DUE_DAYS_MAX = 730
 """How far ahead a due date may be. A later one is probably a typing error."""
 
-CERTIFICATES_PER_LEARNER = 50
-"""Certificates of one learner, so that they fit on one page."""
-
 SCORE_FEEDBACK_MAX = 50
 """Changes of one score, and also comments on it."""
 
 GRADED_CLASSES_SHOWN = 10
 """Classes on the page with a learner's points."""
-
-CERTIFICATES_SHOWN = 240
-"""Certificates listed beside a gradebook."""
 
 # The console and its wall
 

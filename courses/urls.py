@@ -15,7 +15,6 @@ from courses.classroom.lectures import views as lectures
 from courses.classroom.projector import views as projector
 from courses.classroom.sessions import views as sessions
 from courses.exams import urls as exams
-from courses.gradebook import certificate_views
 from courses.gradebook import urls as grades
 from courses.learning import challenge_views, slider_views, tour_views
 from courses.learning import views as learning
@@ -136,11 +135,6 @@ results = [
     path(f"{LESSON}again/incident/", learning.incident, {"is_again": True}, name="again_incident"),
     *grades.urlpatterns,
     path(CLASS, include("courses.insights.urls")),
-    path(f"{CLASS}certificates/revoke/", certificate_views.revoke_certificate, name="revoke"),
-    path("certificates/", certificate_views.my_certificates, name="certificates"),
-    path("certificates/ask/", certificate_views.request_certificate, name="certificate_ask"),
-    path("certificates/forget/", certificate_views.delete_certificate, name="delete_certificate"),
-    path("certificates/<str:token>/", certificate_views.certificate, name="certificate"),
 ]
 
 in_class = [

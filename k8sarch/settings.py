@@ -328,7 +328,6 @@ KEPT_DAYS = {
         ("memberships", 400),
         ("classes", 800),  # some classes take place every other year
         ("learners", 400),
-        ("certificates", 0),  # everybody with the link can check it at any time
         ("sign_ins", 90),
         ("accounts", 0),
     )

@@ -26,7 +26,6 @@ from courses.gradebook import deliveries
 from courses.identity import personal_codes
 from courses.learning import challenges
 from courses.models import (
-    Certificate,
     ChainAttempt,
     KnownModule,
     Learner,
@@ -146,7 +145,6 @@ def merge(*, source: str, target: str) -> None:
     LearnerAction.objects.filter(learner=old).update(learner=new)
     old.sittings.update(learner=new)
     old.exercise_attempts.update(learner=new)
-    Certificate.objects.filter(learner=old).update(learner=new)
     for membership in Membership.objects.filter(learner=old):
         move_membership(membership, new)
     if not new.nickname and old.nickname:

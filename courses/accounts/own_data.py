@@ -165,7 +165,7 @@ def deletion_refusal(user: Person, owner: str = "") -> str:
 
 
 def remove(*, owner: str, user: Person) -> None:
-    """Delete everything stored about this browser and the account: rows, sandboxes, permalinks, certificates.
+    """Delete everything stored about this browser and the account: rows, sandboxes and permalinks.
 
     Raises Refused while others depend on the account.
     """

@@ -44,7 +44,6 @@ from courses.models import (
     Assignment,
     Attendance,
     AuthoredExercise,
-    Certificate,
     ChainAttempt,
     ClassExam,
     ClassFault,
@@ -210,7 +209,6 @@ def remove_surplus_visitors() -> None:
             batch = set(owners) - sandboxes.list_owners_in_memory()
             batch -= set(MEMBERS.filter(pk__in=batch).values_list("pk", flat=True))  # joined meanwhile
             sandboxes.remove_all_unloaded(batch)
-            Certificate.objects.filter(learner__in=batch).update(learner=None)
             Learner.objects.filter(pk__in=batch).delete()
     for ids in _split_into_batches(find_surplus_links(VISITORS_LINKS_MAX)):
         VISITORS_LINKS.filter(pk__in=ids).delete()
@@ -444,16 +442,9 @@ def old_accounts(before: datetime) -> Iterator[Expired]:
             yield Expired(f"exercise {exercise} of a deleted account", partial(library.remove, exercise))
 
 
-@transaction.atomic
 def remove_person(learner: Learner | None, user: own_data.Person | None = None) -> None:
-    """Delete everything about a person except certificates, which have their own rule."""
-    Certificate.objects.filter(learner=learner).update(learner=None)
+    """Delete everything about a person."""
     own_data.remove(owner=learner.pk if learner else "", user=user or AnonymousUser())
-
-
-def old_certificates(before: datetime) -> Iterator[Expired]:
-    for certificate in Certificate.objects.filter(issued_at__lt=before):
-        yield Expired(f"certificate of {certificate}", certificate.delete)
 
 
 def old_sign_ins(before: datetime) -> Iterator[Expired]:
@@ -529,7 +520,6 @@ RULES = (
             *(DeviceUse, WorkSummary, WorkChange),
         ),
     ),
-    Rule("certificates", _("A certificate, after it was issued"), old_certificates, (Certificate,)),
     Rule(
         "sign_ins",
         _("When and from where somebody signed in, and what operators changed"),

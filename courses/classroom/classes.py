@@ -17,7 +17,7 @@ from courses.classroom import presence
 from courses.errors import Refused
 from courses.identity.codes import generate_code, normalize_code
 from courses.limits import CLASSES_MAX, LEARNERS_MAX, UNLOCKED_HOURS
-from courses.models import Certificate, Classroom, Help, Learner, Membership
+from courses.models import Classroom, Help, Learner, Membership
 from k8sarch.sandbox import api as sandboxes
 
 # How long a learner counts as present after joining, although no page has connected.
@@ -163,8 +163,8 @@ def copies_for_help(memberships: QuerySet[Membership]) -> list[UUID]:
 
 @transaction.atomic
 def delete_learner(*, owner: str) -> None:
-    """Delete a learner with their memberships, progress, sandboxes and certificates, and the instructors'
-    copies of their clusters.
+    """Delete a learner with their memberships, progress and sandboxes, and the instructors' copies of their
+    clusters.
     """
     learner = Learner.objects.filter(id=owner).first()
     sandboxes.remove_all(owner)
@@ -173,5 +173,4 @@ def delete_learner(*, owner: str) -> None:
     for class_id in learner.memberships.values_list("classroom_id", flat=True):
         transaction.on_commit(partial(notices.refresh_class, class_id))
     sandboxes.remove(copies_for_help(learner.memberships.all()))
-    Certificate.objects.filter(learner=learner).delete()
     learner.delete()

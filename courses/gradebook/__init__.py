@@ -1,1 +1,1 @@
-"""Gradebook and certificates of a class."""
+"""The gradebook of a class."""

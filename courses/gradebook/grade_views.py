@@ -27,14 +27,14 @@ from courses.classroom.groups import select_group
 from courses.classroom.help.offer_targets import sandbox_url
 from courses.classroom.help.views import copy_url, own_help_or_404
 from courses.errors import Refused
-from courses.gradebook import certificates, deliveries, evidence, export, feedback
+from courses.gradebook import deliveries, evidence, export, feedback
 from courses.gradebook.final_grades import explain_final_grades
 from courses.gradebook.grade_forms import VIEW_FIELDS, ChangeForm, CommentForm, GradebookForm, WeightsForm
 from courses.gradebook.grades import find_score, load_gradebook, total_of
 from courses.gradebook.records import load_records
 from courses.gradebook.scores import Score, is_released, scores_of
 from courses.gradebook.table import FINAL, Table
-from courses.limits import CERTIFICATES_SHOWN, GRADED_CLASSES_SHOWN
+from courses.limits import GRADED_CLASSES_SHOWN
 from courses.models import Classroom, Membership, ScoreChange, ScoreComment
 from courses.term.views.class_pages import FORM_METHODS, post_data, term_view
 from k8sarch.sandbox import api as sandboxes
@@ -65,12 +65,9 @@ def gradebook(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
         if request.htmx:
             return render(request, "courses/gradebook/_grade_details.html", context)
         scores = load_gradebook(classroom, group=select_group(request, classroom), **form.chosen("search"))
-        issued = certificates.of_class(classroom)[:CERTIFICATES_SHOWN]
         context |= {
             "table": Table(scores, view, **form.chosen("learner", "column")),
             "search": view.get("search", ""),
-            "certificates": [(certificate, certificates.token_of(certificate)) for certificate in issued],
-            "leads": classroom.is_led_by(request.user),
         }
         return render(request, "courses/gradebook/gradebook.html", context)
 

@@ -1,6 +1,6 @@
 """“I already know this”: learners can skip a module if they answer all its quizzes correctly.
 
-The lessons of a known module do not count as done. They earn no marks, and certificates still require them.
+The lessons of a known module do not count as done, and earn no marks.
 """
 
 from collections.abc import Sequence

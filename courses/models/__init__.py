@@ -34,7 +34,7 @@ from courses.models.classroom import (
 )
 from courses.models.exams import ClassExam, DeviceUse, ExamAnswer, ExamGuest, ExamQuestion, Sitting
 from courses.models.exercises import ExerciseAttempt, Submission
-from courses.models.gradebook import Certificate, Mastery
+from courses.models.gradebook import Mastery
 from courses.models.learning import (
     ChainAttempt,
     KnownModule,
@@ -61,7 +61,6 @@ __all__ = [
     "Assignment",
     "AuthoredExercise",
     "Attendance",
-    "Certificate",
     "ChainAttempt",
     "ClassExam",
     "ExamAnswer",

@@ -1,10 +1,7 @@
-"""Models for mastery and certificates. `learning/mastery.py` and `courses/gradebook/` write them."""
-
-from uuid import uuid4
+"""The model for mastery. `learning/mastery.py` writes it."""
 
 from django.db import models
 
-from courses.models.classroom import Classroom
 from courses.models.people import Learner
 
 
@@ -34,27 +31,3 @@ class Mastery(models.Model):
 
     def __str__(self) -> str:
         return f"{self.learner} masters {self.lesson}: {'yes' if self.passed_at else 'not yet'}"
-
-
-class Certificate(models.Model):
-    """What a learner had earned on the day of issue. Its link carries the ID and a signature.
-
-    The certificate stays when the learner's other rows are deleted, unless the learner deletes it.
-
-    - `holder`: the name on it
-    - `content`: all else that its page shows, as {"class", "instructors", "lessons"}; each lesson is
-      {"number", "title", "marks", "mastered", "finished"}
-    """
-
-    id = models.UUIDField(primary_key=True, default=uuid4, editable=False)
-    learner = models.ForeignKey(Learner, null=True, on_delete=models.SET_NULL, related_name="certificates")
-    classroom = models.ForeignKey(
-        Classroom, null=True, on_delete=models.SET_NULL, related_name="certificates"
-    )
-    holder = models.CharField(max_length=60)
-    content = models.JSONField()
-    issued_at = models.DateTimeField(auto_now_add=True)
-    revoked_at = models.DateTimeField(null=True, blank=True)
-
-    def __str__(self) -> str:
-        return f"{self.holder}, {self.issued_at:%Y-%m-%d}"

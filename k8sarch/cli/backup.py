@@ -1,9 +1,8 @@
 """`backup FILE`: saves all data in one file, while the server runs.
 
-The file is a zip of the database, of the secret key (without it cookies, links to moments and certificates
-are invalid) and of the demo password, if it still exists. SQLite's online backup copies the database as of
-one instant. Everything else in the data folder is created again when needed. The file is as secret as the
-data folder.
+The file is a zip of the database, of the secret key (without it cookies and links to moments are invalid)
+and of the demo password, if it still exists. SQLite's online backup copies the database as of one instant.
+Everything else in the data folder is created again when needed. The file is as secret as the data folder.
 """
 
 import argparse

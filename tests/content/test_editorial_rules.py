@@ -162,7 +162,7 @@ def test_only_lessons_with_cards_have_a_saved_chain():
 
 
 def test_no_lesson_has_gained_a_mark():
-    """A certificate needs all marks, so a new one would take it from those who had finished the lesson."""
+    """Those who have finished a lesson would lack the new mark."""
     for number, earlier in COURSE.earlier.items():
         marks = catalogue.current().find_successor(number).marks
         had_questions = any(step.startswith(("quiz/", "cards", "point-")) for step in earlier.steps)

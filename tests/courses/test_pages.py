@@ -147,7 +147,7 @@ def test_the_course_page_begins_with_the_progress_and_the_next_lesson(choice_les
 
     assert f"<b>1 of {len(catalogue.current().lessons)}</b>" in top
     assert "Continue with" in top and f'href="{number_lesson.url}"' in top
-    assert all(f'href="/{page}/"' in top for page in ("glossary", "review", "certificates"))
+    assert all(f'href="/{page}/"' in top for page in ("glossary", "review"))
 
 
 def test_continue_leads_to_the_lesson_that_was_left_half_done(number_lesson):

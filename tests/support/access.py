@@ -24,11 +24,9 @@ from lti_tool.models import LtiRegistration
 
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
-from courses.gradebook import certificates
 from courses.identity import links
 from courses.learning import challenges, progress
 from courses.models import (
-    Certificate,
     ClassExam,
     LinkKind,
     Mastery,
@@ -174,17 +172,6 @@ EXAM_QUESTION: dict[str, Callable[[Any], Any]] = {
 }
 
 
-def certified(world: Any) -> str:
-    """The token of a certificate of Amara's, made at the first call."""
-    issued, _is_new = Certificate.objects.get_or_create(
-        learner_id=world.amara,
-        classroom=world.room,
-        holder="Amara",
-        content={"class": "Monday course", "instructors": ["ines"], "lessons": []},
-    )
-    return certificates.token_of(issued)
-
-
 def registration_token(world: Any) -> str:
     return links.token_of(links.create(kind=LinkKind.PLATFORM, made_by=User.objects.get(is_superuser=True)))
 
@@ -327,11 +314,6 @@ PAGES: dict[str, Page] = {
     "courses:insights_misconceptions": Page(get=TEACHES),
     "courses:insights_subjects": Page(get=TEACHES),
     "courses:insights_subject": Page(get=TEACHES),
-    "courses:revoke": Page(post=LEADS),
-    "courses:certificates": Page(get=EVERYBODY),
-    "courses:certificate_ask": Page(post=EVERYBODY),
-    "courses:delete_certificate": Page(post=EVERYBODY),
-    "courses:certificate": Page(get=EVERYBODY, fills={"token": lambda world: certified(world)}),
     "courses:password": Page(get=SIGNED_IN, post=SIGNED_IN),
     "courses:password_forgotten": Page(get=EVERYBODY, post=EVERYBODY),
     "courses:password_new": Page(get=EVERYBODY, post=EVERYBODY),  # the link works for nobody, and it says so

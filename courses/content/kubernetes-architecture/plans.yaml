@@ -79,7 +79,7 @@ plans:
       - Try **Break all clusters** with simulated learners.
       - Start the server with `--classroom`, so that other devices reach it. Learners need a laptop, because they will type a lot.
       - Ask learners who are new to Kubernetes to do lesson 0.0 at home.
-      - Assign the lessons of the plan to the class. A certificate needs all three marks in each of them.
+      - Assign the lessons of the plan to the class.
       - Choose this plan on the class page, and click each step when its time has come. That sets the lesson and the pace, and holds the class before Act.
     steps:
       - title: Arrive
@@ -185,5 +185,5 @@ plans:
       - title: Wrap-up
         minutes: 20
         live: >-
-          Answer the open questions. Everybody writes down one thing to change at work. Show the page "What next", the lessons that are left,
-          and how to get the certificate. Then click **End the class**.
+          Answer the open questions. Everybody writes down one thing to change at work. Show the page "What next" and the lessons that are left.
+          Then click **End the class**.

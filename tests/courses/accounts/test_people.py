@@ -21,7 +21,6 @@ from courses.identity import users
 from courses.learning import progress
 from courses.limits import INSTRUCTORS_MAX, PASSWORD_MAILS_MAX
 from courses.models import (
-    Certificate,
     ChainAttempt,
     Classroom,
     Hand,
@@ -285,7 +284,6 @@ def test_merge_adds_results_that_account_lacks(room, kim, choice_lesson):
     progress.commit_prediction(owner=browser, lesson=choice_lesson, choice="The pods move.")
     finished = timezone.now()
     LessonProgress.objects.filter(learner=browser).update(finished_at=finished)
-    Certificate.objects.create(learner_id=browser, classroom=room, holder="Kim", content={})
     step = LessonProgress.objects.get(learner=browser).step
 
     merging.merge_on_sign_in(browser=browser, user=kim)
@@ -294,7 +292,6 @@ def test_merge_adds_results_that_account_lacks(room, kim, choice_lesson):
     assert (together.step, together.finished_at) == (step, finished)
     assert step > 0, "the account alone stood at the first step"
     assert LearnerAction.objects.get().learner_id == account
-    assert Certificate.objects.get().learner_id == account
 
 
 def test_merge_prefers_used_cluster_and_keeps_both(kim, choice_lesson):
@@ -363,7 +360,6 @@ def everything(room, join, choice_lesson) -> tuple[Client, Membership]:
     )
     membership = room.memberships.get()
     Note.objects.create(classroom=room, membership=membership, text="asks about leases")
-    Certificate.objects.create(learner_id=owner, classroom=room, holder="Amara A.", content={})
     Moment.objects.create(
         owner=owner, sandbox=sandbox.id, name="A moment", spec={}, lines=[], at=0, release="", digest="",
         changes=0, shown=b"", prints=b"",
@@ -422,7 +418,7 @@ def test_deletion_needs_confirmation_and_removes_everything(room, instructor, jo
 
     client.post("/me/remove/", {"is_sure": "on"})
 
-    for model in (Learner, Membership, Prediction, Note, Help, Certificate, SandboxRecord, Moment):
+    for model in (Learner, Membership, Prediction, Note, Help, SandboxRecord, Moment):
         assert not model.objects.exists(), model
     assert "owner" not in client.session
 

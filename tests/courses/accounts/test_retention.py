@@ -29,7 +29,6 @@ from courses.classroom.help import copies
 from courses.identity import users
 from courses.learning import progress
 from courses.models import (
-    Certificate,
     Classroom,
     ClassSession,
     Extension,
@@ -106,7 +105,7 @@ def old_row(model: type[models.Model], made: dict[type[models.Model], models.Mod
 
 
 def test_each_rule_deletes_only_its_own_tables(settings):
-    """A raised hand goes although its learner and the class stay, and a certificate stays without them."""
+    """A raised hand goes although its learner and the class stay."""
     settings.KEPT_DAYS = dict.fromkeys(site.KEPT_DAYS, 1)
     made: dict[type[models.Model], models.Model] = {}
     for rule in RULES:
@@ -248,7 +247,6 @@ def test_unused_accounts_are_deleted_unless_needed(settings, room, instructor):
     Learner.objects.create(id="a" * 32, user=User.objects.get(username="learns"))
     store.create(owner="a" * 32, kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec())
     Learner.objects.create(id="b" * 32, user=User.objects.get(username="gone"))
-    Certificate.objects.create(learner_id="b" * 32, holder="G. One", content={})
     User.objects.update(date_joined=before("accounts", 1))
     User.objects.filter(username="signed_in").update(last_login=timezone.now())
 
@@ -259,7 +257,6 @@ def test_unused_accounts_are_deleted_unless_needed(settings, room, instructor):
         *(users.DEMO_INSTRUCTOR, instructor.username),
     }
     assert Learner.objects.get().pk == "a" * 32
-    assert Certificate.objects.get().learner is None, "its link is shown to others still"
 
 
 def test_session_without_end_is_deleted(room, other_room):

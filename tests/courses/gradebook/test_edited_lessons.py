@@ -1,4 +1,4 @@
-"""Lessons were shortened, renamed and merged. Scores, certificates and links from before stay valid.
+"""Lessons were shortened, renamed and merged. Scores and links from before stay valid.
 
 The rows are those that commit 924f6d8c wrote, and the points those that it computed from them. There, lessons
 6.1 and 0.2 each had a prediction, a task, cards and two quizzes.
@@ -10,7 +10,6 @@ import pytest
 from django.utils import timezone
 
 from courses import catalogue
-from courses.gradebook import certificates
 from courses.gradebook.scores import scores_of
 from courses.learning import progress, reports, reviews
 from courses.models import ChainAttempt, LessonProgress, Mark, Prediction, QuizAnswer, Step, TaskPass
@@ -97,8 +96,7 @@ def test_old_work_keeps_its_points_and_its_pages(amara, browser, signed_in, numb
     save_old_work(amara, number, is_finished=is_finished)
 
     assert score_of(amara).points == Decimal(points)
-    assert certificates.standings_of(amara.learner_id)[0].is_earned == is_finished
-    for url in ("/grades/", "/certificates/", "/lessons/", catalogue.current().find_successor(number).url):
+    for url in ("/grades/", "/lessons/", catalogue.current().find_successor(number).url):
         assert browser.get(url).status_code == 200
     for url in (f"gradebook/?learner={amara.pk}&column={number}", "term/", ""):
         assert signed_in.get(f"/teach/classes/{amara.classroom_id}/{url}").status_code == 200
@@ -120,7 +118,6 @@ def test_a_half_done_lesson_can_be_finished(amara, browser, old, new):
     browser.get(catalogue.current().numbered(new).url)
 
     assert score_of(amara).finished_at and score_of(amara).participation == 1
-    assert certificates.standings_of(amara.learner_id)[0].is_earned
     assert schedule.to_do_of(amara.learner_id).items == []
 
 

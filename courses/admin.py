@@ -14,7 +14,6 @@ from courses.models import (
     Learner,
     LessonProgress,
     Mark,
-    Mastery,
     Membership,
     Prediction,
     QuizAnswer,
@@ -60,7 +59,7 @@ class LearnerAdmin(admin.ModelAdmin):
     search_fields = ("nickname",)
 
 
-@admin.register(LessonProgress, TaskPass, QuizAnswer, Prediction, ChainAttempt, Mark, Mastery, Review)
+@admin.register(LessonProgress, TaskPass, QuizAnswer, Prediction, ChainAttempt, Mark, Review)
 class ReadOnlyAdmin(admin.ModelAdmin):
     """What a learner did. It cannot be added or changed here."""
 

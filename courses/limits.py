@@ -103,9 +103,6 @@ TRY_SECONDS_MAX = 30 * 60
 REVIEWS_PER_DAY = 6
 """How many questions a learner reviews in one day, in about two minutes. Further questions wait."""
 
-MASTERY_ATTEMPTS_MAX = 50
-"""How often one learner can start a lesson's task again with another seed."""
-
 ACTIONS_KEPT = 40
 """Latest actions kept for each learner. The rules in `learning/needs.py` read them, and a console lists
 them."""

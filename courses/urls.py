@@ -128,11 +128,6 @@ consoles = [
 ]
 
 results = [
-    path(f"{LESSON}again/", learning.again, name="again"),
-    path(f"{LESSON}again/strip/", learning.again_strip, name="again_strip"),
-    path(f"{LESSON}again/begin/", learning.again_begin, name="again_begin"),
-    path(f"{LESSON}again/check/", learning.check, {"is_again": True}, name="again_check"),
-    path(f"{LESSON}again/incident/", learning.incident, {"is_again": True}, name="again_incident"),
     *grades.urlpatterns,
     path(CLASS, include("courses.insights.urls")),
 ]

@@ -32,7 +32,6 @@ from courses.models import (
     LearnerAction,
     LessonProgress,
     Mark,
-    Mastery,
     Membership,
     MergedLearner,
     Prediction,
@@ -53,7 +52,6 @@ BEST_ROWS: tuple[tuple[type[models.Model], tuple[str, ...], Rank], ...] = (
     (Mark, ("lesson", "kind"), lambda row: -row.earned_at.timestamp()),
     (Review, ("lesson", "question"), lambda row: row.reviewed_at.timestamp()),
     (KnownModule, ("module",), lambda row: -row.tested_at.timestamp()),
-    (Mastery, ("lesson",), lambda row: (row.passed_at is not None, -row.started_at.timestamp())),
 )
 
 

@@ -70,7 +70,6 @@ from courses.models import (
     LmsIdentity,
     LmsMember,
     Mark,
-    Mastery,
     Membership,
     MergedLearner,
     Note,
@@ -178,7 +177,7 @@ def learners_in_term_since(before: datetime) -> QuerySet[Learner]:
 def old_sandboxes(before: datetime) -> Iterator[Expired]:
     graded = set(learners_in_term_since(before).values_list("pk", flat=True))
     for record in sandboxes.list_unused_since(before):
-        if record.owner in graded and record.kind in (record.LESSON, record.AGAIN, record.EXERCISE):
+        if record.owner in graded and record.kind in (record.LESSON, record.EXERCISE):
             continue
         message = f"{record.name} of {record.owner}, last used {record.used_at:%Y-%m-%d}"
         yield Expired(message, partial(sandboxes.remove, [record.id]))
@@ -516,7 +515,7 @@ RULES = (
         old_learners,
         (
             *(Learner, MergedLearner, LessonProgress, TaskPass, QuizAnswer, Prediction, ChainAttempt),
-            *(Try, Mark, Mastery, Review, KnownModule, ExerciseAttempt, Sitting, Submission),
+            *(Try, Mark, Review, KnownModule, ExerciseAttempt, Sitting, Submission),
             *(DeviceUse, WorkSummary, WorkChange),
         ),
     ),

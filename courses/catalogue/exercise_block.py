@@ -1,14 +1,14 @@
 """The block `exercise` of a lesson. The lesson has variant 0, so that a class can talk about it."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from hashlib import sha256
 
-from courses.catalogue import exercises, scenes
+from courses.catalogue import exercises
 from courses.catalogue.document import Document
 from courses.catalogue.exercises import Exercise
-from courses.catalogue.lesson import CAUSE_QUIZ, Hint, Lesson, Task, TaskPart
+from courses.catalogue.lesson import CAUSE_QUIZ, Hint, Task, TaskPart
 from courses.catalogue.questions import Choice, Quiz
-from courses.catalogue.variant import VARIANTS, Variant
+from courses.catalogue.variant import Variant
 from k8sarch.cluster import Solved
 from k8sarch.explain.script import Execute, parse_script
 from k8sarch.sandbox.checks import Incident, Part
@@ -18,22 +18,14 @@ TYPING_PAUSE = "run 5s"  # after each command, when a solution is played as a ta
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExerciseTask(Task):
-    """A variant of an exercise as a task with one part. Its `seeds` are the numbers of other variants."""
+    """Variant 0 of an exercise as a task with one part."""
 
     exercise: Exercise
 
 
 def read(name: str, document: Document) -> ExerciseTask:
     """Read the block as variant 0 of its exercise. Raises LessonError."""
-    return _build_task(exercises.from_document(document, name), seed=0)
-
-
-def with_variant(lesson: Lesson, seed: int) -> Lesson:
-    """Return the lesson with another variant of its exercise, if it has one."""
-    if not isinstance(lesson.task, ExerciseTask):
-        return lesson
-    task = scenes.with_scenes(_build_task(lesson.task.exercise, seed), lesson.scene, lesson.focus)
-    return replace(lesson, parts=tuple(task if part is lesson.task else part for part in lesson.parts))
+    return _build_task(exercises.from_document(document, name))
 
 
 def cause_quiz(variant: Variant) -> Quiz:
@@ -45,9 +37,8 @@ def cause_quiz(variant: Variant) -> Quiz:
     return Quiz(CAUSE_QUIZ, "What was the cause?", tuple(choices), "The post-mortem has the details.")
 
 
-def _build_task(exercise: Exercise, seed: int) -> ExerciseTask:
-    variant = exercise.variant(seed)
-    cause_count = len(exercise.causes)
+def _build_task(exercise: Exercise) -> ExerciseTask:
+    variant = exercise.variant(0)
     answer = _to_tape_lines(variant.solution)
     part = Part(
         "solved", {"criteria": variant.criteria}, done=variant.criteria.done, answer=answer, is_goal=True
@@ -62,7 +53,6 @@ def _build_task(exercise: Exercise, seed: int) -> ExerciseTask:
         hints=tuple(Hint.model_construct(say=hint) for hint in variant.hints),
         another=_to_tape_lines(variant.another),
         wrong=_to_tape_lines(variant.wrong),
-        seeds=tuple(number for number in range(1, VARIANTS) if cause_count < 2 or number % cause_count)[:4],
         incident=incident,
     )
 

@@ -145,10 +145,8 @@ class Task:
 
     The tests play the commands in `answer`, `another` (a second solution) and `wrong`. The clock stops at the
     `turning_points`, each of which has one of the `stop_texts`; if there are none, at the usual ones.
-    `disproofs` are (misconception, sentence of the
-    turning point that disproves it). `seeds` are for learners who repeat the task in another cluster; if
-    there are none, `learning/mastery.py` has the usual ones. `incident` says how an incident is judged; other
-    lessons have none.
+    `disproofs` are (misconception, sentence of the turning point that disproves it). `incident` says how an
+    incident is judged; other lessons have none.
     """
 
     name: str
@@ -159,7 +157,6 @@ class Task:
     turning_points: tuple[Named, ...] = ()
     stop_texts: tuple[StopText, ...] = ()
     disproofs: tuple[tuple[str, str], ...] = ()
-    seeds: tuple[int, ...] = ()
     incident: Incident | None = None
     variant: Variant | None = None  # of an exercise
     kind: str = "task"

@@ -5,7 +5,7 @@ from typing import Annotated, Any, Self
 
 from pydantic import AfterValidator, Discriminator, Tag, model_validator
 
-from courses.catalogue.document import Expected, Mistake, Model, NamedModel
+from courses.catalogue.document import Mistake, Model, NamedModel
 from courses.catalogue.fields import (
     NOT_EMPTY,
     REFERENCE,
@@ -44,12 +44,6 @@ def _check_answer(lines: tuple[str, ...]) -> tuple[str, ...]:
     """The commands of an answer are not awaited, so a line without "$ " must begin with a known program."""
     parse_script(lines)
     return lines
-
-
-def _check_seeds(text: str) -> str:
-    if not all(word.isdecimal() for word in text.split()):
-        raise Expected('numbers like "101 103"')
-    return text
 
 
 Subject = Annotated[str, AfterValidator(_check_subject)]
@@ -172,7 +166,6 @@ class TaskKeys(NamedModel):
     stops: ListOrText[Annotated[Stop, text_stands_for("on", Stop)]] = ()
     another: ScriptLines = ()
     wrong: ScriptLines = ()
-    seeds: Annotated[Text, AfterValidator(_check_seeds)] = ""
 
     def build_task(self, name: str, parts: list[TaskPart], task_class: type[Task] = Task) -> Task:
         """Return the task with these parts. Raises Mistake."""
@@ -187,7 +180,6 @@ class TaskKeys(NamedModel):
             turning_points=tuple(stop.to_turning_point() for stop in self.stops),
             stop_texts=tuple(StopText(stop.title, stop.text, stop.mark) for stop in self.stops),
             disproofs=tuple((tag, stop.say) for stop in self.stops for tag in stop.disproves),
-            seeds=tuple(int(seed) for seed in self.seeds.split()),
         )
 
 

@@ -8,7 +8,6 @@ from datetime import datetime
 from typing import Any
 
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
 
 from courses import formats
 from courses.catalogue.lesson import Block, Lesson
@@ -16,11 +15,11 @@ from courses.catalogue.questions import Question
 from courses.formats import in_seconds
 from courses.gradebook.records import Key, Records
 from courses.learning import incidents, reports
-from courses.models import ExerciseAttempt, MarkKind, Mastery, Prediction, TaskPass
+from courses.models import ExerciseAttempt, MarkKind, Prediction, TaskPass
 from courses.practice import attempts as practice
 from k8sarch.sandbox import api as sandboxes
 
-MASTERED, INCIDENT, TIME, ATTEMPTS = "mastered", "incident", "time", "attempts"
+INCIDENT, TIME, ATTEMPTS = "incident", "time", "attempts"
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +59,7 @@ class Part:
 
 
 def marks_of(owner: str, lesson: Lesson, records: Records) -> tuple[Part, ...]:
-    """The three marks, and the task in a different cluster."""
+    """The three marks."""
     key = owner, lesson.number
     marks = records.marks.get(key, {})
 
@@ -68,18 +67,10 @@ def marks_of(owner: str, lesson: Lesson, records: Records) -> tuple[Part, ...]:
         is_earned = kind in marks if kind in lesson.marks else None
         return Part(kind.value, str(kind.label), is_earned, marks.get(kind), tuple(facts))
 
-    mastery = records.masteries.get(key)
     return (
         mark(MarkKind.PREDICTED, _prediction_facts(key, lesson, records)),
         mark(MarkKind.CHECKED, _task_facts(key, lesson, records)),
         mark(MarkKind.EXPLAINED, _explanation_facts(key, lesson, records)),
-        Part(
-            MASTERED,
-            _("again, in a different cluster"),
-            mastery is not None and mastery.passed_at is not None,
-            mastery.passed_at if mastery else None,
-            tuple(_mastery_facts(key, records)),
-        ),
     )
 
 
@@ -192,7 +183,7 @@ def _task_facts(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
             yield from _instructor_commands(task_pass.sandbox, task_pass, records)
 
 
-def _instructor_commands(sandbox: str, row: TaskPass | Mastery, records: Records) -> Iterator[Fact]:
+def _instructor_commands(sandbox: str, row: TaskPass, records: Records) -> Iterator[Fact]:
     """Yield the instructors' commands that the cluster had received by then."""
     for act in records.helped.get(sandbox, []):
         if row.at is not None and act.attempt == row.attempt and act.at <= row.at:
@@ -203,7 +194,7 @@ def _instructor_commands(sandbox: str, row: TaskPass | Mastery, records: Records
             yield Fact(message % values)
 
 
-def _where_passed(sandbox: str, row: TaskPass | Mastery) -> Fact:
+def _where_passed(sandbox: str, row: TaskPass) -> Fact:
     """Where a task was passed."""
     if row.at is None:
         return Fact(_("Seen in sandbox %(sandbox)s.") % {"sandbox": sandbox[:8]})
@@ -245,27 +236,6 @@ def _explanation_facts(key: Key, lesson: Lesson, records: Records) -> Iterator[F
             yield Fact(_("“%(ask)s” Answered wrongly, tries so far %(tries)d: %(choice)s.") % values)
     if not lesson.has_questions:
         yield Fact(_("This lesson has no questions."))
-
-
-def _mastery_facts(key: Key, records: Records) -> Iterator[Fact]:
-    mastery = records.masteries.get(key)
-    if mastery is None:
-        yield Fact(_("Not started."))
-        return
-    values = {"seed": mastery.seed, "count": mastery.attempts}
-    yield Fact(
-        ngettext(
-            "The same task in a different cluster (variant %(seed)d), no hints; started once.",
-            "The same task in a different cluster (variant %(seed)d), no hints; started %(count)d times.",
-            mastery.attempts,
-        )
-        % values
-    )
-    if mastery.passed_at is None:
-        yield Fact(_("Not passed yet."))
-    elif mastery.sandbox:
-        yield _where_passed(str(mastery.sandbox), mastery)
-        yield from _instructor_commands(str(mastery.sandbox), mastery, records)
 
 
 def _incident_facts(key: Key, records: Records) -> Iterator[Fact]:

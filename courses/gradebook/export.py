@@ -45,7 +45,7 @@ def stream_details(scores: Scores) -> Iterator[bytes]:
 
     It comes in pieces of a few learners, because that of a large class takes half a minute of CPU time.
     """
-    parts = [*map(str, MarkKind.labels), _("again, in a different cluster")]
+    parts = [str(label) for label in MarkKind.labels]
     headings = [
         *_person_headings(),
         *(_("Assignment"), _("Points"), _("Possible points"), _("Participation (%)"), _("Correctness (%)")),

@@ -14,7 +14,6 @@ from courses.models import (
     FaultOutcome,
     LessonProgress,
     Mark,
-    Mastery,
     Prediction,
     QuizAnswer,
     TaskPass,
@@ -40,7 +39,6 @@ class Records:
     passes: dict[Key, TaskPass] = field(default_factory=dict)
     answers: dict[Key, list[QuizAnswer]] = field(default_factory=lambda: defaultdict(list))
     chains: dict[Key, ChainAttempt] = field(default_factory=dict)
-    masteries: dict[Key, Mastery] = field(default_factory=dict)
     attempts: dict[Key, int] = field(default_factory=dict)
     helped: dict[str, list[Position]] = field(default_factory=dict)
     faulted: dict[Key, datetime] = field(default_factory=dict)
@@ -69,8 +67,6 @@ def load_records(owners: Sequence[str], lesson: str = "") -> Records:
         records.answers[answer.learner_id, answer.lesson].append(answer)
     for chain in ChainAttempt.objects.filter(**filters):
         records.chains[chain.learner_id, chain.lesson] = chain
-    for mastery in Mastery.objects.filter(**filters):
-        records.masteries[mastery.learner_id, mastery.lesson] = mastery
     outcomes = FaultOutcome.objects.filter(membership__learner__in=list(owners), state=FaultOutcome.DONE)
     for owner, number, faulted_at in outcomes.order_by("-fault__created_at").values_list(
         "membership__learner", "fault__lesson", "fault__created_at"

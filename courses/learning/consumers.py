@@ -1,10 +1,10 @@
-"""The WebSockets of a lesson: its cluster, and the cluster with another seed."""
+"""The WebSocket of a lesson's cluster."""
 
 import asyncio
 import time
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from types import MappingProxyType
 from typing import Any
 from uuid import UUID
@@ -14,10 +14,9 @@ from django.db import DatabaseError
 from django.utils.translation import gettext as _
 
 from courses import catalogue
-from courses.catalogue.exercise_block import with_variant
 from courses.catalogue.lesson import Lesson
 from courses.catalogue.point import points_in
-from courses.learning import mastery, points, progress, tries
+from courses.learning import points, progress, tries
 from courses.learning.activity import QUEUE
 from courses.learning.attention import Attention
 from courses.learning.forms import PredictionForm
@@ -130,16 +129,13 @@ class LessonConsumer(SandboxConsumer):
 
     async def before_projection(self, sandbox: object) -> None:
         self.attention = self.attention or Attention.start(time.monotonic())
-        asked = self.asked()
+        asked = questions_of(self.lesson)
         if asked is None:
             return
         verdict = sandboxes.watch_task(self.sandbox_id, self.connection, asked, self.on_verdict)
         if verdict is not None:  # include what happened while this page was closed, or in the full sandbox
             self.skip_saved(verdict)
             await self.on_verdict(verdict)
-        await self.announce_join()
-
-    async def announce_join(self) -> None:
         await lesson_cluster_joined.asend(LessonConsumer, owner=self.owner, lesson=self.lesson)
 
     def skip_saved(self, verdict: Verdict) -> None:
@@ -151,10 +147,6 @@ class LessonConsumer(SandboxConsumer):
             self.is_passed, self.has_chain = saved.is_passed, saved.has_chain
         if self.is_passed or not verdict["passed"]:
             self.decided = tries.decided_outcomes(verdict["parts"])
-
-    def asked(self) -> TaskSpec | None:
-        """What to watch in this sandbox, or None."""
-        return questions_of(self.lesson)
 
     async def on_verdict(self, verdict: Verdict) -> None:
         """Save the measured results of the prediction, and that the task is passed."""
@@ -296,45 +288,3 @@ def questions_of(lesson: Lesson) -> TaskSpec | None:
         is_stepped=lesson.variant is None,
         offered=lesson.task.list_offered_commands(lesson.files) if lesson.variant is None else None,
     )
-
-
-class MasteryConsumer(LessonConsumer):
-    """The learner's cluster with another seed. Only its check matters: there are no predictions and no hints,
-    and the lesson's own steps do not change.
-    """
-
-    # The requests of a lesson are refused, and nothing is recorded.
-    handle = SandboxConsumer.handle
-    execute = SandboxConsumer.execute
-
-    async def resolve_sandbox(self) -> tuple[UUID, Right]:
-        kwargs = self.scope["url_route"]["kwargs"]
-        course_and_lesson = catalogue.current().find(kwargs["module"], kwargs["slug"])
-        owner = known_owner(self.scope["session"])
-        attempt = (
-            await sync_to_async(mastery.mastery_of)(owner, course_and_lesson[1])
-            if course_and_lesson and owner
-            else None
-        )
-        if course_and_lesson is None or owner is None or attempt is None or attempt.sandbox is None:
-            raise RequestError(_("You have not started this task in a different cluster. Reload the page."))
-        self.owner, self.lesson, self.files = owner, course_and_lesson[1], course_and_lesson[1].files
-        self.lesson = with_variant(self.lesson, attempt.seed)
-        return attempt.sandbox, DRIVE
-
-    async def announce_join(self) -> None:
-        """A class has no part in this cluster."""
-
-    def asked(self) -> TaskSpec | None:
-        asked = questions_of(self.lesson)
-        return asked and replace(asked, measures={}, explained=None)
-
-    async def on_verdict(self, verdict: Verdict) -> None:
-        if verdict["passed"] and not self.is_passed:
-            await sync_to_async(mastery.record_pass)(
-                owner=self.owner,
-                lesson=self.lesson,
-                sandbox=self.sandbox_id,
-                position=sandboxes.load_position(self.sandbox_id),
-            )
-            self.is_passed = True

@@ -13,13 +13,11 @@ from uuid import UUID
 
 from django.utils.translation import gettext as _
 
-from courses.catalogue.exercise_block import with_variant
 from courses.catalogue.lesson import CAUSE_QUIZ, Lesson
-from courses.models import Mastery, QuizAnswer, TaskPass
+from courses.models import QuizAnswer, TaskPass
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import IncidentReport, Job, Position
 
-Solved = TaskPass | Mastery
 BAR, TICK = 1000, 6  # length of a timeline's bar, and of an instant on it
 
 
@@ -66,28 +64,22 @@ class Report:
         return [row for row in self.timelines[0].rows if row["kind"] == "change"]
 
 
-def find_solved_row(owner: str, lesson: Lesson, *, is_again: bool = False) -> Solved | None:
-    """Return the row that says where this learner solved the incident of a lesson, or None. `is_again` is for
-    the incident with another seed.
-    """
+def find_solved_row(owner: str, lesson: Lesson) -> TaskPass | None:
+    """Return the row that says where this learner solved the incident of a lesson, or None."""
     if lesson.incident is None:
         return None
-    rows = Mastery.objects.exclude(passed_at=None) if is_again else TaskPass.objects.all()
-    return rows.filter(learner_id=owner, lesson=lesson.number).exclude(at=None).first()
+    return TaskPass.objects.filter(learner_id=owner, lesson=lesson.number).exclude(at=None).first()
 
 
-def report_of(row: Solved, answers: Iterable[QuizAnswer] = ()) -> Report:
-    """Make the report. `answers` are the learner's in this lesson. The one about the cause earns a mark only
-    in the lesson itself, because the question is not asked again with another variant.
-    """
+def report_of(row: TaskPass, answers: Iterable[QuizAnswer]) -> Report:
+    """Make the report. `answers` are the learner's in this lesson."""
     if not row.judged:
         return Report()
     names = {"evidence": _("Evidence"), "harm": _("Harm"), "time": _("Time")}
     marks = [
         JudgedMark(names[mark["kind"]], mark["is_earned"], mark["message"]) for mark in row.judged["marks"]
     ]
-    if isinstance(row, TaskPass):
-        marks.append(cause_mark(next((answer for answer in answers if answer.quiz == CAUSE_QUIZ), None)))
+    marks.append(cause_mark(next((answer for answer in answers if answer.quiz == CAUSE_QUIZ), None)))
     histories = (_("You"), row.judged["own"]), (_("The lesson's answer"), row.judged["answer"])
     longest = max((event["until"] for _name, rows in histories for event in rows), default=0) or 1
     return Report(tuple(marks), tuple(Timeline(name, rows, longest) for name, rows in histories))
@@ -112,9 +104,8 @@ def earned_marks(owner: str) -> dict[str, frozenset[str]]:
     return earned
 
 
-async def judge(row: Solved, lesson: Lesson) -> Job[None]:
+async def judge(row: TaskPass, lesson: Lesson) -> Job[None]:
     """Start to judge an incident, or return the job that does so. Raises ServerBusy and RequestError."""
-    lesson = with_variant(lesson, row.seed) if isinstance(row, Mastery) else lesson
     assert lesson.task is not None and lesson.task.incident is not None and row.at is not None, "it is solved"
     return await sandboxes.judge_incident(
         sandbox=UUID(str(row.sandbox)),
@@ -127,5 +118,5 @@ async def judge(row: Solved, lesson: Lesson) -> Job[None]:
     )
 
 
-def save(row: Solved, result: IncidentReport) -> None:
-    type(row).objects.filter(pk=row.pk).update(judged=result)
+def save(row: TaskPass, result: IncidentReport) -> None:
+    TaskPass.objects.filter(pk=row.pk).update(judged=result)

@@ -549,9 +549,8 @@ def _quiz_state(quiz: Quiz, answer: QuizAnswer | None) -> QuizState:
 
 def lesson_url_of(record: SandboxRecord) -> str:
     """The URL of the lesson to which a sandbox belongs, or "". Its socket has the same URL under /ws."""
-    pages = {SandboxRecord.LESSON: "courses:lesson", SandboxRecord.AGAIN: "courses:again"}
-    lesson = catalogue.current().numbered(record.lesson) if record.kind in pages else None
-    return reverse(pages[record.kind], args=[lesson.module_slug, lesson.slug]) if lesson else ""
+    lesson = catalogue.current().numbered(record.lesson) if record.kind == SandboxRecord.LESSON else None
+    return lesson.url if lesson else ""
 
 
 def select_running_sittings(classroom: Classroom) -> QuerySet[Sitting]:

@@ -1,7 +1,6 @@
-"""Pages of a lesson, and of its task with another seed."""
+"""Pages of a lesson."""
 
 from contextlib import suppress
-from uuid import UUID
 
 from asgiref.sync import sync_to_async
 from django.contrib import messages
@@ -14,12 +13,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from courses import catalogue, rights
-from courses.catalogue.exercise_block import with_variant
 from courses.catalogue.lesson import Lesson
 from courses.catalogue.point import Point
 from courses.catalogue.tour import tour_of
-from courses.errors import Refused
-from courses.learning import incidents, known, mastery, points, progress, reports, reviews, tries
+from courses.learning import incidents, known, points, progress, reports, reviews, tries
 from courses.learning.forms import AnswerForm, CardsForm, PredictionForm
 from courses.learning.signals import lesson_page_wanted
 from courses.models import Assignment, QuizAnswer, Step
@@ -228,73 +225,37 @@ def skip(request: HtmxRequest, module: str) -> HttpResponse:
     return redirect(f"{reverse('courses:lessons')}#module-{course_module.number}")
 
 
-@never_cache
-@require_safe
-def again(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
-    course, lesson = catalogue.lesson_or_404(module, slug)
-    context = {
-        **_again_context(request, lesson),
-        "module": course.module_of(lesson),
-        "spec": catalogue.current().clusters[lesson.cluster],
-        "socket": f"/ws/lessons/{module}/{slug}/again/",
-    }
-    return render(request, "courses/lesson/again.html", context)
-
-
-@never_cache
-@require_safe
-def again_strip(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
-    """The current strip. The page requests it when the task is passed."""
-    _course, lesson = catalogue.lesson_or_404(module, slug)
-    return render(request, "courses/lesson/_again_strip.html", _again_context(request, lesson))
-
-
-def _again_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
-    owner = owner_of(request.session)
-    solved = incidents.find_solved_row(owner, lesson, is_again=True)
-    report = incidents.report_of(solved) if solved else None
-    standing = mastery.standing_of(owner, lesson)
-    lesson = with_variant(lesson, standing.mastery.seed) if standing.mastery else lesson
-    return {"lesson": lesson, "standing": standing, "report": report}
-
-
 @require_POST
-async def check(request: HtmxRequest, module: str, slug: str, *, is_again: bool = False) -> HttpResponse:
+async def check(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """Judge the exercise of a lesson. A success goes on the tape, and the socket saves it like any other."""
     _course, lesson = catalogue.lesson_or_404(module, slug)
     owner = await sync_to_async(owner_of)(request.session)
-    if is_again:
-        row = await sync_to_async(mastery.mastery_of)(owner, lesson)
-        sandbox, variant = (row.sandbox, with_variant(lesson, row.seed).variant) if row else (None, None)
-    else:
-        sandbox_ids = await sync_to_async(sandboxes.list_lesson_sandboxes)([owner], lesson.number)
-        sandbox, variant = next(iter(sandbox_ids), None), lesson.variant
+    sandbox_ids = await sync_to_async(sandboxes.list_lesson_sandboxes)([owner], lesson.number)
     answer: dict[str, object] = {"refusal": _("Your cluster is not ready yet. Try again in a moment.")}
-    if sandbox is not None and variant is not None:
+    if sandbox_ids and lesson.variant is not None:
         try:
-            result = await sandboxes.assess(sandbox, variant.criteria, owner)
+            result = await sandboxes.assess(sandbox_ids[0], lesson.variant.criteria, owner)
             answer = {"result": result}
-            if not is_again and not result.is_passed:
+            if not result.is_passed:
                 await sync_to_async(tries.add_check)(owner, lesson.number, result)
         except RequestError as error:
             answer = {"refusal": str(error)}
-    context = await sync_to_async(_again_context if is_again else strip_context)(request, lesson)
-    template = "courses/lesson/_again_strip.html" if is_again else "courses/lesson/_strip.html"
-    return await sync_to_async(render)(request, template, {**context, **answer})
+    context = await sync_to_async(strip_context)(request, lesson)
+    return await sync_to_async(render)(request, "courses/lesson/_strip.html", {**context, **answer})
 
 
 @never_cache
 @require_safe
-async def incident(request: HtmxRequest, module: str, slug: str, *, is_again: bool = False) -> HttpResponse:
+async def incident(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """Show how the learner handled an incident. The page asks again until the server has compared the
     clusters.
     """
     _course, lesson = catalogue.lesson_or_404(module, slug)
     owner = await sync_to_async(owner_of)(request.session)
-    solved = await sync_to_async(incidents.find_solved_row)(owner, lesson, is_again=is_again)
+    solved = await sync_to_async(incidents.find_solved_row)(owner, lesson)
     if solved is None:
         raise Http404(_("You have not solved this incident yet."))
-    context: dict[str, object] = {"lesson": lesson, "is_again": is_again}
+    context: dict[str, object] = {"lesson": lesson}
     if not solved.judged:
         try:
             job = await incidents.judge(solved, lesson)
@@ -322,25 +283,3 @@ def post_mortem(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
         raise Http404(_("Solve the incident first. Then you find its post-mortem here."))
     context = {"lesson": lesson, "solved": solved, "report": strip.incident}
     return render(request, "courses/lesson/post_mortem.html", context)
-
-
-@require_POST
-async def again_begin(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
-    """Open a cluster with another seed. An earlier one is deleted and its viewers are disconnected."""
-    earlier = await sync_to_async(_begin_again)(request, module, slug)
-    if earlier is not None:
-        await sandboxes.close_removed(earlier)
-    return redirect("courses:again", module=module, slug=slug)
-
-
-def _begin_again(request: HtmxRequest, module: str, slug: str) -> UUID | None:
-    """Start it. Returns the sandbox that was deleted, if any."""
-    _course, lesson = catalogue.lesson_or_404(module, slug)
-    owner = owner_of(request.session)
-    earlier = mastery.mastery_of(owner, lesson)
-    try:
-        begun = mastery.begin(owner=owner, lesson=lesson)
-    except Refused as refusal:
-        messages.error(request, str(refusal))
-        return None
-    return earlier.sandbox if earlier is not None and earlier.sandbox != begun.sandbox else None

@@ -34,7 +34,6 @@ from courses.models.classroom import (
 )
 from courses.models.exams import ClassExam, DeviceUse, ExamAnswer, ExamGuest, ExamQuestion, Sitting
 from courses.models.exercises import ExerciseAttempt, Submission
-from courses.models.gradebook import Mastery
 from courses.models.learning import (
     ChainAttempt,
     KnownModule,
@@ -89,7 +88,6 @@ __all__ = [
     "LmsMember",
     "Mark",
     "MarkKind",
-    "Mastery",
     "Membership",
     "MergedLearner",
     "Note",

@@ -14,12 +14,11 @@ class SandboxRecord(models.Model):
     computed, until the next command."""
 
     HOME, LESSON, OWN = "home", "lesson", "own"
-    AGAIN = "again"  # a lesson's task with another seed
     HELP = "help"  # an instructor's: a copy of a learner's cluster, or the cluster of a lecture
     EXERCISE = "exercise"  # outside of a lesson; `lesson` identifies the attempt
     RUN = "run"  # a copy in which a run of a failure report is watched
     MANY = (OWN, HELP, RUN)  # kinds that one person may have several of
-    KINDS = [(kind, kind) for kind in (HOME, LESSON, OWN, AGAIN, HELP, EXERCISE, RUN)]
+    KINDS = [(kind, kind) for kind in (HOME, LESSON, OWN, HELP, EXERCISE, RUN)]
     id = models.UUIDField(primary_key=True, default=uuid4, editable=False)
     owner = models.CharField(max_length=64, db_index=True)
     kind = models.CharField(max_length=8, choices=KINDS)

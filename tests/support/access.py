@@ -29,7 +29,6 @@ from courses.learning import challenges, progress
 from courses.models import (
     ClassExam,
     LinkKind,
-    Mastery,
     ScoreComment,
     Sitting,
     Submission,
@@ -177,14 +176,13 @@ def registration_token(world: Any) -> str:
 
 
 def solved(world: Any) -> Lesson:
-    """An incident that Amara has solved, also with another seed, and that was judged."""
+    """An incident that Amara has solved, and that was judged."""
     lesson = next(each for each in catalogue.current().lessons if each.incident)
     of_amara = {"learner_id": world.amara, "lesson": lesson.number}
     judged = {"at": 90_000_000, "judged": {"marks": [], "own": [], "answer": []}}
     right = next(index for index, choice in enumerate(lesson.quizzes[0].choices) if choice.is_right)
     progress.answer_quiz(owner=world.amara, lesson=lesson, quiz=lesson.quizzes[0], choice=right)
     TaskPass.objects.get_or_create(**of_amara, task=lesson.task.name, defaults=judged)
-    Mastery.objects.get_or_create(**of_amara, defaults={**judged, "seed": 101, "passed_at": timezone.now()})
     return lesson
 
 
@@ -271,11 +269,6 @@ PAGES: dict[str, Page] = {
     "openid_connect_callback": Page(get=NOBODY, fills={"provider_id": lambda world: "school"}),
     "courses:sign_out": Page(post=EVERYBODY),
     # afterwards
-    "courses:again": Page(get=EVERYBODY),
-    "courses:again_strip": Page(get=EVERYBODY),
-    "courses:again_begin": Page(post=EVERYBODY),
-    "courses:again_check": Page(post=EVERYBODY),
-    "courses:again_incident": Page(get=HERS, fills=SOLVED),
     "courses:gradebook": Page(get=TEACHES),
     "courses:gradebook_csv": Page(get=TEACHES),
     "courses:gradebook_xlsx": Page(get=TEACHES),
@@ -544,8 +537,6 @@ SOCKETS: dict[str, Who] = {
         "assistant": WATCH,
     },
     "ws/lessons/<slug:module>/<slug:slug>/": {**OWN_SANDBOX, "anonymous": CLOSED},
-    # Nobody has begun the lesson's task again: then there is no cluster of another seed, for nobody.
-    "ws/lessons/<slug:module>/<slug:slug>/again/": NO_SOCKET,
     "ws/practice/tasks/<slug:exercise>/": {**OWN_SANDBOX, "anonymous": CLOSED},
     "ws/class/": {**NO_SOCKET, "learner": SHOWN, "stranger": SHOWN, "account": SHOWN},
     "ws/classes/<int:class_id>/": TEACHERS_WALL,

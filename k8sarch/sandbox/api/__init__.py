@@ -45,14 +45,12 @@ from k8sarch.sandbox.api.lessons import (
     list_lesson_sandboxes,
     locate_shape,
     make_chain_cards,
-    open_fresh_for_lesson,
     open_tour_cluster,
     record_tour,
     warm_up,
     watch_task,
 )
 from k8sarch.sandbox.api.owners import (
-    close_removed,
     count_data,
     count_in_memory,
     exclude_in_memory,

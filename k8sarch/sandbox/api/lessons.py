@@ -83,17 +83,6 @@ def count_lesson_attempts(owners: Sequence[str]) -> dict[tuple[str, str], int]:
     }
 
 
-def open_fresh_for_lesson(owner: str, lesson: str, name: str, spec: dict[str, Any]) -> SandboxRecord:
-    """Create a sandbox for the lesson's task under another seed, and delete this person's earlier one of that
-    kind. Call `close_removed` to disconnect viewers of the earlier one. Raises SpecError."""
-    records = SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.AGAIN, lesson=lesson)
-    for earlier_id in records.values_list("id", flat=True):
-        store.delete(earlier_id)
-    return store.get_or_create(
-        owner=owner, kind=SandboxRecord.AGAIN, lesson=lesson, name=name, spec=parse_spec(spec)
-    )
-
-
 def has_acted_in_lesson(owner: str, lesson: str) -> bool:
     """Whether this person ever changed anything in their sandbox for the lesson, in any attempt. Commands of
     an instructor do not count."""

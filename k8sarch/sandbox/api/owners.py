@@ -49,11 +49,6 @@ def remove(sandbox_ids: list[UUID]) -> None:
     _close_on_commit(sandbox_ids)
 
 
-async def close_removed(sandbox_id: UUID) -> None:
-    """Unload a sandbox whose rows are deleted, and tell its viewers."""
-    await host.lifecycle.close_deleted(sandbox_id)
-
-
 def list_unused_since(before: datetime) -> list[SandboxRecord]:
     """Return the sandboxes that nobody has used since `before`, oldest first."""
     records = SandboxRecord.objects.filter(used_at__lt=before).order_by("used_at")

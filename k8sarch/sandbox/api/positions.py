@@ -122,10 +122,9 @@ async def add_live_state(saved: dict[str, dict[str, Any]]) -> dict[str, dict[str
 def list_instructor_commands(owners: Sequence[str]) -> dict[str, list[Position]]:
     """Map each sandbox ID, as text, to the positions at which instructors changed something, oldest first.
     Covers the lesson sandboxes of these people: faults for the whole class and branches that were sent."""
-    kinds = (SandboxRecord.LESSON, SandboxRecord.AGAIN)
     lines = TapeLine.objects.filter(
         branch__sandbox__owner__in=list(owners),
-        branch__sandbox__kind__in=kinds,
+        branch__sandbox__kind=SandboxRecord.LESSON,
         line__startswith=f"{ByInstructor.verb} ",
     ).order_by("at", "index")
     by_sandbox: dict[str, dict[Position, None]] = {}

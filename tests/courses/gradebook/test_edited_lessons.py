@@ -153,7 +153,6 @@ def test_a_question_that_moves_to_the_reviews_keeps_its_points(room, join, own_c
     [
         ("a-worker-dies/the-long-wait/", "a-worker-dies/node-failure-and-eviction/"),
         ("a-worker-dies/the-long-wait/handout/?a=1", "a-worker-dies/node-failure-and-eviction/handout/?a=1"),
-        ("the-loop/map-of-the-machine/again/", "the-loop/desired-state-and-reconciliation/again/"),
     ],
 )
 def test_old_addresses_redirect_permanently(browser, old, new):

@@ -87,7 +87,6 @@ def test_every_cell_has_evidence(room, amara, choice_lesson):
         in evidence["explained"].message
     )
     assert [fact.at for fact in evidence["checked"].facts] == [None, 42_500_000]
-    assert evidence["mastered"].is_earned is False and evidence["mastered"].message == "Not started."
 
 
 def test_evidence_mentions_instructor_commands(room, amara, choice_lesson):

@@ -11,7 +11,7 @@ from courses.classroom.console import selected_learner
 from courses.learning import activity, progress, reports
 from courses.learning.activity import PendingAction
 from courses.limits import ACTION_CHARACTERS_MAX, ACTIONS_KEPT
-from courses.models import LearnerAction, LessonProgress, Mastery, Step, TaskPass
+from courses.models import LearnerAction, LessonProgress, Step, TaskPass
 from tests.courses.sockets import open_socket, receive_kind
 from tests.support.communicators import WebsocketCommunicator
 
@@ -144,25 +144,6 @@ async def test_actions_on_full_sandbox_page_count_for_lesson(choice_lesson):
     assert await saved_actions() == [("act", "fault power_off machine=worker-1")]
     assert (await LessonProgress.objects.aget()).step == Step.EXPLAIN
     assert (await TaskPass.objects.aget()).task == "cut-it"
-    await socket.disconnect()
-
-
-@pytest.mark.django_db(transaction=True)
-async def test_mastery_can_be_passed_on_full_sandbox_page(choice_lesson):
-    client = Client()
-    lesson, _full = await open_page("/lessons/first/one-choice/", client)
-    await lesson.disconnect()
-    owner = (await LessonProgress.objects.aget()).learner_id
-    await sync_to_async(progress.pass_task)(owner=owner, lesson=choice_lesson, task="cut-it")
-    await sync_to_async(client.post)("/lessons/first/one-choice/again/begin/")
-    again, full = await open_page("/lessons/first/one-choice/again/", client)
-    await again.disconnect()
-    socket, _full = await open_page(full, client)
-    await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
-    while "verdict" not in await receive_kind(socket, "frame"):
-        pass
-
-    assert (await Mastery.objects.aget()).passed_at is not None
     await socket.disconnect()
 
 

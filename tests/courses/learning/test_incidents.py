@@ -10,9 +10,9 @@ from courses import catalogue
 from courses.catalogue.lesson import CAUSE_QUIZ
 from courses.gradebook import evidence
 from courses.gradebook.records import load_records
-from courses.learning import incidents, mastery, progress
+from courses.learning import incidents, progress
 from courses.models import QuizAnswer, TaskPass
-from k8sarch.sandbox.api import Position, load_record
+from k8sarch.sandbox.api import Position
 from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.storage import store
 from tests.support.sandboxes import wait_for_jobs
@@ -96,12 +96,3 @@ def test_causes_are_listed_after_the_repair_and_the_post_mortem_after_the_answer
     name_cause(owner, lesson, is_right=True)
     assert shown() == (True, True)
     assert not incidents.cause_mark(QuizAnswer.objects.get()).is_earned
-
-
-def test_incident_is_repeated_with_another_cause(names_are_gone):
-    progress.pass_task(owner=OWNER, lesson=names_are_gone, task=names_are_gone.task.name)
-
-    begun = mastery.begin(owner=OWNER, lesson=names_are_gone)
-
-    variant = names_are_gone.task.exercise.variant(begun.seed)
-    assert variant.cause != names_are_gone.variant.cause and load_record(begun.sandbox).spec == variant.spec

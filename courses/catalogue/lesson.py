@@ -145,8 +145,8 @@ class Task:
 
     The tests play the commands in `answer`, `another` (a second solution) and `wrong`. The clock stops at the
     `turning_points`, each of which has one of the `stop_texts`; if there are none, at the usual ones.
-    `disproofs` are (misconception, sentence of the turning point that disproves it). `incident` says how an
-    incident is judged; other lessons have none.
+    `disproofs` are (misconception, position in `turning_points` of the one that disproves it). `incident`
+    says how an incident is judged; other lessons have none.
     """
 
     name: str
@@ -156,7 +156,7 @@ class Task:
     wrong: tuple[str, ...]
     turning_points: tuple[Named, ...] = ()
     stop_texts: tuple[StopText, ...] = ()
-    disproofs: tuple[tuple[str, str], ...] = ()
+    disproofs: tuple[tuple[str, int], ...] = ()
     incident: Incident | None = None
     variant: Variant | None = None  # of an exercise
     kind: str = "task"

@@ -179,7 +179,7 @@ class TaskKeys(NamedModel):
             wrong=self.wrong,
             turning_points=tuple(stop.to_turning_point() for stop in self.stops),
             stop_texts=tuple(StopText(stop.title, stop.text, stop.mark) for stop in self.stops),
-            disproofs=tuple((tag, stop.say) for stop in self.stops for tag in stop.disproves),
+            disproofs=tuple((tag, index) for index, stop in enumerate(self.stops) for tag in stop.disproves),
         )
 
 

@@ -172,10 +172,10 @@ def own_answer(score: Score) -> str:
 
 
 @register.filter
-def points_against(task: Task, score: Score) -> list[str]:
-    """The sentences of the turning points that disprove the chosen answer."""
+def points_against(task: Task, score: Score) -> list[int]:
+    """The turning points that disprove the chosen answer, each as the `stop` of its row."""
     misconceptions = {choice.misconception for choice in score.question.choices if choice.text == score.last}
-    return [message for misconception, message in task.disproofs if misconception in misconceptions]
+    return [stop for misconception, stop in task.disproofs if misconception in misconceptions]
 
 
 @register.filter

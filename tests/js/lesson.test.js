@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { offerChange } from '../../static/js/lesson/change_of_mind.js';
 import { orderTaskSteps, parseFault } from '../../static/js/lesson/task_steps.js';
 
 const command = (at) => ({ number: `c${at}`, at: at * 1e6, event: 'command' });
@@ -36,4 +37,14 @@ test('the line of a repair becomes its request', () => {
     machine: 'cp-1',
     process: 'scheduler',
   });
+});
+
+test('a change is offered at the turning point that disproves the answer, whatever it says', () => {
+  const form = { dataset: { against: '[1]' }, querySelector: () => null };
+  const isOfferedAt = (position) => {
+    offerChange([form], { begun: 0, measured: {} }, { at: 1e6, stop: position, message: 'A pod starts.' });
+    return !form.hidden;
+  };
+
+  assert.deepEqual([0, 1, undefined].map(isOfferedAt), [false, true, false]);
 });

@@ -32,9 +32,7 @@ export function offerChange(forms, verdict, point) {
  */
 function contradictsPrediction(form, point, { begun, measured, undecided }) {
   const { seconds, against } = form.dataset;
-  /** @param {string} sentence */
-  const isInMessage = (sentence) => sentence.split('{pod}').every((piece) => point.message.includes(piece));
-  if (seconds === undefined) return !measured.choice && JSON.parse(against ?? '[]').some(isInMessage);
+  if (seconds === undefined) return !measured.choice && JSON.parse(against ?? '[]').includes(point.stop);
   return (
     begun !== null && !measured.number && undecided >= point.at && point.at - begun > Number(seconds) * 1e6
   );

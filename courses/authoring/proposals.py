@@ -52,9 +52,7 @@ def propose_checks(broken: HeadlessCluster, repaired: HeadlessCluster, solution:
     before, after = objects_in(broken.cluster), objects_in(repaired.cluster)
     works = list(islice(_behaviour_checks(before, after, repaired), CANDIDATES_MAX))
     state = list(islice(_state(before, after, solution), CANDIDATES_MAX))
-    proposals = [
-        Proposal(group=WORKS, check=check, is_ticked="kube-system/" not in check["say"]) for check in works
-    ]
+    proposals = [Proposal(group=WORKS, check=check, is_ticked=is_ticked) for check, is_ticked in works]
     proposals += [Proposal(group=STATE, check=check, is_ticked=is_ticked) for check, is_ticked in state]
     new_pod = Proposal(
         group=WORKS, check={"say": "A new Deployment gets its pod.", "probe": NEW_POD}, is_ticked=False
@@ -96,10 +94,16 @@ def _get_command(document: Document, path: str) -> str:
     return f"kubectl get {format_arguments(document)} -o jsonpath={shlex.quote(f'{{{path}}}')}"
 
 
-def _behaviour_checks(before: Objects, after: Objects, repaired: HeadlessCluster) -> Iterator[Check]:
-    yield {"say": "The API server answers.", "probe": "kubectl get namespace default --request-timeout=5s"}
+def _behaviour_checks(
+    before: Objects, after: Objects, repaired: HeadlessCluster
+) -> Iterator[tuple[Check, bool]]:
+    """Yield each check, and whether to preselect it. One of a system component would reveal the cause."""
+    yield (
+        {"say": "The API server answers.", "probe": "kubectl get namespace default --request-timeout=5s"},
+        True,
+    )
     if repaired.cluster.spec.app == "shop":
-        yield {"say": "The shop answers its visitors.", "visitors": 10}
+        yield {"say": "The shop answers its visitors.", "visitors": 10}, True
     for key, document in after.items():
         kind, namespace, _name = key
         if not _is_named_by_a_person(document) or (
@@ -107,14 +111,14 @@ def _behaviour_checks(before: Objects, after: Objects, repaired: HeadlessCluster
         ):
             continue
         if document.get("status") != before.get(key, {}).get("status"):
-            yield from _health_checks(document)
+            yield from ((check, namespace != "kube-system") for check in _health_checks(document))
         if kind == "Service" and document["spec"].get("selector") and namespace != "kube-system":
-            yield from _service_checks(document)
+            yield from ((check, True) for check in _service_checks(document))
         if kind in ("RoleBinding", "ClusterRoleBinding"):
             reference = document["roleRef"]
             role = (reference["kind"], namespace if reference["kind"] == "Role" else "", reference["name"])
             if role in after and (document, after[role]) != (before.get(key), before.get(role)):
-                yield from islice(_permission_checks(document, after[role]), 6)
+                yield from ((check, True) for check in islice(_permission_checks(document, after[role]), 6))
 
 
 def _health_checks(document: Document) -> Iterator[Check]:

@@ -54,12 +54,15 @@ def new(request: HtmxRequest) -> HttpResponse:
         except Refused as refusal:
             messages.error(request, str(refusal))
             return redirect("courses:authored_list")
-        row.title = chosen.name if chosen else form.cleaned_data["name"]
+        if chosen:
+            row.title = chosen.name
+        elif "name" in form.changed_data:
+            row.title = form.cleaned_data["name"]
         key = f"0/{row.slug}"  # of no attempt
         sandbox = (
             chosen.id
             if chosen
-            else sandboxes.get_or_create_for_exercise(owner, key, row.title, form.spec().plain())
+            else sandboxes.get_or_create_for_exercise(owner, key, str(row), form.spec().plain())
         )
         row.recording = {"sandbox": str(sandbox)}
         row.save()
@@ -123,7 +126,7 @@ def task(request: HtmxRequest, authored: str) -> HttpResponse:
     row = library.own_or_404(request, authored)
     if "recorded" not in row.recording:
         return redirect(row.url)
-    initial = {"title": "" if row.title == _("New exercise") else row.title, **row.recording["answers"]}
+    initial = {"title": row.title, **row.recording["answers"]}
     form = TaskForm(request.POST or None, row.recording["recorded"], initial)
     if form.is_valid():
         _update_recording(row, answers=form.cleaned_data)

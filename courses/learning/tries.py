@@ -17,7 +17,6 @@ from courses.catalogue.lesson import Lesson
 from courses.catalogue.questions import Choice, Quiz
 from courses.limits import TRIES_KEPT, TRY_CHARACTERS_MAX, TRY_SECONDS_MAX
 from courses.models import LessonProgress, Prediction, Try
-from k8sarch.sandbox.checks.accidents import WRONG_CAUSE
 from k8sarch.sandbox.checks.evidence import DONE, MISSED
 from k8sarch.sandbox.checks.exercises import Assessment
 
@@ -125,11 +124,7 @@ def add_check(owner: str, subject: str, result: Assessment, *, since: datetime |
 
 def decided_outcomes(parts: Sequence[Mapping[str, Any]]) -> tuple[bool, ...]:
     """For each part of a verdict that is done or has failed: whether it is done."""
-    return tuple(
-        part["state"] == DONE
-        for part in parts
-        if part["state"] in (DONE, MISSED) or WRONG_CAUSE in part["message"]
-    )
+    return tuple(part["state"] == DONE for part in parts if part["state"] in (DONE, MISSED) or part["wrong"])
 
 
 @transaction.atomic

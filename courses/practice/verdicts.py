@@ -67,8 +67,7 @@ def _store(attempt: ExerciseAttempt, assessment: Assessment, **extra: object) ->
     # The list of practice tasks shows `solved_at`, which would tell the result of a class's exam.
     is_mock = attempt.exam.class_exam_id is None
     solved_at = timezone.now() if assessment.is_passed and is_mock else None
-    message = assessment.message.removeprefix("Not yet. ")
-    result = {**asdict(assessment), "message": message, "release": release(), **extra}
+    result = {**asdict(assessment), "may_continue": False, "release": release(), **extra}
     unchanged = Sitting.objects.filter(pk=attempt.exam.pk, ends_at=attempt.exam.ends_at)  # not reopened
     unjudged = ExerciseAttempt.objects.filter(pk=attempt.pk, result={}, exam__in=unchanged)
     unjudged.update(result=result, solved_at=solved_at)

@@ -75,6 +75,7 @@ from .commands import (
     Script,
     Solved,
     extract_typed_text,
+    find_typed_line,
     parse_command,
     parse_typed_command,
 )
@@ -358,6 +359,7 @@ __all__ = [
     "toleration_seconds",
     "transitions",
     "extract_typed_text",
+    "find_typed_line",
     "split_session_line",
     "value_at",
     "values_of",

@@ -20,7 +20,7 @@ terminal, tapes, stories and lessons use.
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
 import orjson
 
@@ -148,13 +148,18 @@ class Script(Command):
 
     def describe(self) -> str:
         machine, typed = split_session_line(self.typed)
-        first_line, _, other_lines = typed.partition("\n")
         where = f" on {machine}" if machine else ""
+        deed, colon, details = self.action.partition(": ")
         if self.action:
-            deed, colon, details = self.action.partition(": ")
             return f"You {deed}{where}{colon}{details}"
-        ellipsis = " …" if other_lines else ""
-        return f"You typed{where}: {first_line}{ellipsis}"
+        return f"You typed{where}: {_shorten_to_first_line(typed)}"
+
+    def find_typed_line(self) -> TypedLine | None:
+        machine, typed = split_session_line(self.typed)
+        if not self.action:
+            return TypedLine(_shorten_to_first_line(typed), machine)
+        deed, _, details = self.action.partition(": ")
+        return TypedLine(details, machine) if deed == "typed" else None
 
     def execute(self, cluster: Cluster) -> None:
         kubectl = cluster.workstation_process("kubectl")
@@ -438,6 +443,29 @@ def extract_typed_text(line: str) -> str:
     if line.startswith(f"{Script.verb} "):
         return _parse_script(line.removeprefix(Script.verb)).typed
     return line if line.startswith((Kubectl.verb, "etcdctl ", "etcdutl ")) else ""
+
+
+class TypedLine(NamedTuple):
+    """A line as the description of a command quotes it. `machine` is empty for the workstation."""
+
+    text: str
+    machine: str = ""
+
+
+def find_typed_line(line: str) -> TypedLine | None:
+    """Return what the description of a command quotes. Return None if it says what was done instead, as for a
+    fault, an applied manifest or an edit."""
+    if line.startswith(f"{Script.verb} "):
+        return _parse_script(line.removeprefix(Script.verb)).find_typed_line()
+    if line.startswith(Kubectl.verb):
+        head, applied = abbreviate_line(line)
+        return None if applied else TypedLine(head)
+    return None
+
+
+def _shorten_to_first_line(text: str) -> str:
+    first_line, _, other_lines = text.partition("\n")
+    return f"{first_line} …" if other_lines else first_line
 
 
 def _is_call_number(text: str) -> bool:

@@ -27,6 +27,7 @@ class ChangeSummary(TypedDict):
     message: str
     detail: str
     glyph: str  # the symbol before the line: you, asked, object, gone, clock or machine
+    component: str  # the one that acted, such as "kubelet", or ""
     fact: str  # the name of its class
 
 

@@ -111,8 +111,8 @@ def test_exercise_of_a_lesson_stays_open_and_can_be_solved_late_and_after_detour
     ("line", "message"),
     [
         ("kubectl label cm second a=b; rm ~/.kube/config", "It has a label."),
-        ("kubectl() { echo a=b; }", "Not yet. Requirements met: 0 of 1."),
-        ("kubectl delete cm second", "Not yet. Requirements met: 0 of 1. Also, you deleted second."),
+        ("kubectl() { echo a=b; }", "Requirements met: 0 of 1."),
+        ("kubectl delete cm second", "Requirements met: 0 of 1. Also, you deleted second."),
         (
             "kubectl delete cm second; kubectl create cm second; kubectl label cm second a=b",
             "It has a label, but you deleted second.",

@@ -26,6 +26,12 @@ describe('counter', () => {
     assert.deepEqual(texts(2), ['52 s', 'after you cut the power of worker-2']);
     assert.equal(texts(3).at(-1), '1 of 4 visitors got an error');
   });
+
+  test('does not quote a typed command', () => {
+    const shop = { act: 1, did: 'You typed: kubectl delete pods --all', is_typed: true };
+
+    assert.equal(textsOf(tag('p', null, counter.draw(withMetrics(shop), 1e6))).at(-1), 'after your command');
+  });
 });
 
 describe('metrics', () => {

@@ -5,7 +5,7 @@ import { routeBetween } from '../../static/js/sandbox/scenes/kit/routes.js';
 import { overlaps } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { matchesReference } from '../../static/js/sandbox/scenes/kit/references.js';
 import { findFreeRoom, findPointer, findSubject } from '../../static/js/sandbox/stage/free_room.js';
-import { describeBeliefAndTaints, podState } from '../../static/js/sandbox/stage/states.js';
+import { describeBeliefAndTaints, describeStatus, podState } from '../../static/js/sandbox/stage/states.js';
 import { tag } from '../../static/js/sandbox/stage/tag.js';
 import { listSubjects } from '../../static/js/sandbox/state/turning_points.js';
 import { HEALTHY, NODE_LOST, readJson, withTables } from './support.js';
@@ -73,6 +73,12 @@ describe('a caption', () => {
   });
 });
 
+test('a member of etcd shows its term from the second election on', () => {
+  assert.equal(describeStatus({ word: 'leader', term: 1 }), 'leader');
+  assert.equal(describeStatus({ word: 'leader', term: 2 }), 'leader, term 2');
+  assert.equal(describeStatus({ word: 'stopped', term: 2 }), 'stopped');
+});
+
 describe('pod state', () => {
   // test_pod_states.py checks the printed drawings against the same cases.
   for (const { fields, state } of readJson('./pod_states.json'))
@@ -82,9 +88,9 @@ describe('pod state', () => {
     });
 
   test('a terminating pod counts down its own grace period', () => {
-    const { word, left } = podState(HEALTHY, 40e6, { ...POD, deleting: 30e6, grace: 100e6 });
+    const { label, left } = podState(HEALTHY, 40e6, { ...POD, deleting: 30e6, grace: 100e6 });
 
-    assert.deepEqual([word, left], ['ends in 90 s', 0.9]);
+    assert.deepEqual([label, left], ['ends in 90 s', 0.9]);
   });
 });
 

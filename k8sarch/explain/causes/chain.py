@@ -31,6 +31,7 @@ from k8sarch.cluster.runtime import facts as runtime
 from k8sarch.cluster.scheduler.facts import PodScheduledTo, PodsPreempted, PodUnschedulable
 
 from ..replies import ChainLink, ChangeSummary
+from .actors import find_actor
 from .evidence import collect_evidence
 from .records import Records
 from .sentences import describe, detail, is_installation
@@ -176,6 +177,7 @@ def link(
         "message": describe(records, change, plan, child),
         "detail": detail(records, change, plan, child),
         "glyph": "asked" if asked and symbol != "you" else symbol,
+        "component": find_actor(change.fact),
         "fact": type(change.fact).__name__,
         "decided": None if plan is None else {"number": plan.number, "at": plan.at},
         "beside": [summarize_change(records, other) for other in others],
@@ -192,6 +194,7 @@ def summarize_change(records: Records, change: Change) -> ChangeSummary:
         "message": describe(records, change, plan),
         "detail": detail(records, change, plan),
         "glyph": glyph(change),
+        "component": find_actor(change.fact),
         "fact": type(change.fact).__name__,
     }
 

@@ -2,6 +2,7 @@
 
 import re
 
+from k8sarch.cluster.commands import find_typed_line
 from k8sarch.cluster.kernel.facts import CommandGiven, FileChanged, ProcessFailed, ProcessStopped
 from k8sarch.cluster.kernel.journal import Change, F, Fact, has_fact
 from k8sarch.cluster.kubelet.facts import ManifestRejected, PodAccepted, PodKilled
@@ -76,8 +77,8 @@ def why_stopped(context: Context, address: str) -> str:
     command, failure = find_nearest(causes, CommandGiven), find_nearest(causes, ProcessFailed)
     kill = find_nearest(causes, PodKilled)
     who = SENDERS[command.fact.sender] if command else "somebody"
-    _, is_typed, line = command.fact.describes.partition(" typed: ") if command else ("", "", "")
     given = command.fact.line if command else ""
+    typed = find_typed_line(given)
     since = f" since {who} {file_verb(file, given)} {file.fact.path}" if file else ""
     match change.fact:
         case ManifestRejected():
@@ -91,8 +92,8 @@ def why_stopped(context: Context, address: str) -> str:
             return sentence_of(f"{name} exited with an error: {without_header(failure.fact.message)}")
         case ProcessStopped() | PodKilled() if file and kill:
             return f"{name} stopped because {who} {file_verb(file, given)} its manifest."
-        case ProcessStopped() if is_typed:
-            return f"{name} stopped because {who} typed: {line}"
+        case ProcessStopped() if typed and not typed.machine:
+            return f"{name} stopped because {who} typed: {typed.text}"
     return ""
 
 

@@ -50,6 +50,7 @@ class DecisionRow(TypedDict):
     unschedulable: bool
     nominated: str
     rules: NotRequired[list[str]]  # the pod's scheduling constraints
+    is_spread: NotRequired[bool]  # whether one of them is a topology spread constraint
     tolerates: NotRequired[list[str]]  # taints of the nodes
     refusals: NotRequired[dict[str, tuple[str, str]]]  # by node: the plugin and its reason
     scores: NotRequired[dict[str, NodeScore]]  # by node
@@ -162,6 +163,7 @@ def add_reasons(row: DecisionRow, pod: Document, change: Change | None, nodes: l
     taints = dict.fromkeys(taint for node in nodes for taint in node.taints[:LISTED_MAX])
     row |= {
         "rules": [rule[:TEXT_MAX] for rule in list_constraints(pod["spec"])],
+        "is_spread": bool(pod["spec"].get("topologySpreadConstraints")),
         "tolerates": [
             format_taint(taint)
             for taint in taints

@@ -16,7 +16,7 @@ from k8sarch.cluster import (
     TerminalPrinted,
     parse_command,
 )
-from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, todo, working
+from k8sarch.sandbox.checks.evidence import WORKING, Evidence, PartState, done, todo, working
 from k8sarch.sandbox.checks.history import is_colleagues, is_own
 
 WRONG_CAUSE = "That is not the cause. Read the evidence again."
@@ -60,7 +60,7 @@ def cause_named(
         answer = cast(Say, parse_command(change.fact.line)).text
         if correct and (renamed or {}).get(answer, answer) == correct:
             return done(change.at, f"{correct}.")
-    return working(WRONG_CAUSE) if answers else todo("")
+    return PartState(WORKING, WRONG_CAUSE, is_wrong=True) if answers else todo("")
 
 
 def find_correct_cause(evidence: Evidence, at: int, choices: Mapping[str, str]) -> str:

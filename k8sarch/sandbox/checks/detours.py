@@ -10,7 +10,7 @@ from bisect import bisect_right
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from k8sarch.cluster import RESOURCES, Change, CommandGiven, extract_typed_text
+from k8sarch.cluster import RESOURCES, Change, CommandGiven, extract_typed_text, find_typed_line
 from k8sarch.explain.script import PLACEHOLDER
 from k8sarch.sandbox.checks.evidence import Evidence
 from k8sarch.sandbox.checks.history import is_colleagues, is_inspection, is_own
@@ -50,9 +50,12 @@ class ComparedCommand(NamedTuple):
 
     def told(self) -> str:
         """Return who did what, as a sentence without its full stop."""
-        describes = self.change.fact.describes[:COMPARED_MAX]
-        who, is_typed, typed = describes.partition(" typed: ")
-        return f"{who} typed {quote_as_code(typed)}" if is_typed else describes.replace("`", "'")
+        fact = self.change.fact
+        typed = find_typed_line(fact.line)
+        if typed is None or typed.machine:
+            return fact.describes[:COMPARED_MAX].replace("`", "'")
+        who = "The instructor" if fact.sender == "instructor" else "You"
+        return f"{who} typed {quote_as_code(typed.text[:COMPARED_MAX])}"
 
 
 def compare_commands(

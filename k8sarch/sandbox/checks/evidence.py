@@ -32,16 +32,23 @@ class PartState:
 
     `name`: TO_DO, WORKING (the cluster is on its way), DONE, or MISSED (the learner has to go back). `at`:
     the instant at which it was done, or else the one to go back to before (microseconds). `is_restart`: that
-    is the start of the part, not a command.
+    is the start of the part, not a command. `is_wrong`: the learner gave a wrong answer, and may try again.
     """
 
     name: messages.Progress
     message: str = ""
     at: int | None = None
     is_restart: bool = False
+    is_wrong: bool = False
 
     def plain(self) -> messages.PartState:
-        return {"state": self.name, "message": self.message, "at": self.at, "restart": self.is_restart}
+        return {
+            "state": self.name,
+            "message": self.message,
+            "at": self.at,
+            "restart": self.is_restart,
+            "wrong": self.is_wrong,
+        }
 
 
 def todo(message: str) -> PartState:

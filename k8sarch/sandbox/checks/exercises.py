@@ -62,12 +62,14 @@ class Requirement:
 @dataclass(frozen=True, slots=True)
 class Assessment:
     """The result of the checks. `results`: the sentence of each requirement, and whether it is met.
-    `outcomes`: whether each check is met, including those for harm, which pages do not list."""
+    `outcomes`: whether each check is met, including those for harm, which pages do not list.
+    `may_continue`: requirements are not met yet, and the learner can still meet them."""
 
     is_passed: bool
     message: str
     results: tuple[tuple[str, bool], ...]
     outcomes: tuple[bool, ...] = ()
+    may_continue: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,11 +96,15 @@ class Criteria:
         ]
         if not is_complete:
             also = f" Also, {harms[0]}." if harms else ""
-            message = f"Not yet. Requirements met: {met_count} of {len(results)}.{also}"
+            message = f"Requirements met: {met_count} of {len(results)}.{also}"
         elif harms:
             message = f"{self.done.removesuffix('.')}, but {harms[0]}."
         else:
             message = self.done
         return Assessment(
-            is_passed=is_complete and not harms, message=message, results=results, outcomes=tuple(outcomes)
+            is_passed=is_complete and not harms,
+            message=message,
+            results=results,
+            outcomes=tuple(outcomes),
+            may_continue=not is_complete,
         )

@@ -5,7 +5,7 @@ from collections import Counter
 from dataclasses import dataclass
 from typing import Any
 
-from k8sarch.cluster import Change, CommandGiven, RequestFailed, Solved
+from k8sarch.cluster import Change, CommandGiven, RequestFailed, Solved, find_typed_line
 from k8sarch.sandbox.checks.evidence import DONE, Evidence
 from k8sarch.sandbox.checks.history import app_of, is_inspection, learners_commands, plural, replica_counts
 from k8sarch.sandbox.checks.parts import Part
@@ -181,7 +181,7 @@ def build_timeline(incident: Incident, evidence: Evidence) -> list[dict[str, Any
             and not change.fact.line.startswith(("open ", Solved.verb))
         ):
             kind = "look" if is_inspection(change.fact.line) else "change"
-            add(kind, change.at, change.at, _describe_command(change.fact.describes))
+            add(kind, change.at, change.at, _describe_command(change.fact))
     for failed in _outages(evidence):
         add("errors", failed[0], failed[-1], f"{plural(len(failed), 'request')} failed.")
     at = _over_at(incident, evidence)
@@ -190,12 +190,12 @@ def build_timeline(incident: Incident, evidence: Evidence) -> list[dict[str, Any
     return sorted(rows, key=lambda row: row["at"])[:ROWS_MAX]
 
 
-def _describe_command(describes: str) -> str:
+def _describe_command(command: CommandGiven) -> str:
     """Return the description of a command without its subject. What was typed stands between backticks."""
-    typed = describes.removeprefix("You typed: ").removesuffix(".")
-    if typed != describes.removesuffix("."):
-        return f"`{typed}`"
-    action = describes.removeprefix("You ")
+    typed = find_typed_line(command.line)
+    if typed and not typed.machine and command.sender == "learner":
+        return f"`{typed.text}`"
+    action = command.describes.removeprefix("You ")
     return action[:1].upper() + action[1:]
 
 

@@ -185,7 +185,8 @@ class Judge:
             since = (self.done[-1].at if self.done else None) or evidence.arrival
             state = self.parts[len(self.done)].state(evidence, since)
             if state.name != DONE:
-                return [*self.done, self._add_undo_hint(evidence, since, state)]
+                hinted = self._add_undo_hint(evidence, since, state)
+                return [*self.done, replace(hinted, is_wrong=state.is_wrong)]
             self.done.append(state)
         return list(self.done)
 

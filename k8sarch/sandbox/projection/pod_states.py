@@ -19,23 +19,19 @@ SHAPES = ("ellipse", "box", "hexagon", "house", "invhouse", "octagon", "box", "t
 
 def state_of(pod: Mapping[str, Any]) -> str:
     """Return one of WORDS, from a pod's row of the projection."""
-    status = f"{pod['phase']} {pod['word']}".lower()
     if pod["deleting"] is not None:
         return "ending"
-    if "succeeded" in status or "completed" in status:
+    if pod["phase"] == "Succeeded":
         return "completed"
     if pod["stopped"]:
         return "stopped"
-    if any(
-        word in str(pod["word"] or pod["phase"]).lower()
-        for word in ("backoff", "back-off", "error", "failed")
-    ):
+    if pod["word"] == "back-off" or pod["phase"] == "Failed":
         return "backoff"
     if pod["phase"] == "Unknown":
         return "unknown"
     if pod["ready"]:
         return "ready"
-    return "notready" if pod["phase"] == "Running" and "start" not in str(pod["word"]).lower() else "starting"
+    return "notready" if pod["phase"] == "Running" else "starting"
 
 
 def style_of(pod: Mapping[str, Any]) -> tuple[str, str]:

@@ -47,6 +47,7 @@ class PartState(TypedDict):
     message: str
     at: int | None  # when it was done, or else the instant to go back to
     restart: bool  # whether that instant is the start of the part, and not a command
+    wrong: bool  # whether the learner has given a wrong answer, and may try again
 
 
 class Measurement(TypedDict):

@@ -11,6 +11,17 @@ Segment = tuple[int, int | None, str, str]  # start, end or None while it lasts,
 MachineRole = Literal["control-plane", "worker", "outside"]
 # Why a component does not run; see projection/folds/processes.py.
 StopReason = Literal["", "stopped", "starting", "failed", "gone", "invalid", "image", "exited", "unhealthy"]
+# The states of components and pods. Pages show these values as they are.
+EtcdRole = Literal["leader", "follower", "no leader"]
+ComponentStatus = (
+    Literal["", "starting", "running", "frozen", "stopped", "off", "leads", "stands by", "in step"]
+    | Literal["serving", "no etcd", "unhealthy", "no writes"]
+    | EtcdRole
+)
+PodStatus = (
+    Literal["Pending", "starting", "Running", "not ready", "back-off", "ErrImagePull"]
+    | Literal["Terminating", "Completed", "Failed", "Unknown"]
+)
 
 
 def complete_when_sent(row_type: Any) -> Any:
@@ -44,7 +55,7 @@ class ComponentRow(TypedDict, total=False):
     frozen: bool
     leads: bool
     term: int | None  # only of an etcd member
-    word: str  # its state, as a page shows it; empty before its first start
+    word: ComponentStatus  # empty before its first start
     change: int
     left_out: NotRequired[bool]  # whether the load balancer has stopped using this API server
     why: NotRequired[StopReason]
@@ -72,7 +83,7 @@ class PodRow(TypedDict, total=False):
     node: str
     phase: str
     ready: bool
-    word: str  # its state, as a page shows it
+    word: PodStatus
     deleting: int | None  # when it was marked for deletion
     restarts: int
     ip: str
@@ -140,6 +151,7 @@ class MetricsRow(TypedDict, total=False):
     last_failure: int  # the number of its change
     act: int  # the instant of the last command
     did: str  # that command, in words
+    is_typed: bool  # whether the learner gave it in a terminal
     before: tuple[int, int]  # `answered` and `failed` at that command
 
 

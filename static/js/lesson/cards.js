@@ -2,7 +2,7 @@
  * The cards of the step "Explain". The learner drags one, moves it by the arrow keys, or chooses two to
  * exchange them. The form sends the cards in the order of the page; the first places form the answer.
  */
-import { closestToTarget, requireElement } from '../sandbox/dom.js';
+import { closestToTarget } from '../sandbox/dom.js';
 import { readStored, store } from '../sandbox/state/storage.js';
 import { t } from '../sandbox/i18n.js';
 
@@ -11,10 +11,10 @@ const DRAG_THRESHOLD = 5; // px that the pointer moves before a click becomes a 
 /** The card under the mouse button, and whether it has been dragged. */
 let drag = /** @type {{card: Element, x: number, y: number, isDragged: boolean} | null} */ (null);
 /**
- * The text of the chosen card, and the try. The server may replace the cards before the learner chooses the
+ * The value of the chosen card, and the try. The server may replace the cards before the learner chooses the
  * second one.
  */
-let choice = { text: '', tries: /** @type {string | undefined} */ ('') };
+let choice = { value: '', tries: /** @type {string | undefined} */ ('') };
 
 const getSection = () => /** @type {HTMLElement | null} */ (document.querySelector('[data-cards]'));
 const getLists = () => [...(getSection()?.querySelectorAll('[data-places]') ?? [])];
@@ -22,8 +22,6 @@ const getCards = () => getLists().flatMap((list) => [...list.children]);
 const findChosenCard = () => getSection()?.querySelector('[aria-pressed="true"]')?.closest('li') ?? null;
 /** @param {Element} card */
 const getValue = (card) => card.querySelector('input')?.value ?? '';
-/** @param {Element} card */
-const getText = (card) => requireElement('.card', card).textContent.trim();
 /** @param {EventTarget | null} target */
 const cardAt = (target) => closestToTarget({ target }, '[data-places] > li');
 
@@ -56,7 +54,7 @@ export function restoreCards() {
       ),
     );
   markChosen(
-    (choice.text && choice.tries === tries && getCards().find((card) => getText(card) === choice.text)) ||
+    (choice.value && choice.tries === tries && getCards().find((card) => getValue(card) === choice.value)) ||
       null,
   );
 }
@@ -99,7 +97,7 @@ function chooseCard(card) {
 
 /** @param {Element | null} chosen */
 function markChosen(chosen) {
-  choice = { text: chosen ? getText(chosen) : '', tries: getSection()?.dataset.tries };
+  choice = { value: chosen ? getValue(chosen) : '', tries: getSection()?.dataset.tries };
   for (const card of getCards())
     card.querySelector('.card')?.setAttribute('aria-pressed', String(card === chosen));
 }

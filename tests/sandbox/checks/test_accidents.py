@@ -50,6 +50,15 @@ def test_only_two_different_commands_the_true_cause_and_its_repair_count():
     assert states_after(trial, "heal isolate machine=worker-2") == ["done", "done", "done"]
 
 
+def test_wrong_cause_is_marked_in_the_verdict():
+    trial = trial_after()
+
+    trial.play(EXAMINE)
+    assert not trial.verdict["parts"][-1]["wrong"]
+    trial.play(['say "It is off"'])
+    assert trial.verdict["parts"][-1]["wrong"]
+
+
 def test_former_sentence_of_a_cause_still_counts():
     assert states_after(trial_after(), *EXAMINE, 'say "It is unplugged"') == ["done", "done", "todo"]
 

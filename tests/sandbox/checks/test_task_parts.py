@@ -95,7 +95,13 @@ def test_wrong_command_misses_the_part_until_the_right_one():
     drained = task.act(DRAIN, 5)
 
     message = f"You typed `{DRAIN}`. A drain is no power cut."
-    assert task.parts[-1] == {"state": "missed", "message": message, "at": drained, "restart": False}
+    assert task.parts[-1] == {
+        "state": "missed",
+        "message": message,
+        "at": drained,
+        "restart": False,
+        "wrong": False,
+    }
 
     task.act("kubectl uncordon worker-2", 5)
     task.act("kubectl scale deployment web --replicas=9 -n shop", 20)

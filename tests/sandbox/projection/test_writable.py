@@ -126,5 +126,5 @@ def test_etcd_members_show_their_term_after_the_second_election():
     [leader] = [key for key, word in words.items() if word == "leader"]
     shown.give(f"fault power_off machine={leader.partition('/')[0]}")
     shown.run(10)
-    now = [components[key]["word"] for key in words if key != leader]
-    assert sorted(now) == ["follower, term 2", "leader, term 2"]
+    now = [(components[key]["word"], components[key]["term"]) for key in words if key != leader]
+    assert sorted(now) == [("follower", 2), ("leader", 2)]

@@ -10,7 +10,7 @@ from k8sarch.explain import ClusterView
 from k8sarch.sandbox.projection.application import get_own_service, is_in_application, list_counted_pods
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
 from k8sarch.sandbox.projection.rows import Fold, truncate
-from k8sarch.sandbox.protocol.rows import PodRow, WorkloadRow
+from k8sarch.sandbox.protocol.rows import PodRow, PodStatus, WorkloadRow
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -326,7 +326,7 @@ def app_of(metadata: Document) -> str:
     return CRON_JOB_SUFFIX.sub("", owner) or metadata["name"]
 
 
-def _pod_status(document: Document, ready: bool) -> str:
+def _pod_status(document: Document, ready: bool) -> PodStatus:
     """Return the state of a pod in a word, like kubectl's STATUS column, but plainer."""
     status = document.get("status", {})
     if document["metadata"].get("deletionTimestamp"):
@@ -334,7 +334,7 @@ def _pod_status(document: Document, ready: bool) -> str:
     for state in status.get("containerStatuses", []):
         reason = state.get("state", {}).get("waiting", {}).get("reason", "")
         if reason in ("CrashLoopBackOff", "ImagePullBackOff", "ErrImagePull"):
-            return "back-off" if reason.endswith("BackOff") else reason
+            return "back-off" if reason.endswith("BackOff") else "ErrImagePull"
     phase = status.get("phase", "Pending")
     if phase == "Succeeded":
         return "Completed"
@@ -342,7 +342,7 @@ def _pod_status(document: Document, ready: bool) -> str:
         return "starting" if document.get("spec", {}).get("nodeName") else "Pending"
     if phase == "Running":
         return "Running" if ready else "not ready"
-    return phase
+    return "Failed" if phase == "Failed" else "Unknown"
 
 
 _BY_RESOURCE = {

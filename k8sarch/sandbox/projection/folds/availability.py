@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8sarch.cluster import Change
+from k8sarch.sandbox.protocol.rows import ComponentStatus
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -27,15 +28,15 @@ def update_writable(projection: Projection, change: Change) -> None:
     ]
     serving = 0
     for key in servers:
-        status_text = "serving"
+        status: ComponentStatus = "serving"
         if f"{key.partition('/')[0]}/etcd" not in voters:
-            status_text = "no etcd"
+            status = "no etcd"
         elif components[key].get("left_out"):
-            status_text = "unhealthy"
+            status = "unhealthy"
         elif leader is None or is_full:
-            status_text = "no writes"
-        serving += status_text == "serving"
-        projection.set("components", key, word=status_text)
+            status = "no writes"
+        serving += status == "serving"
+        projection.set("components", key, word=status)
     projection.set(
         "metrics",
         "shop",

@@ -17,6 +17,7 @@ from k8sarch.cluster import (
 from k8sarch.sandbox.projection.folds.availability import update_writable
 from k8sarch.sandbox.projection.folds.events import subject_of
 from k8sarch.sandbox.projection.rows import Fold
+from k8sarch.sandbox.protocol.rows import EtcdRole
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -26,19 +27,15 @@ def _set_role(
     projection: Projection,
     change: Change,
     fact: LeaderElected | LeaderFollowed | LeaderSteppedDown | LeaderLost,
-    role: str,
+    role: EtcdRole,
 ) -> None:
-    """Set the role and the term of an etcd member.
-
-    The page shows the term from the second election on, when it tells an old leader from a new one.
-    """
-    status_text = role if fact.term == 1 else f"{role}, term {fact.term}"
+    """Set the role and the term of an etcd member."""
     projection.set(
         "components",
         fact.member,
         leads=role == "leader",
         term=fact.term,
-        word=status_text,
+        word=role,
         change=change.number,
     )
 

@@ -23,7 +23,7 @@ from k8sarch.explain import NODE_PROGRAMS, STATIC_PODS
 from k8sarch.sandbox.projection.folds.availability import update_writable
 from k8sarch.sandbox.projection.folds.processes import add_component
 from k8sarch.sandbox.projection.rows import Fold
-from k8sarch.sandbox.protocol.rows import ComponentRow, MachineRole
+from k8sarch.sandbox.protocol.rows import ComponentRow, ComponentStatus, MachineRole
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -64,14 +64,14 @@ def _machine_removed(projection: Projection, change: Change, fact: MachineRemove
 def _machine_went_down(projection: Projection, change: Change, fact: MachineWentDown) -> None:
     projection.set("machines", fact.machine, power=False, since=change.at, change=change.number)
     for key, component in _find_components(projection, fact.machine).items():
-        status_text = "stopped" if component["word"] else ""  # one that has never started has none
+        status: ComponentStatus = "stopped" if component["word"] else ""  # empty if it never started
         projection.set(
             "components",
             key,
             running=False,
             frozen=False,
             leads=False,
-            word=status_text,
+            word=status,
             change=change.number,
         )
     for key, pod in projection.tables["pods"].items():

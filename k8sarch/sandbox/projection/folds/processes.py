@@ -31,12 +31,12 @@ from k8sarch.cluster import (
 from k8sarch.explain import NODE_PROGRAMS, STATIC_PODS, component_of, component_with_manifest, without_header
 from k8sarch.sandbox.projection.folds.availability import update_writable
 from k8sarch.sandbox.projection.rows import Fold, truncate
-from k8sarch.sandbox.protocol.rows import ComponentRow, StopReason
+from k8sarch.sandbox.protocol.rows import ComponentRow, ComponentStatus, StopReason
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
 
-STATUS_AFTER_START = {
+STATUS_AFTER_START: dict[str, ComponentStatus] = {
     "scheduler": "stands by",
     "controller-manager": "stands by",
     "kubelet": "starting",
@@ -86,8 +86,10 @@ def _process_started(projection: Projection, change: Change, fact: ProcessStarte
         projection.add_event(change, "event", f"components/{key}")
     if row is not None:
         # A thawed leader acts until it exits, even if its lease has expired.
-        status_text = "leads" if row["leads"] and fact.process != "etcd" else STATUS_AFTER_START[fact.process]
-        projection.set("components", key, running=True, frozen=False, word=status_text, change=change.number)
+        status: ComponentStatus = (
+            "leads" if row["leads"] and fact.process != "etcd" else STATUS_AFTER_START[fact.process]
+        )
+        projection.set("components", key, running=True, frozen=False, word=status, change=change.number)
         _set_why(projection, key, "")
         update_writable(projection, change)
 
@@ -95,18 +97,18 @@ def _process_started(projection: Projection, change: Change, fact: ProcessStarte
 def _process_stopped(projection: Projection, change: Change, fact: ProcessStopped) -> None:
     key = f"{fact.machine}/{fact.process}"
     if row := _get_or_add_row(projection, fact.machine, fact.process):
-        status_text = "off" if fact.process in projection.tables["switches"] else "stopped"
+        status: ComponentStatus = "off" if fact.process in projection.tables["switches"] else "stopped"
         projection.set(
             "components",
             key,
             running=False,
             frozen=False,
             leads=False,
-            word=status_text,
+            word=status,
             change=change.number,
         )
         is_stopped = fact.is_held or not fact.exit_code
-        if status_text != "off" and not row.get("why") and (is_stopped or fact.exit_code != KILLED):
+        if status != "off" and not row.get("why") and (is_stopped or fact.exit_code != KILLED):
             _set_why(projection, key, "stopped" if is_stopped else "exited")
     projection.add_event(change, "event", f"components/{key}", warning=True)
     update_writable(projection, change)

@@ -19,7 +19,7 @@ export interface ComponentRow {
   frozen: boolean;
   leads: boolean;
   term: number | null;
-  word: string;
+  word: "" | "starting" | "running" | "frozen" | "stopped" | "off" | "leads" | "stands by" | "in step" | "serving" | "no etcd" | "unhealthy" | "no writes" | "leader" | "follower" | "no leader";
   change: number;
   left_out?: boolean;
   why?: "" | "stopped" | "starting" | "failed" | "gone" | "invalid" | "image" | "exited" | "unhealthy";
@@ -45,7 +45,7 @@ export interface PodRow {
   node: string;
   phase: string;
   ready: boolean;
-  word: string;
+  word: "Pending" | "starting" | "Running" | "not ready" | "back-off" | "ErrImagePull" | "Terminating" | "Completed" | "Failed" | "Unknown";
   deleting: number | null;
   restarts: number;
   ip: string;
@@ -110,6 +110,7 @@ export interface MetricsRow {
   last_failure?: number;
   act?: number;
   did?: string;
+  is_typed?: boolean;
   before?: [number, number];
 }
 
@@ -262,6 +263,7 @@ export interface ConsequenceNode {
   message: string;
   detail: string;
   glyph: string;
+  component: string;
   fact: string;
   children: Array<ConsequenceNode>;
   groups: Array<[string, number, number, number]>;
@@ -326,6 +328,7 @@ export interface ChainLink {
   message: string;
   detail: string;
   glyph: string;
+  component: string;
   fact: string;
   decided: ChangePosition | null;
   beside: Array<ChangeSummary>;
@@ -343,6 +346,7 @@ export interface ChangeSummary {
   message: string;
   detail: string;
   glyph: string;
+  component: string;
   fact: string;
 }
 
@@ -418,6 +422,7 @@ export interface PartState {
   message: string;
   at: number | null;
   restart: boolean;
+  wrong: boolean;
 }
 
 export interface Measurement {
@@ -1346,6 +1351,7 @@ export interface DecisionRow {
   unschedulable: boolean;
   nominated: string;
   rules?: Array<string>;
+  is_spread?: boolean;
   tolerates?: Array<string>;
   refusals?: Record<string, [string, string]>;
   scores?: Record<string, NodeScore>;

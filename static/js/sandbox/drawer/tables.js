@@ -82,14 +82,14 @@ export function drawTables(projection, now) {
         t('Pods'),
         [t('Pod'), t('App'), t('Node'), t('Actual state'), t('The cluster believes')],
         rowsOf(projection, 'pods').map(([key, row]) => {
-          const { word, believed } = podState(projection, now, row);
+          const { label, believed } = podState(projection, now, row);
           return [
             key,
             [
               whyButton(`pods/${key}`, key.split('/').pop()),
               row.app,
               row.node || t('no node yet'),
-              word,
+              label,
               believed || t('the same'),
             ],
           ];
@@ -104,7 +104,7 @@ export function drawTables(projection, now) {
           [
             whyButton(`components/${key}`, row.program),
             row.machine,
-            componentState(projection, now, row).word,
+            componentState(projection, now, row).label,
             row.leads ? t('yes') : t('no'),
           ],
         ]),
@@ -174,7 +174,7 @@ function describeMachine(projection, name, row) {
     [
       whyButton(`machines/${name}`, name),
       row.zone.length > 1 ? row.zone : row.zone.toUpperCase(),
-      machineState(projection, name, row).word,
+      machineState(projection, name, row).label,
       node ? `Ready=${node.ready}` : row.role === 'worker' ? t('no Node yet') : t('it has no Node'),
       node?.taints?.length ? node.taints.join(', ') : t('none'),
     ],

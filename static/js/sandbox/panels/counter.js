@@ -3,6 +3,7 @@ import { rowOf } from '../state/projection.js';
 import { inMinutes, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { MetricsRow } from '../connection/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
 const EXACT_BELOW = 3e6; // microseconds
@@ -23,7 +24,7 @@ export function draw(projection, now) {
     tag(
       'span',
       null,
-      tag('span', { lang: 'en' }, describeLastAction(shop.did ?? '')),
+      tag('span', { lang: 'en' }, describeLastAction(shop)),
       errors > 0 &&
         tag(
           'span',
@@ -47,9 +48,9 @@ export function formatDuration(elapsed) {
 /**
  * "You cut the power of worker-2" as "after you cut the power of worker-2".
  *
- * @param {string} lastAction
+ * @param {MetricsRow} shop
  */
-function describeLastAction(lastAction) {
-  if (/^You (typed|applied)/.test(lastAction)) return 'after your command'; // it would not fit
-  return lastAction ? `after ${lastAction.charAt(0).toLowerCase()}${lastAction.slice(1)}` : '';
+function describeLastAction({ did, is_typed }) {
+  if (is_typed) return 'after your command'; // it would not fit
+  return did ? `after ${did.charAt(0).toLowerCase()}${did.slice(1)}` : '';
 }

@@ -235,8 +235,7 @@ export function draw(projection, faults, name, { mayBuild = false } = {}) {
                   tabindex: -1,
                   class: item.heals ? 'heal' : '',
                   'data-act': item.act,
-                  'aria-label':
-                    item.label === item.shortLabel ? item.shortLabel : `${item.label}: ${item.program}`,
+                  'aria-label': item.heals ? item.shortLabel : `${item.label}: ${item.program}`,
                 },
                 item.shortLabel,
               ),

@@ -43,17 +43,13 @@ export const messageGlyph = (kind, outcome, rotation = 0) =>
 const LINK_ICONS = { asked: Send, object: Box, clock: Clock, machine: Server, gone: X, you: User };
 /** @type {Record<string, string>} */
 const LINK_TONES = { you: 'you', gone: 'fail' };
-const COMPONENT_WORD = /API server|etcd|scheduler|controller|kubelet|runtime|kube-proxy/i;
 
 /**
- * The symbol of a link in a causal chain: that of the component that its sentence names first, or else that
- * of its kind.
+ * The symbol of a link in a causal chain: that of the component that acted, or else that of its kind.
  *
- * @param {{glyph: string, message: string}} change
+ * @param {{glyph: string, component: string}} change
  */
-export function linkGlyph({ glyph, message: sentence }) {
-  const word = glyph !== 'you' && sentence.match(COMPONENT_WORD)?.[0].toLowerCase().replace(' ', '-');
-  const component = word && Object.keys(COMPONENTS).find((name) => name.startsWith(word));
+export function linkGlyph({ glyph, component }) {
   return tag(
     'g',
     { class: `link-symbol tone-${component || (LINK_TONES[glyph] ?? 'plain')}` },

@@ -23,6 +23,9 @@ const IMPAIRMENTS = {
 /** @type {Record<NodeRow['ready'], string>} */
 const NODE_STATUSES = { True: 'Ready', False: 'NotReady', Unknown: 'Unknown' };
 
+/** @type {ComponentRow['word'][]} */
+const ETCD_ROLES = ['leader', 'follower', 'no leader'];
+
 /** Why a component does not run (projection/folds/processes.py), longest wording first. */
 const REASONS = {
   stopped: [t('stopped')],
@@ -73,29 +76,23 @@ const listLostPrograms = (projection, name) =>
  * @param {MachineRow} row
  */
 export function machineState(projection, name, row) {
-  if (!projection.number) return { word: '', lost: false, faults: [] };
+  if (!projection.number) return { label: '', lost: false, faults: [], isHealthy: true, hasNode: false };
   const isLost = !row.power || !row.cable;
   const faults = [
     ...(row.slow ? [t('slow')] : []),
     ...(row.impairments ?? []).map((impairment) => IMPAIRMENTS[impairment]),
     ...(row.role === 'control-plane' ? listLostPrograms(projection, name) : []),
   ];
-  if (!row.power) return { word: t('no power'), lost: isLost, faults };
-  if (!row.cable) return { word: t('no network'), lost: isLost, faults };
-  return { word: faults.join(', ') || describeHealthyMachine(projection, name, row), lost: isLost, faults };
-}
-
-/**
- * @param {Projection} projection
- * @param {string} name
- * @param {MachineRow} row
- */
-function describeHealthyMachine(projection, name, row) {
   const node = rowOf(projection, 'nodes', name);
-  if (node) return NODE_STATUSES[node.ready] ?? 'Unknown';
+  const state = { lost: isLost, faults, isHealthy: false, hasNode: Boolean(node) };
+  if (!row.power) return { ...state, label: t('no power') };
+  if (!row.cable) return { ...state, label: t('no network') };
+  if (faults.length) return { ...state, label: faults.join(', ') };
+  if (node)
+    return { ...state, label: NODE_STATUSES[node.ready] ?? 'Unknown', isHealthy: node.ready === 'True' };
   const awaitsNode =
     row.role === 'worker' || rowOf(projection, 'components', `${name}/api-server`)?.word === '';
-  return awaitsNode ? t('no Node yet') : t('runs');
+  return { ...state, label: awaitsNode ? t('no Node yet') : t('runs'), isHealthy: !awaitsNode };
 }
 
 /**
@@ -108,13 +105,13 @@ function describeHealthyMachine(projection, name, row) {
 export function componentState(projection, now, row) {
   const machine = rowOf(projection, 'machines', row.machine) ?? { power: true };
   const isRunning = row.running && machine.power;
-  if (!machine.power) return { word: t('stopped'), on: isRunning, behind: false };
+  if (!machine.power) return { label: t('stopped'), on: isRunning, behind: false };
   if (!isRunning)
-    return { word: describeStoppedComponent(projection, row).words[0], on: isRunning, behind: false };
-  if (row.frozen) return { word: t('frozen'), on: isRunning, behind: false };
+    return { label: describeStoppedComponent(projection, row).words[0], on: isRunning, behind: false };
+  if (row.frozen) return { label: t('frozen'), on: isRunning, behind: false };
   const isBehind = row.program === 'kube-proxy' && !areRulesCurrent(projection, row.machine);
   return {
-    word: isBehind ? t('behind') : describeRunningComponent(projection, now, row),
+    label: isBehind ? t('behind') : describeRunningComponent(projection, now, row),
     on: isRunning,
     behind: isBehind,
   };
@@ -125,7 +122,8 @@ export function componentState(projection, now, row) {
  * @param {number} now
  * @param {ComponentRow} row
  */
-function describeRunningComponent(projection, now, { program, machine, word = '' }) {
+function describeRunningComponent(projection, now, row) {
+  const { program, machine, word } = row;
   if (program === 'kubelet') {
     const renewed = rowOf(projection, 'nodes', machine)?.renewed;
     if (!renewed) return word || t('starting');
@@ -136,8 +134,16 @@ function describeRunningComponent(projection, now, { program, machine, word = ''
     const runningPods = pods.filter((pod) => pod.node === machine && !pod.stopped && pod.phase === 'Running');
     return t('{count} running', { count: runningPods.length });
   }
-  return program === 'kube-proxy' && (!word || word === 'Running') ? t('in step') : word;
+  return program === 'kube-proxy' && !word ? t('in step') : describeStatus(row);
 }
+
+/**
+ * A member of etcd shows its term from the second election on, which tells an old leader from a new one.
+ *
+ * @param {ComponentRow} row
+ */
+export const describeStatus = ({ word, term }) =>
+  term && term > 1 && ETCD_ROLES.includes(word) ? t('{role}, term {term}', { role: word, term }) : word;
 
 /**
  * Whether a node's proxy rules match the ready pods of its Services.
@@ -173,7 +179,7 @@ export function describeBeliefAndTaints(projection, name, row) {
   const heartbeat = node.renewed
     ? t('last heartbeat at {instant}', { instant: formatInstant(node.renewed) })
     : t('no heartbeat yet');
-  const { word } = machineState(projection, name, row);
+  const { label } = machineState(projection, name, row);
   const believedCondition = `Ready=${node.ready}`;
   const changedText = t('changed at {instant}', { instant: formatInstant(node.since) });
   const sinceWordings = [`${changedText}; ${heartbeat}`, heartbeat, changedText];
@@ -192,7 +198,7 @@ export function describeBeliefAndTaints(projection, name, row) {
             node.ready === 'True'
               ? [heartbeat, t('heartbeat at {instant}', { instant: formatInstant(node.renewed ?? 0) })]
               : sinceWordings,
-          so: isHealthy ? '' : word, // for headers without room for the state
+          so: isHealthy ? '' : label, // for headers without room for the state
         };
   /** @type {Record<string, string[]>} */
   const effectsByKey = Object.create(null); // users choose the keys
@@ -243,31 +249,34 @@ export function podState(projection, now, row) {
     const isInGracePeriod = timeLeft > 0 && !row.stopped;
     return {
       state: 'ending',
-      word: isInGracePeriod
+      label: isInGracePeriod
         ? t('ends in {seconds} s', { seconds: Math.ceil(timeLeft / 1e6) })
         : 'Terminating',
+      shortLabel: isInGracePeriod ? t('ending') : undefined,
       left: isInGracePeriod ? timeLeft / grace : 0,
       believed: row.stopped ? 'Terminating' : '',
     };
   }
-  if (/succeeded|completed/i.test(`${row.phase} ${status}`))
-    return { state: 'completed', word: POD_STATUSES.completed, left: 0, believed: '' };
+  if (row.phase === 'Succeeded')
+    return { state: 'completed', label: POD_STATUSES.completed, left: 0, believed: '' };
   if (row.stopped)
     return {
       state: 'stopped',
-      word: POD_STATUSES.stopped,
+      label: POD_STATUSES.stopped,
       left: 0,
-      believed: row.ready ? 'Running' : status === 'stopped' ? 'Unknown' : status,
+      believed: row.ready ? 'Running' : status,
     };
-  if (/back-?off|error|failed/i.test(status))
-    return { state: 'backoff', word: status, left: 0, believed: '' };
-  if (row.phase === 'Unknown') return { state: 'unknown', word: POD_STATUSES.unknown, left: 0, believed: '' };
+  if (row.word === 'back-off' || row.phase === 'Failed')
+    return { state: 'backoff', label: status, left: 0, believed: '' };
+  if (row.phase === 'Unknown')
+    return { state: 'unknown', label: POD_STATUSES.unknown, left: 0, believed: '' };
   if (row.ready)
-    return { state: 'ready', word: status, left: 1, believed: machine && !machine.cable ? 'Running' : '' };
-  if (row.phase === 'Running' && !/start/i.test(status))
+    return { state: 'ready', label: status, left: 1, believed: machine && !machine.cable ? 'Running' : '' };
+  if (row.phase === 'Running')
     return {
       state: 'notready',
-      word: machine && !machine.cable ? t('running, cut off') : POD_STATUSES.notready,
+      label: machine && !machine.cable ? t('running, cut off') : POD_STATUSES.notready,
+      shortLabel: machine && !machine.cable ? t('running') : undefined,
       left: 0,
       believed: machine && !machine.cable ? t('not ready') : '',
     };
@@ -275,7 +284,7 @@ export function podState(projection, now, row) {
   const startingWord = hasRuntime ? POD_STATUSES.starting : t('waiting');
   return {
     state: 'starting',
-    word: row.node ? startingWord : 'Pending',
+    label: row.node ? startingWord : 'Pending',
     left: row.node ? 0.72 : 0,
     believed: '',
   };

@@ -43,6 +43,16 @@ def test_typed_commands_are_quoted_unchanged(lost):
     )
 
 
+def test_links_name_the_component_that_acted(lost):
+    worker, sandbox = lost
+    key = next(key for key, pod in sandbox.projection.tables["pods"].items() if pod["replaces"])
+
+    links = worker.explain_state(sandbox, f"pods/{key}")["links"]
+
+    assert {link["component"] for link in links if link["glyph"] == "you"} == {""}
+    assert {"controller-manager", "scheduler", "kubelet"} <= {link["component"] for link in links}
+
+
 def test_chain_of_a_replacement_names_old_and_new_pod(lost):
     worker, sandbox = lost
     pods = sandbox.projection.tables["pods"]

@@ -212,7 +212,8 @@ function drawWorker(canvas, name, box, programs, sizes) {
  * @param {PodRow} pod
  */
 function choosePodStyle(pod) {
-  if (!pod.node) return { words: t('in etcd, no worker'), shape: Clock, tone: 'wait' };
+  if (!pod.node)
+    return { words: t('in etcd, no worker'), shortWords: t('no worker'), shape: Clock, tone: 'wait' };
   if (pod.stopped) return { words: t('stopped'), shape: CircleOff, tone: 'fail' };
   if (pod.phase === 'Pending') return { words: t('not started'), shape: LoaderCircle, tone: 'wait' };
   return { words: t('running'), shape: Cube, tone: 'app1' };
@@ -230,7 +231,7 @@ function drawPods(canvas, node, room) {
   const isUnpowered = rowOf(projection, 'machines', node)?.power === false;
   grid(room, pods.length, { height: room.height, gap: 4 }).forEach((box, index) => {
     const [key, pod] = pods[index];
-    const { words, shape, tone } = choosePodStyle(pod);
+    const { words, shortWords = words, shape, tone } = choosePodStyle(pod);
     const title = isPod ? t('pod {app}', pod) : t('container {app}', pod);
     const options = {
       tone,
@@ -242,8 +243,7 @@ function drawPods(canvas, node, room) {
     };
     const [left, size] = box.width >= 150 ? [46, 22] : box.width >= 100 ? [27, 15] : [8, 0];
     const [middle, width] = [box.height / 2, box.width - left - 4];
-    const details =
-      isPod && pod.ip ? [`${words}, ${pod.ip}`, pod.ip] : [words, words.split(', ').at(-1) ?? ''];
+    const details = isPod && pod.ip ? [`${words}, ${pod.ip}`, pod.ip] : [words, shortWords];
     drawCard(canvas, `pods/${key}`, box, options, () => [
       size > 0 && icon(shape, (left - size) / 2, middle - size / 2, size),
       canvas.text(left, middle - 9, [title, pod.app], { size: 14, bold: true, width }),

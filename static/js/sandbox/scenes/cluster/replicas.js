@@ -1,4 +1,5 @@
 /** The control plane with each of its machines, the load balancer in front of them, and who holds each Lease. */
+import { describeStatus } from '../../stage/states.js';
 import { KeyRound, Minimize2, Scale } from 'lucide';
 import { t } from '../../i18n.js';
 import { machineState } from '../../stage/states.js';
@@ -20,7 +21,8 @@ import { drawKubectl, isLatest } from './steps.js';
 /** @import { Steps } from './steps.js' */
 
 const PROGRAMS = ['controller-manager', 'scheduler', 'etcd', 'api-server']; // from the top
-const WAITING_STATUSES = ['candidate', 'unhealthy', 'no etcd'];
+/** @type {ComponentRow['word'][]} */
+const WAITING_STATUSES = ['unhealthy', 'no etcd'];
 const NARROW_WIDTH = 150; // px of a machine's width
 
 /**
@@ -159,13 +161,17 @@ function drawReplica(canvas, address, box, steps) {
   const row = rowOf(projection, 'components', address);
   const holder = canvas.input.tables?.leases?.[program]?.holder;
   const isDeposed = row?.leads && holder && holder !== name;
-  const word = isDeposed ? t('believes it leads') : describeReplica(projection, row);
+  const isCutOff = row?.word === 'stands by' && !reachesServer(projection, row);
+  const isWaiting = isDeposed || isCutOff || !row || WAITING_STATUSES.includes(row.word);
+  let label = row ? describeStatus(row) : '';
+  if (isDeposed) label = t('believes it leads');
+  else if (isCutOff) label = t('cut off');
   const step = steps[program]?.address === address ? steps[program] : null;
-  const usualDetail = step ? [step.result, word] : word;
+  const usualDetail = step ? [step.result, label] : label;
   drawComponent(canvas, address, box, {
     ...(box.width < 90 && { title: [COMPONENTS[program].name, ''] }),
-    detail: isDeposed ? [word, t('leads too')] : usualDetail,
-    detailColor: isDeposed || word !== row?.word || WAITING_STATUSES.includes(word) ? 'wait' : 'soft',
+    detail: isDeposed ? [label, t('leads too')] : usualDetail,
+    detailColor: isWaiting ? 'wait' : 'soft',
     dimmed: row?.word === 'stands by' && !step,
     active: Boolean(step) && isLatest(steps, program),
   });
@@ -177,12 +183,11 @@ function drawReplica(canvas, address, box, steps) {
 /**
  * A standby uses the API server on its own machine, so it cannot take over without that one.
  *
- * @type {(projection: Projection, row?: ComponentRow) => string}
+ * @type {(projection: Projection, row: ComponentRow) => boolean}
  */
-function describeReplica(projection, row) {
-  if (row?.word !== 'stands by') return row?.word ?? '';
+function reachesServer(projection, row) {
   const server = rowOf(projection, 'components', `${row.machine}/api-server`);
-  return isWorking(server) && server?.word !== 'no etcd' ? row.word : t('cut off');
+  return Boolean(isWorking(server)) && server?.word !== 'no etcd';
 }
 
 /** @param {ComponentRow} [row] */

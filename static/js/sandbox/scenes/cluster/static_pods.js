@@ -145,7 +145,7 @@ function buildErrorLines(projection, name, width) {
 function drawNode(canvas, name, box, sizes, errorLines) {
   const { projection } = canvas.input;
   const host = machineRow(projection, name);
-  const state = machineState(projection, name, host).word;
+  const state = machineState(projection, name, host).label;
   const isCordoned = rowOf(projection, 'nodes', name)?.unschedulable;
   const room = drawMachine(canvas, name, box, { note: isCordoned ? `${state}, ${t('cordoned')}` : state });
   const pods = otherPodsOn(projection, name);

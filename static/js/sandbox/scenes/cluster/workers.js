@@ -149,7 +149,7 @@ function drawWorker(canvas, name, box, mayStack, steps) {
   const { projection } = canvas.input;
   const row = machineRow(projection, name);
   const { belief, chips } = notesOf(canvas, name);
-  const state = machineState(projection, name, row).word;
+  const state = machineState(projection, name, row).label;
   const note = [`${t('zone {zone}', { zone: row.zone })}, ${state}`, state];
   const hasZones = rowsOf(projection, 'machines').some(
     ([, other]) => other.role === 'worker' && other.zone !== row.zone,
@@ -206,16 +206,16 @@ function drawComponents(canvas, name, room, isStacked, steps) {
   PROGRAMS.forEach((program, index) => {
     const address = `${name}/${program}`;
     const row = rowOf(projection, 'components', address);
-    const { word, behind } = row ? componentState(projection, now, row) : { word: '', behind: false };
+    const { label, behind } = row ? componentState(projection, now, row) : { label: '', behind: false };
     const renewed = rowOf(projection, 'nodes', name)?.renewed;
     const duration = inMinutes(Math.max(now - (renewed ?? now), 0) / 1e6);
     const heartbeat = renewed
       ? [t('heartbeat {duration} ago', { duration }), t('{duration} ago', { duration }), '']
-      : [word];
+      : [label];
     /** @type {Record<string, string[]>} */
     const details = {
       kubelet: step ? [step.result, ''] : heartbeat,
-      runtime: [word],
+      runtime: [label],
       'kube-proxy': behind ? [t('stale rules'), t('stale')] : [],
     };
     const isKubeletSilent = program === 'kubelet' && isSilent(projection, name);

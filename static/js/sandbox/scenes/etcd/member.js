@@ -75,11 +75,10 @@ export function drawMember(canvas, model, member, box, showsZone) {
   if (!isFull) return;
   const server = { ...room, y: bottomOf(etcdBox) + 6, height: API_SERVER_HEIGHT };
   const word = rowOf(canvas.input.projection, 'components', `${name}/api-server`)?.word ?? '';
-  const isServing = word === 'serving';
-  const detail = isServing && !model.status.leader ? t('no writes') : word;
+  const lacksLeader = word === 'serving' && !model.status.leader;
   drawComponent(canvas, `${name}/api-server`, server, {
-    detail,
-    detailColor: detail === 'serving' ? 'soft' : 'fail',
+    detail: lacksLeader ? t('no writes') : word,
+    detailColor: word === 'serving' && !lacksLeader ? 'soft' : 'fail',
   });
   canvas.route(`${name}/api-server`, `${name}/etcd`, [port(server, 'top').point, port(etcdBox, 'top').point]);
 }

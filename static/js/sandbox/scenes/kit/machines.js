@@ -73,13 +73,12 @@ export const hostsOf = (projection) => [
 export function drawMachine(canvas, name, box, options = {}) {
   const { projection, viewer } = canvas.input;
   const row = machineRow(projection, name);
-  const { word, lost, faults } = machineState(projection, name, row);
-  const isHealthy = !lost && ['Ready', t('runs'), ''].includes(word);
+  const { label, lost, faults, isHealthy, hasNode } = machineState(projection, name, row);
   const hasIcon = box.width >= (isHealthy ? 170 : 204);
   const left = hasIcon ? 36 : MACHINE_PADDING;
   const right = box.width - (viewer.mayAct ? 34 : MACHINE_PADDING);
   const nameStyle = { size: hasIcon ? 15 : 13, bold: true, width: right - left };
-  const state = isHealthy ? (options.note ?? (word === t('runs') ? '' : word)) : word;
+  const state = isHealthy ? (options.note ?? (hasNode ? label : '')) : label;
   /** @type {TextStyle} */
   const stateStyle = {
     size: 12,
@@ -94,7 +93,7 @@ export function drawMachine(canvas, name, box, options = {}) {
     ...options,
     layer: /** @type {const} */ ('back'),
     reference: `machines/${name}`,
-    label: joinLabel(name, role, word),
+    label: joinLabel(name, role, label),
     className: classes('host', lost && 'lost', !row.power && 'unpowered', options.className),
     dimmed: options.dimmed && isHealthy,
   };
@@ -141,7 +140,7 @@ export function drawComponent(canvas, address, box, options = {}) {
   const { projection, now } = canvas.input;
   const [host, program] = address.split('/');
   const row = rowOf(projection, 'components', address);
-  const { word, on } = row ? componentState(projection, now, row) : { word: '', on: true };
+  const { label, on } = row ? componentState(projection, now, row) : { label: '', on: true };
   const hasPower = machineRow(projection, host).power;
   const isBroken = !on || Boolean(row?.frozen);
   const { name, icon: ownIcon } = COMPONENTS[program];
@@ -150,7 +149,7 @@ export function drawComponent(canvas, address, box, options = {}) {
   const version = canvas.input.tables?.versions?.[address]?.version;
   const versions = version && [version, version.replace(/^v|\.\d+$/g, ''), '']; // "v1.36.2", "1.36"
   const runningDetail = versions && options.detailColor !== 'wait' ? versions : givenDetail;
-  const detail = isBroken ? (absence?.words ?? word) : runningDetail;
+  const detail = isBroken ? (absence?.words ?? label) : runningDetail;
   const leads = on && row?.leads && !options.aliases;
   drawTile(canvas, options.key ?? `components/${address}`, box, {
     title: program === 'controller-manager' ? [name, t('controllers')] : name,
@@ -162,7 +161,7 @@ export function drawComponent(canvas, address, box, options = {}) {
     reference: `components/${address}`,
     label: joinLabel(
       t('{program} on {machine}', { program: name, machine: host }),
-      ...new Set([word, [detail].flat()[0]]),
+      ...new Set([label, [detail].flat()[0]]),
     ),
     className: classes(
       options.className,

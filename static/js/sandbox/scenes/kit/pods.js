@@ -86,7 +86,7 @@ export function drawPod(canvas, key, box, options = {}) {
   const actual = rowOf(projection, 'pods', key);
   if (!actual) return;
   const row = options.asStored ? { ...actual, stopped: false } : actual;
-  const { state, word, believed } = podState(projection, now, row);
+  const { state, label, shortLabel, believed } = podState(projection, now, row);
   const look = LOOKS[state];
   const { width, height } = box;
   const suffix = suffixOf(key, row);
@@ -94,7 +94,7 @@ export function drawPod(canvas, key, box, options = {}) {
     row.hue !== row.shape ||
     rowsOf(projection, 'pods').some(([, other]) => other.app === row.app && other.version !== row.version);
   const remarks = state === 'ready' ? listRemarks(row, now) : [];
-  const stateText = options.detail ?? [...remarks, ...listStatusWordings(word)].filter(Boolean);
+  const stateText = options.detail ?? [...remarks, label, shortLabel ?? label].filter(Boolean);
   const isNew = now - row.created < NEW_POD_DURATION;
   const shapeOptions = {
     motion: 'pod',
@@ -104,7 +104,7 @@ export function drawPod(canvas, key, box, options = {}) {
     className: classes('pod', `is-${state}`, row.stopped && 'unpowered', options.className),
     label: joinLabel(
       row.node ? t('Pod {name} on {node}', { name: key, node: row.node }) : t('Pod {name}', { name: key }),
-      word,
+      label,
       believed && t('the cluster believes {state}', { state: believed }),
     ),
     attributes: { 'data-state': state, from: isNew ? canvas.birthplace : null, ...options.attributes },
@@ -169,13 +169,6 @@ function listRemarks({ restarts, replaces, created }, now) {
   if (restarts) return [restarts === 1 ? t('1 restart') : t('{count} restarts', { count: restarts })];
   return replaces && now - created < REPLACEMENT_LABEL_DURATION ? [t('replacement'), t('new')] : [];
 }
-
-/** @param {string} word A status of kubectl. */
-const listStatusWordings = (word) => [
-  word,
-  word.replace(/^(CrashLoop|ImagePull)BackOff$/, '$1'),
-  word.split(/(?=[A-Z])|,| in /)[0].replace(/^ends$/, t('ending')),
-];
 
 /**
  * The width of the longest name of a workload among these pods, in px.
@@ -272,7 +265,7 @@ function groupPods(projection, now, pods) {
 export function drawPodGroup(canvas, key, pods, box, { dimmed = false, isOnly = false } = {}) {
   const { projection, now } = canvas.input;
   const [first, row] = pods[0];
-  const { state, word } = podState(projection, now, row);
+  const { state, label } = podState(projection, now, row);
   const isMixed = pods.some(
     ([, other]) => other.app !== row.app || podState(projection, now, other).state !== state,
   );
@@ -288,7 +281,7 @@ export function drawPodGroup(canvas, key, pods, box, { dimmed = false, isOnly = 
       `is-${isMixed ? 'ready' : state}`,
       pods.every(([, other]) => other.stopped) && 'unpowered',
     ),
-    label: joinLabel(t('{count} pods', { count }), !isMixed && word),
+    label: joinLabel(t('{count} pods', { count }), !isMixed && label),
     attributes: { 'data-count': count },
     dimmed,
   };

@@ -75,8 +75,7 @@ function drawFrame(canvas, { subject }, node, box, note) {
  * @type {(canvas: Canvas, model: Model, zone: string, box: Box) => void}
  */
 function drawZone(canvas, { nodes, subject, isInFocus }, zone, box) {
-  const isSpread = subject?.decision.rules?.some((rule) => rule.startsWith('maxSkew'));
-  const app = isSpread
+  const app = subject?.decision.is_spread
     ? subject?.pod.app
     : nodes.flatMap((node) => node.pods).find(([key]) => isInFocus(key))?.[1].app;
   const count = nodes

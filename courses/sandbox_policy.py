@@ -1,27 +1,40 @@
 """Gives the sandbox app the rights and pages that follow from classes and lessons."""
 
 from functools import cache
+from uuid import UUID
 
 from django.contrib.auth.models import AnonymousUser, User
 
 from courses import catalogue, rights
 from courses.catalogue import glossary
-from courses.classroom.help import copies
+from courses.exams import replays
 from courses.identity import users
 from courses.learning import reports
+from courses.models import Lecture
 from courses.practice import attempts, devices
 from k8sarch.sandbox.models import SandboxRecord
+from k8sarch.sandbox.protocol.requests import Right
+from k8sarch.sandbox.web.rights import TRAVEL, WATCH
 
 
 class CoursesPolicy:
     """Implements `SandboxPolicy`."""
 
     may_watch = staticmethod(rights.may_watch)
-    right_in_copy = staticmethod(copies.right_in_copy)
     is_member = staticmethod(users.is_member)
     command_refusal = staticmethod(attempts.command_refusal)
     export_refusal = staticmethod(attempts.export_refusal)
     device_refusal = staticmethod(devices.find_sandbox_refusal)
+
+    @staticmethod
+    def right_in_copy(*, user: User | AnonymousUser, sandbox_id: UUID) -> Right | None:
+        """What `user` may do in the replay of an exam, or in the cluster of a lecture outside its console."""
+        if replays.select_opened_by(user).filter(sandbox=sandbox_id).exists():
+            return TRAVEL
+        lecture = Lecture.objects.filter(sandbox=sandbox_id, classroom__in=rights.taught_by(user)).first()
+        if lecture is None:
+            return None
+        return TRAVEL if lecture.ended_at else WATCH
 
     @staticmethod
     def is_hidden_from(record: SandboxRecord, user: User | AnonymousUser) -> bool:

@@ -14,7 +14,7 @@ from django.dispatch import receiver
 from django.http import HttpRequest, parse_cookie
 
 from courses.classroom.class_bar.state import membership_of
-from courses.models import Classroom, Help, Lecture
+from courses.models import Classroom, ExamReplay, Lecture
 from courses.rehearsal import rehearsals
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.embeds import owner_of_visit
@@ -62,13 +62,14 @@ def shard_of_class(path: str) -> str:
 
 
 def shard_of_sandbox(sandbox_id: UUID) -> str:
-    """The shard of its owner. An instructor's copy, or the cluster of a lecture, belongs to its class."""
+    """The shard of its owner. The replay of an exam, or the cluster of a lecture, belongs to its class."""
     record = sandboxes.load_record(sandbox_id)
     if record is None:
         return ""
     if record.kind != record.HELP:
         return shard_of_person(record.owner)
-    class_id = Help.objects.filter(sandbox=sandbox_id).values_list("membership__classroom", flat=True).first()
+    replays = ExamReplay.objects.filter(sandbox=sandbox_id)
+    class_id = replays.values_list("membership__classroom", flat=True).first()
     class_id = (
         class_id or Lecture.objects.filter(sandbox=sandbox_id).values_list("classroom", flat=True).first()
     )

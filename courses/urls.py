@@ -145,15 +145,8 @@ in_class = [
 ]
 
 helping = [
-    path(f"{CLASS}help/", help.help_open, name="help_open"),
-    path(f"{CLASS}help/<int:help_id>/", help.help_page, name="help"),
-    path(f"{CLASS}help/<int:help_id>/fork/", help.help_fork, name="help_fork"),
-    path(f"{CLASS}help/<int:help_id>/send/", help.help_send, name="help_send"),
-    path(f"{CLASS}help/playing/<uuid:play_id>/", help.help_playing, name="help_playing"),
-    path(f"{CLASS}help/point/", help.help_point, name="help_point"),
     path(f"{CLASS}spotlight/", projector.spotlight_ask, name="spotlight_ask"),
     path(f"{CLASS}spotlight/<int:spotlight_id>/end/", projector.spotlight_end, name="spotlight_end"),
-    path("class/forks/<int:offer_id>/", class_bar.answer_fork, name="answer_fork"),
     path("class/spotlights/<int:spotlight_id>/", class_bar.answer_spotlight, name="answer_spotlight"),
 ]
 

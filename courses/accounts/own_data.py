@@ -15,8 +15,8 @@ from django.utils.translation import gettext as _
 from courses.accounts.relations import related_rows, row_data
 from courses.authoring import library
 from courses.classroom import classes, roster
-from courses.classroom.help import copies
 from courses.errors import Refused
+from courses.exams import replays
 from courses.models import (
     ClassExam,
     DeviceUse,
@@ -175,7 +175,7 @@ def remove(*, owner: str, user: Person) -> None:
             raise Refused(refusal)
         classes.delete_learner(owner=owner)
         if isinstance(user, User):
-            sandboxes.remove_all(copies.owner_of(user))
+            sandboxes.remove_all(replays.owner_of(user))
             account = open_sockets.account_name(user.pk)
             for exercise in user.exercises.all():
                 library.remove(exercise)

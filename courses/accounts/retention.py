@@ -53,13 +53,13 @@ from courses.models import (
     ExamAnswer,
     ExamGuest,
     ExamQuestion,
+    ExamReplay,
     ExerciseAttempt,
     ExerciseVersion,
     Extension,
     FaultOutcome,
     GroupDates,
     Hand,
-    Help,
     KnownModule,
     Learner,
     LearnerAction,
@@ -330,7 +330,7 @@ CLASS_EVENTS = (
     (Offer, "classroom", "created_at"),
     (ClassFault, "classroom", "created_at"),
     (Spotlight, "membership__classroom", "asked_at"),
-    (Help, "membership__classroom", "created_at"),
+    (ExamReplay, "membership__classroom", "created_at"),
 )
 
 
@@ -365,9 +365,9 @@ def old_rows(before: datetime, model: type[Model], class_path: str, time_field: 
 
 @transaction.atomic
 def remove_rows(rows: QuerySet[Any]) -> None:
-    """Delete rows. For Help, also delete the copied clusters, because nobody could open them any more."""
-    if rows.model is Help:
-        sandboxes.remove(list(rows.exclude(sandbox=None).values_list("sandbox", flat=True)))
+    """Delete rows. For ExamReplay, also delete the sandboxes, because nobody could open them any more."""
+    if rows.model is ExamReplay:
+        sandboxes.remove(list(rows.values_list("sandbox", flat=True)))
     rows.delete()
 
 
@@ -476,11 +476,11 @@ RULES = (
     ),
     Rule(
         "sessions",
-        _("What happened in a class: its sessions, raised hands, messages, questions and answers, help"),
+        _("What happened in a class: its sessions, raised hands, messages, questions and answers"),
         old_class_events,
         (
             *(ClassSession, SessionEvent, Lecture, Attendance),
-            *(Hand, Offer, OfferAnswer, ClassFault, FaultOutcome, Spotlight, Help),
+            *(Hand, Offer, OfferAnswer, ClassFault, FaultOutcome, Spotlight, ExamReplay),
         ),
     ),
     Rule("notes", _("What instructors wrote down about you or the class"), old_notes, (Note,)),

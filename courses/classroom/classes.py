@@ -17,7 +17,7 @@ from courses.classroom import presence
 from courses.errors import Refused
 from courses.identity.codes import generate_code, normalize_code
 from courses.limits import CLASSES_MAX, LEARNERS_MAX, UNLOCKED_HOURS
-from courses.models import Classroom, Help, Learner, Membership
+from courses.models import Classroom, ExamReplay, Learner, Membership
 from k8sarch.sandbox import api as sandboxes
 
 # How long a learner counts as present after joining, although no page has connected.
@@ -133,7 +133,7 @@ def rename(*, membership: Membership, nickname: str) -> None:
 
 
 def leave(*, owner: str, classroom_id: int, is_removed: bool = False) -> None:
-    """Remove a learner from the class, and delete the instructors' copies of the learner's clusters. The
+    """Remove a learner from the class, and delete the instructors' replays of the learner's exams. The
     learner keeps their progress.
 
     `is_removed`: an instructor did it, and the learner's pages say so. Leaving twice changes nothing.
@@ -141,7 +141,7 @@ def leave(*, owner: str, classroom_id: int, is_removed: bool = False) -> None:
     with transaction.atomic():
         leaving = Membership.objects.filter(learner_id=owner, classroom_id=classroom_id)
         membership_ids = list(leaving.values_list("pk", flat=True))
-        sandboxes.remove(copies_for_help(leaving))
+        sandboxes.remove(list_replay_sandboxes(leaving))
         if is_removed and membership_ids:
             name = Classroom.objects.get(pk=classroom_id).name
             Learner.objects.filter(pk=owner).update(removed_from=name)
@@ -155,16 +155,15 @@ def close_removal(*, owner: str) -> None:
     Learner.objects.filter(pk=owner).update(removed_from="")
 
 
-def copies_for_help(memberships: QuerySet[Membership]) -> list[UUID]:
-    """The sandboxes of instructors that are copies of these members' clusters."""
-    copies = Help.objects.filter(membership__in=memberships, sandbox__isnull=False)
-    return [sandbox_id for sandbox_id in copies.values_list("sandbox", flat=True) if sandbox_id is not None]
+def list_replay_sandboxes(memberships: QuerySet[Membership]) -> list[UUID]:
+    """Return the sandboxes in which instructors replay the exam work of these members."""
+    return list(ExamReplay.objects.filter(membership__in=memberships).values_list("sandbox", flat=True))
 
 
 @transaction.atomic
 def delete_learner(*, owner: str) -> None:
-    """Delete a learner with their memberships, progress and sandboxes, and the instructors' copies of their
-    clusters.
+    """Delete a learner with their memberships, progress and sandboxes, and the instructors' replays of their
+    exams.
     """
     learner = Learner.objects.filter(id=owner).first()
     sandboxes.remove_all(owner)
@@ -172,5 +171,5 @@ def delete_learner(*, owner: str) -> None:
         return
     for class_id in learner.memberships.values_list("classroom_id", flat=True):
         transaction.on_commit(partial(notices.refresh_class, class_id))
-    sandboxes.remove(copies_for_help(learner.memberships.all()))
+    sandboxes.remove(list_replay_sandboxes(learner.memberships.all()))
     learner.delete()

@@ -9,7 +9,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from courses import notices
-from courses.classroom.classes import copies_for_help
+from courses.classroom.classes import list_replay_sandboxes
 from courses.classroom.groups import list_groups
 from courses.errors import Refused
 from courses.identity import links
@@ -88,7 +88,7 @@ def end(*, classroom: Classroom) -> None:
     with transaction.atomic():
         class_id = classroom.pk
         owners = list(classroom.memberships.values_list("learner_id", flat=True))
-        sandboxes.remove(copies_for_help(classroom.memberships.all()))
+        sandboxes.remove(list_replay_sandboxes(classroom.memberships.all()))
         classroom.delete()
         transaction.on_commit(lambda: sandboxes.recheck_watchers(owners))
         transaction.on_commit(lambda: notices.refresh_class(class_id))

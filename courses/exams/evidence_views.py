@@ -13,8 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from courses.classroom.access import Role, class_view, member_or_404
-from courses.classroom.help import copies
-from courses.exams import device_changes, results, submissions
+from courses.exams import device_changes, replays, results, submissions
 from courses.exams.forms import ReopenForm
 from courses.exams.views import exam_or_404, render_exam
 from courses.limits import EXAM_COMMANDS_SHOWN
@@ -23,7 +22,7 @@ from courses.practice import answers, attempts
 from k8sarch.cluster import SpecError, extract_typed_text, release, seconds
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import owner_of
-from k8sarch.sandbox.web.moment_views import make_tape_response
+from k8sarch.sandbox.web.moment_views import make_tape_response, playing
 from k8sarch.site.htmx import HtmxRequest
 
 
@@ -110,16 +109,12 @@ async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> Http
     user = await request.auser()
     assert isinstance(user, User), "class_view lets nobody else in"
     exam, member, submission, evidence_url = await sync_to_async(_load_submission)(classroom, **ids)
-    # No sandbox has attempt 0, so a copy that was made to help is never taken for this one.
-    source, position = submission.sandbox, sandboxes.Position(0, "A", submission.tape["end"])
-    copy = await sync_to_async(copies.find_copy)(
-        by=user, membership=member, sandbox=source, position=position
-    )
+    copy = await sync_to_async(replays.find)(by=user, membership=member, submission=submission)
     if request.method != "POST":
-        if copy is None or copy.sandbox is None:
+        if copy is None:
             return redirect(evidence_url)
         context = {
-            "help": copy,
+            "replay": copy,
             "membership": member,
             "back": evidence_url,
             "sandbox": await sync_to_async(sandboxes.load_record)(copy.sandbox),
@@ -131,7 +126,7 @@ async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> Http
         return redirect(request.path)
 
     def on_created(sandbox_id: UUID) -> str:
-        copies.open_copy(by=user, membership=member, source=source, position=position, sandbox=sandbox_id)
+        replays.create(by=user, membership=member, submission=submission, sandbox=sandbox_id)
         return request.path
 
     exercise = await sync_to_async(attempts.find_exercise)(
@@ -140,7 +135,7 @@ async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> Http
     try:
         job = await sandboxes.copy_tape(
             submissions.tape_of(submission),
-            owner=copies.owner_of(user),
+            owner=replays.owner_of(user),
             browser=await sync_to_async(owner_of)(request.session),
             name=(exercise.title if exercise else str(exam))[:80],
             on_created=on_created,
@@ -148,4 +143,9 @@ async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> Http
     except (sandboxes.ServerBusy, SpecError) as error:
         messages.error(request, str(error))
         return redirect(evidence_url)
-    return redirect("courses:help_playing", class_id=member.classroom_id, play_id=job.id)
+    return redirect("courses:exam_replay_progress", class_id=member.classroom_id, play_id=job.id)
+
+
+async def replay_progress(request: HtmxRequest, class_id: int, play_id: UUID) -> HttpResponse:
+    """Show the progress of a replay. The URL names the class, so that it reaches the process of the job."""
+    return await playing(request, play_id)

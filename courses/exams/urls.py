@@ -10,6 +10,7 @@ EXAM = f"{EXAMS}<int:assignment_id>/"
 urlpatterns = [
     path("exams/<int:assignment_id>/", views.entrance, name="class_exam"),
     path(f"{EXAMS}new/", views.edit, name="exam_new"),
+    path(f"{EXAMS}playing/<uuid:play_id>/", evidence_views.replay_progress, name="exam_replay_progress"),
     path(EXAM, views.results, name="exam_results"),
     path(f"{EXAM}edit/", views.edit, name="exam_edit"),
     path(f"{EXAM}sittings/", views.group_sittings, name="exam_sittings"),

@@ -5,7 +5,6 @@ passed, the answers, and the time. It only describes rows and grades nothing.
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from django.utils.translation import gettext as _
 
@@ -16,25 +15,15 @@ from courses.formats import in_seconds
 from courses.gradebook.records import Key, Records
 from courses.learning import incidents, reports
 from courses.models import ExerciseAttempt, MarkKind, Prediction, TaskPass
-from courses.practice import attempts as practice
-from k8sarch.sandbox import api as sandboxes
 
 INCIDENT, TIME, ATTEMPTS = "incident", "time", "attempts"
 
 
 @dataclass(frozen=True, slots=True)
 class Fact:
-    """One sentence of evidence.
-
-    If `attempt` is set, a link opens the moment that proves it: `sandbox`, `attempt`, `branch`, and `at`
-    (microseconds of cluster time).
-    """
+    """One sentence of evidence."""
 
     message: str
-    sandbox: str = ""
-    attempt: int | None = None
-    branch: str = ""
-    at: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,7 +79,7 @@ def parts_of(owner: str, lesson: Lesson, records: Records) -> tuple[Part, ...]:
 
 
 def parts_of_exercise(owner: str, slug: str) -> tuple[Part, ...]:
-    """When the learner worked on an exercise, and the cluster of the latest variant."""
+    """When the learner worked on an exercise, and with how many hints."""
     attempt = ExerciseAttempt.objects.filter(learner=owner, exercise=slug, exam=None).last()
     if attempt is None:
         return ()
@@ -100,10 +89,7 @@ def parts_of_exercise(owner: str, slug: str) -> tuple[Part, ...]:
         (attempt.solved_at, _("A variant was solved without its solution %(when)s.")),
     )
     facts = [Fact(text % {"when": formats.format_time(when)}) for when, text in times if when]
-    sandbox = practice.find_sandbox(attempt)
-    if sandbox and (position := sandboxes.load_position(sandbox)):
-        message = _("Hints opened in the latest variant: %(hints)d.") % {"hints": attempt.hints}
-        facts.append(Fact(message, str(sandbox), position.attempt, position.branch, position.at))
+    facts.append(Fact(_("Hints opened in the latest variant: %(hints)d.") % {"hints": attempt.hints}))
     return (Part(ATTEMPTS, _("attempts"), None, None, tuple(facts)),)
 
 
@@ -141,12 +127,7 @@ def _answer_facts(question: Question, prediction: Prediction) -> Iterator[Fact]:
     else:
         message = _("History: %(message)s. It was: %(true)s.")
     measured = {"message": score.message, "true": score.true.removesuffix(".")}
-    yield Fact(message % measured, **_where_measured(prediction.measured.get(question.kind, {})))
-
-
-def _where_measured(measured: dict[str, Any]) -> dict[str, Any]:
-    """Where a prediction was decided. Empty if that is not known, as for invented learners."""
-    return {name: measured[name] for name in ("sandbox", "attempt", "branch", "at") if "attempt" in measured}
+    yield Fact(message % measured)
 
 
 def _block_facts(key: Key, blocks: tuple[Block, ...], records: Records) -> Iterator[Fact]:
@@ -199,13 +180,7 @@ def _where_passed(sandbox: str, row: TaskPass) -> Fact:
     if row.at is None:
         return Fact(_("Seen in sandbox %(sandbox)s.") % {"sandbox": sandbox[:8]})
     values = {"sandbox": sandbox[:8], "branch": row.branch, "at": in_seconds(row.at)}
-    return Fact(
-        _("Seen in sandbox %(sandbox)s, branch %(branch)s, at %(at)s of cluster time.") % values,
-        sandbox,
-        row.attempt,
-        row.branch,
-        row.at,
-    )
+    return Fact(_("Seen in sandbox %(sandbox)s, branch %(branch)s, at %(at)s of cluster time.") % values)
 
 
 def _explanation_facts(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:

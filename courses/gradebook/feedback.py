@@ -12,9 +12,7 @@ from courses.errors import Refused
 from courses.gradebook import deliveries
 from courses.gradebook.scores import Score
 from courses.limits import SCORE_FEEDBACK_MAX
-from courses.models import Assignment, Help, ScoreChange, ScoreComment
-from courses.practice import attempts
-from k8sarch.sandbox import api as sandboxes
+from courses.models import Assignment, ExamReplay, ScoreChange, ScoreComment
 
 
 def changes_of(score: Score) -> QuerySet[ScoreChange]:
@@ -52,19 +50,10 @@ def comment(*, score: Score, text: str, by: User, moment: dict[str, Any] | None 
     _add(comments_on(score), score, by, text=text, moment=moment or {})
 
 
-def find_assignment(copy: Help) -> Assignment | None:
-    """The assignment for which the learner used the cluster of this copy."""
-    record, assignments = sandboxes.load_record(copy.source), copy.membership.classroom.assignments
-    if exam := assignments.filter(exam__sittings__attempts__submission__sandbox=copy.source).first():
-        return exam
-    if record is None or not record.lesson:
-        return None
-    if record.kind != record.EXERCISE:
-        return assignments.filter(lesson=record.lesson).first()
-    attempt = attempts.load_attempt(record)
-    if attempt and attempt.exam_id:
-        return assignments.filter(exam__sittings=attempt.exam_id).first()
-    return assignments.filter(exercise=attempt.exercise).first() if attempt else None
+def find_assignment(replay: ExamReplay) -> Assignment | None:
+    """Return the exam to which the work in this replay belongs."""
+    assignments = replay.membership.classroom.assignments
+    return assignments.filter(exam__sittings__attempts__submission__sandbox=replay.source).first()
 
 
 def _cell(score: Score) -> dict[str, int]:

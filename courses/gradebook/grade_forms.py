@@ -5,7 +5,6 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from courses.classroom.help.forms import PointerForm
 from courses.form_fields import printable_text
 from courses.gradebook.final_grades import CATEGORIES
 from courses.limits import ASSIGNMENTS_MAX
@@ -99,11 +98,11 @@ class WeightsForm(forms.Form):
         return {kind: value for kind in CATEGORIES if (value := self.cleaned_data[f"{kind}_{suffix}"])}
 
 
-class CommentForm(PointerForm):
-    """With `help`, it is about the instant `at` of that copy of the learner's cluster."""
+class CommentForm(forms.Form):
+    """With `replay`, it is about the instant `at` in that replay of an exam."""
 
     message = forms.CharField(label=_("Comment"), max_length=500)
-    help = forms.IntegerField(min_value=1, max_value=2**31, required=False)
+    replay = forms.IntegerField(min_value=1, max_value=2**31, required=False)
     at = forms.IntegerField(min_value=0, required=False)
 
     def clean_message(self) -> str:

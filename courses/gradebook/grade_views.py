@@ -11,7 +11,7 @@ from django import forms
 from django.contrib import messages
 from django.contrib.auth.models import User
 from django.core.handlers.asgi import ASGIRequest
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
@@ -24,18 +24,17 @@ from django.views.decorators.http import require_POST, require_safe
 from courses import catalogue
 from courses.classroom.access import Role, class_view, is_assistant
 from courses.classroom.groups import select_group
-from courses.classroom.help.offer_targets import sandbox_url
-from courses.classroom.help.views import copy_url, own_help_or_404
 from courses.errors import Refused
+from courses.exams import replays
 from courses.gradebook import deliveries, evidence, export, feedback
 from courses.gradebook.final_grades import explain_final_grades
 from courses.gradebook.grade_forms import VIEW_FIELDS, ChangeForm, CommentForm, GradebookForm, WeightsForm
 from courses.gradebook.grades import find_score, load_gradebook, total_of
 from courses.gradebook.records import load_records
-from courses.gradebook.scores import Score, is_released, scores_of
+from courses.gradebook.scores import Score, scores_of
 from courses.gradebook.table import FINAL, Table
 from courses.limits import GRADED_CLASSES_SHOWN
-from courses.models import Classroom, Membership, ScoreChange, ScoreComment
+from courses.models import Classroom, ExamReplay, Membership, ScoreChange, ScoreComment
 from courses.term.views.class_pages import FORM_METHODS, post_data, term_view
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import known_owner
@@ -158,33 +157,31 @@ def change_score(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
 @require_POST
 @class_view(role=Role.ASSISTANT)
 def add_comment(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
-    """Comment on the selected score, or on a moment in a copy of the learner's cluster."""
+    """Comment on the selected score, or on a moment in the replay of an exam."""
     form = CommentForm(request.POST)
     assert isinstance(request.user, User), "class_view lets nobody else in"
-    form.full_clean()
-    copy_id = form.cleaned_data.get("help")
-    copy = own_help_or_404(request, classroom, copy_id) if copy_id else None
     try:
-        score, data, moment = _assigned_score(request, classroom), _validate(form), None
-        if copy is not None:
-            if (copy.membership, feedback.find_assignment(copy)) != (score.membership, score.assignment):
-                raise Refused(_("This cluster does not belong to that score."))
-            at = (
-                copy.at if data["at"] is None else min(data["at"], copy.at)
-            )  # later ones exist only in the copy
-            location = {"sandbox": str(copy.source), "attempt": copy.attempt, "branch": copy.branch}
-            moment = {**location, "at": at, "of": data["of"]}
-            if score.exam:  # its clusters may not be kept, so the comment names the task
-                record = sandboxes.load_record(copy.sandbox or copy.source)
-                moment["task"] = record.name if record else ""
+        score = _assigned_score(request, classroom)
+        data = _validate(form)
+        moment = None
+        if data["replay"]:
+            replay = get_object_or_404(replays.select_opened_by(request.user), pk=data["replay"])
+            moment = _describe_moment(replay, score, data["at"])
         feedback.comment(score=score, text=data["message"], by=request.user, moment=moment)
     except Refused as refusal:
         messages.error(request, _("%(reason)s Nothing was changed.") % {"reason": refusal})
-        if copy is not None and copy.attempt:  # the replay of an exam has none
-            return redirect(copy_url(copy))
     else:
         messages.success(request, _("The comment is saved. The learner sees it with the score."))
     return _redirect_to_gradebook(request, classroom)
+
+
+def _describe_moment(replay: ExamReplay, score: Score, at: int | None) -> dict[str, Any]:
+    """Return the `moment` of a comment. Raises Refused if the replay belongs to another score."""
+    if (replay.membership, feedback.find_assignment(replay)) != (score.membership, score.assignment):
+        raise Refused(_("This cluster does not belong to that score."))
+    record = sandboxes.load_record(replay.sandbox)
+    at = replay.at if at is None else min(at, replay.at)  # later instants exist only in the replay
+    return {"at": at, "task": record.name if record else ""}
 
 
 @require_POST
@@ -270,18 +267,3 @@ def _load_own_grades(member: Membership) -> dict[str, Any]:
     total = total_of(score for score in scores if score.is_released)
     dropped = [score.assignment for score in grade.dropped]
     return {"classroom": member.classroom, "rows": rows, "total": total, "grade": grade, "dropped": dropped}
-
-
-@require_POST
-def open_comment(request: HtmxRequest, comment_id: int) -> HttpResponse:
-    """Lead the learner to the moment of a comment."""
-    own_comments = ScoreComment.objects.filter(membership__learner=known_owner(request.session) or "-")
-    comment = get_object_or_404(own_comments, pk=comment_id)
-    if not comment.moment or not is_released(comment.assignment):
-        raise Http404("There is no such comment.")
-    query = urlencode({name: comment.moment[name] for name in ("at", "of", "branch")})
-    try:
-        return redirect(f"{sandbox_url(comment.moment, comment.membership)}?{query}")
-    except Refused as refusal:
-        messages.error(request, str(refusal))
-        return redirect("courses:my_grades")

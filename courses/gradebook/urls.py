@@ -17,5 +17,4 @@ urlpatterns = [
     path(f"{BOOK}/weights/", views.set_weights, name="grade_weights"),
     path(f"{BOOK}/retry/", views.retry_deliveries, name="retry_deliveries"),
     path("grades/", views.my_grades, name="my_grades"),
-    path("grades/comments/<int:comment_id>/", views.open_comment, name="open_comment"),
 ]

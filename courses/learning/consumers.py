@@ -151,15 +151,9 @@ class LessonConsumer(SandboxConsumer):
     async def on_verdict(self, verdict: Verdict) -> None:
         """Save the measured results of the prediction, and that the task is passed."""
         position = sandboxes.load_position(self.sandbox_id)
-        if verdict["measured"] != self.scored and position is not None:
-            location = {
-                "sandbox": str(self.sandbox_id),
-                "attempt": position.attempt,
-                "branch": position.branch,
-            }
-            measured = {kind: {**result, **location} for kind, result in verdict["measured"].items()}
+        if verdict["measured"] != self.scored:
             await sync_to_async(progress.score_prediction)(
-                owner=self.owner, lesson=self.lesson, measured=measured
+                owner=self.owner, lesson=self.lesson, measured=verdict["measured"]
             )
             self.scored = verdict["measured"]
         decided = tries.decided_outcomes(verdict["parts"])

@@ -293,7 +293,6 @@ class StripState:
 class RaisedHand:
     """A raised hand. `of` is the thing in the learner's cluster that it is about, or ""."""
 
-    id: int
     of: str
     message: str
     raised_at: datetime
@@ -589,7 +588,7 @@ def _load_latest(members: QuerySet[Membership]) -> dict[str, _LatestLesson]:
 def _load_hands(classroom: Classroom) -> dict[int, RaisedHand]:
     """The raised hands, by membership."""
     raised = Hand.objects.filter(membership__classroom=classroom, lowered_at=None)
-    return {hand.membership_id: RaisedHand(hand.pk, hand.of, hand.message, hand.raised_at) for hand in raised}
+    return {hand.membership_id: RaisedHand(hand.of, hand.message, hand.raised_at) for hand in raised}
 
 
 def _load_answers(latest: dict[str, _LatestLesson]) -> _Answers:

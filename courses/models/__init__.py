@@ -20,7 +20,6 @@ from courses.models.classroom import (
     DemoState,
     FaultOutcome,
     Hand,
-    Help,
     Lecture,
     Membership,
     Note,
@@ -32,7 +31,15 @@ from courses.models.classroom import (
     Spotlight,
     Tutor,
 )
-from courses.models.exams import ClassExam, DeviceUse, ExamAnswer, ExamGuest, ExamQuestion, Sitting
+from courses.models.exams import (
+    ClassExam,
+    DeviceUse,
+    ExamAnswer,
+    ExamGuest,
+    ExamQuestion,
+    ExamReplay,
+    Sitting,
+)
 from courses.models.exercises import ExerciseAttempt, Submission
 from courses.models.learning import (
     ChainAttempt,
@@ -65,6 +72,7 @@ __all__ = [
     "ExamAnswer",
     "ExamGuest",
     "ExamQuestion",
+    "ExamReplay",
     "ClassFault",
     "ClassSession",
     "Classroom",
@@ -76,7 +84,6 @@ __all__ = [
     "FaultOutcome",
     "GroupDates",
     "Hand",
-    "Help",
     "KnownModule",
     "Learner",
     "LearnerAction",

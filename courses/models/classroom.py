@@ -14,8 +14,6 @@ from django.utils.translation import gettext_lazy as _
 from courses.models.learning import Step
 from courses.models.people import Learner
 
-MICROSECONDS_PER_SECOND = 1_000_000
-
 HOLD_STEPS = (Step.ACT, Step.EXPLAIN)
 """The steps that learners begin by themselves, so that a class can be held before them."""
 
@@ -329,14 +327,10 @@ class SessionEvent(models.Model):
 
 
 class Hand(models.Model):
-    """A raised hand, with the position in the learner's cluster that it is about, if there is one."""
+    """A raised hand. `of` is the reference of what the learner had selected in the cluster, or ""."""
 
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="hands")
     lesson = models.CharField(max_length=8, blank=True)
-    sandbox = models.UUIDField(null=True, blank=True)
-    attempt = models.PositiveIntegerField(default=0)
-    branch = models.CharField(max_length=1, blank=True)
-    at = models.BigIntegerField(default=0)
     of = models.CharField(max_length=300, blank=True)
     message = models.CharField(max_length=200, blank=True)
     raised_at = models.DateTimeField(auto_now_add=True)
@@ -352,7 +346,7 @@ class Hand(models.Model):
         ]
 
     def __str__(self) -> str:
-        return f"{self.membership} at {self.at / MICROSECONDS_PER_SECOND:.1f} s"
+        return f"{self.membership} at {self.raised_at:%Y-%m-%d %H:%M}"
 
 
 class OfferKind(models.TextChoices):
@@ -360,7 +354,6 @@ class OfferKind(models.TextChoices):
 
     MESSAGE = "message", _("message")
     QUESTION = "question", _("question")
-    FORK = "fork", _("fork")
 
 
 class Offer(models.Model):
@@ -370,9 +363,7 @@ class Offer(models.Model):
     `content` depends on the kind:
 
     - question: {"choices": [text], "right": index or None}; one for discussion has no choices
-    - fork: {"help": id of the Help, "sandbox", "attempt", "branch", "at", "is_branch"}, where it was sent
-    - message: {}, or its attachment: {"lesson": number}, {"moment": token of a link}, or a position in the
-      learner's own cluster, {"sandbox", "attempt", "branch", "at", "of"}
+    - message: {}, or its attachment: {"lesson": number} or {"moment": token of a link}
 
     An offer that answers a raised hand also has "is_reply".
 
@@ -404,7 +395,7 @@ class Offer(models.Model):
     @property
     def is_link(self) -> bool:
         """Whether it leads to another page."""
-        return bool(self.content.keys() & {"lesson", "moment", "at"})
+        return bool(self.content.keys() & {"lesson", "moment"})
 
 
 class OfferAnswer(models.Model):
@@ -489,30 +480,6 @@ class FaultOutcome(models.Model):
 
     def __str__(self) -> str:
         return f"{self.membership}: {self.state}"
-
-
-class Help(models.Model):
-    """An instructor's copy of a learner's cluster at one position. The learner's cluster does not change.
-
-    - `source`: the learner's sandbox, to which `attempt`, `branch` and `at` refer
-    - `sandbox`: the copy
-    - `is_fork`: the instructor may change the copy
-    - `sent_at`: when the fork was sent back as a branch of the learner's cluster
-    """
-
-    membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="helps")
-    by = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="helps")
-    source = models.UUIDField()
-    attempt = models.PositiveIntegerField()
-    branch = models.CharField(max_length=1)
-    at = models.BigIntegerField()
-    sandbox = models.UUIDField(null=True, blank=True)
-    is_fork = models.BooleanField(default=False)
-    created_at = models.DateTimeField(auto_now_add=True)
-    sent_at = models.DateTimeField(null=True, blank=True)
-
-    def __str__(self) -> str:
-        return f"{self.membership} at {self.at / MICROSECONDS_PER_SECOND:.1f} s, by {self.by}"
 
 
 class Spotlight(models.Model):

@@ -5,6 +5,7 @@ from datetime import timedelta
 from math import ceil
 from secrets import token_hex
 
+from django.conf import settings
 from django.db import models
 from django.urls import reverse
 from django.utils import timezone
@@ -218,3 +219,21 @@ class ExamAnswer(models.Model):
     @property
     def url(self) -> str:
         return reverse("courses:exam_question", args=[self.sitting_id, self.number])
+
+
+class ExamReplay(models.Model):
+    """An instructor's read-only copy of a cluster that a learner handed in.
+
+    - `source`, `at`: the `sandbox` of the submission, and the end of its tape (microseconds)
+    - `sandbox`: the copy
+    """
+
+    membership = models.ForeignKey("Membership", on_delete=models.CASCADE, related_name="exam_replays")
+    by = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="exam_replays")
+    source = models.UUIDField()
+    at = models.BigIntegerField()
+    sandbox = models.UUIDField()
+    created_at = models.DateTimeField(auto_now_add=True)
+
+    def __str__(self) -> str:
+        return f"{self.membership}, replayed by {self.by}"

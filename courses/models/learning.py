@@ -133,7 +133,7 @@ class Prediction(ScoredWork):
     - `is_graded`: it was made when predictions also counted for correctness
     - `changed`: {kind of question: the answer that the learner gave instead while it was open}
     - `measured`: what the learner's cluster showed, by kind of question, as {"value", "begun", "at",
-      "message", "is_right", "misconception"}; and where, as {"sandbox", "attempt", "branch"}
+      "message", "is_right", "misconception"}
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="predictions")

@@ -45,8 +45,8 @@ class ScoreChange(Feedback):
 class ScoreComment(Feedback):
     """A comment on a score, for the learner.
 
-    `moment` is {}, or the position in the learner's cluster that the comment is about: {"sandbox", "attempt",
-    "branch", "at", "of"}. In an exam it also has the title of the "task".
+    `moment` is {}, or what the comment is about in the replay of an exam: the instant "at", and the title
+    of the "task". A comment of an earlier release may have no task.
     """
 
     text = models.CharField(max_length=500)

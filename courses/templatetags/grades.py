@@ -3,7 +3,7 @@
 from django import template
 
 from courses import formats
-from courses.gradebook import feedback, final_grades, grades
+from courses.gradebook import final_grades, grades
 from courses.term import assignments, dates
 
 register = template.Library()
@@ -13,6 +13,5 @@ register.filter("percent", formats.format_percent)
 register.filter("column_key", grades.key_of)
 register.filter("assignment_title", assignments.title_of)
 register.filter("assignment_url", assignments.url_of)
-register.filter("assignment_of_copy", feedback.find_assignment)
 register.filter("final_weight", final_grades.weight_of)
 register.filter("delay_until", dates.describe_delay)

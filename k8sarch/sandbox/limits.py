@@ -110,7 +110,7 @@ CHECKPOINTS_BYTES_MAX = 2 * 1024 * 1024 * 1024
 # What one person can store
 
 SANDBOXES_PER_PERSON = 3  # besides those for the home page and the lessons
-COPIES_PER_PERSON = 6  # of each kind; a helper has one for each learner helped in a quarter of an hour
+COPIES_PER_PERSON = 6  # of each kind: replays of exams, and runs of failure reports
 EXERCISES_KEPT = 32  # sandboxes of exercises that one person has; twice those of an exam
 TAPE_LINES_MAX = 2_000  # so that replaying a tape stays quick; after that the learner has to start over
 VISITOR_COMMANDS_MAX = 5_000  # in all clusters of a visitor who is in no class: 10 MB at most

@@ -14,7 +14,7 @@ class SandboxRecord(models.Model):
     computed, until the next command."""
 
     HOME, LESSON, OWN = "home", "lesson", "own"
-    HELP = "help"  # an instructor's: a copy of a learner's cluster, or the cluster of a lecture
+    HELP = "help"  # an instructor's: the replay of a learner's exam work, or the cluster of a lecture
     EXERCISE = "exercise"  # outside of a lesson; `lesson` identifies the attempt
     RUN = "run"  # a copy in which a run of a failure report is watched
     MANY = (OWN, HELP, RUN)  # kinds that one person may have several of
@@ -65,7 +65,6 @@ class BranchRecord(models.Model):
     digests = models.BinaryField(default=b"", db_default=b"")  # see timeline/digests.py
     bands = models.JSONField(default=dict)  # of the timeline up to `end`, as far as known
     dropped = models.BooleanField(default=False)
-    is_sent = models.BooleanField(default=False)  # an instructor made it in a copy of the sandbox
 
     class Meta:
         ordering = ["id"]

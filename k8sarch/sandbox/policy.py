@@ -21,7 +21,7 @@ class SandboxPolicy(Protocol):
         """Whether this sandbox is an exception to `may_watch`."""
 
     def right_in_copy(self, *, user: User | AnonymousUser, sandbox_id: UUID) -> Right | None:
-        """Return the right of `user` in a copy of a learner's sandbox (see web/rights.py), or None."""
+        """Return the right of `user` in a sandbox of the kind HELP (see web/rights.py), or None."""
 
     def is_member(self, *, owner: str | None) -> bool:
         """Whether the owner has an account or is in a class. Other visitors have lower limits."""
@@ -32,7 +32,7 @@ class SandboxPolicy(Protocol):
 
     def export_refusal(self, record: SandboxRecord) -> str:
         """Return why the history of a sandbox has to stay where it is, or "". Then it cannot be shared,
-        exported or deleted, and takes neither API clients nor branches of others."""
+        exported or deleted, and takes no API clients."""
 
     def device_refusal(self, record: SandboxRecord, device: Device) -> str:
         """Return why its owner can neither see nor change a sandbox on this device, or ""."""

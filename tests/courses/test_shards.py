@@ -7,7 +7,6 @@ from django.test import Client
 
 from courses.classroom import classes, live
 from courses.classroom.sessions import sessions
-from courses.models import Help
 from courses.shards import resolve_shard
 from k8sarch.cluster import ClusterSpec
 from k8sarch.sandbox.storage import store
@@ -61,8 +60,8 @@ def test_a_class_its_sandboxes_and_their_copies_have_one_shard(client, ines):
     room, member = joined(client, ines)
     own = store.create(owner=member.learner_id, kind="own", name="Own", spec=ClusterSpec())
     copy = store.create(owner=f"user-{ines.pk}", kind="help", name="Copy", spec=ClusterSpec())
-    Help.objects.create(membership=member, by=ines, source=own.id, attempt=1, at=0, sandbox=copy.id)
-    paths = (f"/teach/classes/0{room.pk}/help/", f"/clusters/{own.id}/api", f"/ws/sandboxes/{copy.id}/")
+    member.exam_replays.create(by=ines, source=own.id, at=0, sandbox=copy.id)
+    paths = (f"/teach/classes/0{room.pk}/live/", f"/clusters/{own.id}/api", f"/ws/sandboxes/{copy.id}/")
 
     instructor = Client()
     instructor.force_login(ines, BACKEND)

@@ -97,7 +97,6 @@ def comment_for_amara(world: Any) -> int:
     return ScoreComment.objects.create(
         membership=world.room.memberships.get(learner=world.amara),
         assignment=world.room.assignments.get_or_create(lesson=world.lesson.number)[0],
-        moment={"sandbox": str(world.sandbox.id), "branch": "A", "at": 0, "of": ""},
     ).pk
 
 
@@ -124,7 +123,6 @@ FILLINGS: dict[str, Callable[[Any], Any]] = {
     "uidb64": lambda world: "MQ",
     "fault_id": lambda world: world.class_fault.pk,
     "play_id": lambda world: world.sandbox.id,
-    "help_id": lambda world: world.help.pk,
     "member_id": lambda world: world.room.memberships.get(learner=world.amara).pk,
     "exam_id": lambda world: (
         Sitting.objects.create(learner_id=world.amara, name="CKA", ends_at=timezone.now()).pk
@@ -279,7 +277,6 @@ PAGES: dict[str, Page] = {
     "courses:delete_comment": Page(post=TEACHES, fills={"comment_id": comment_for_amara}),
     "courses:retry_deliveries": Page(post=TEACHES),
     "courses:my_grades": Page(get=EVERYBODY),
-    "courses:open_comment": Page(post=HERS, fills={"comment_id": comment_for_amara}),
     "courses:my_term": Page(get=EVERYBODY),
     "courses:term": Page(get=TEACHES),
     "courses:term_zone": Page(get=MANAGES, post=MANAGES),
@@ -346,6 +343,7 @@ PAGES: dict[str, Page] = {
     "courses:exam_results": Page(get=TEACHES, fills=EXAM),
     "courses:exam_evidence": Page(get=TEACHES, fills=EXAM),
     "courses:exam_replay": Page(get=TEACHES, post=TEACHES, fills=EXAM),
+    "courses:exam_replay_progress": Page(get=NOBODY),
     "courses:exam_tape": Page(get=TEACHES, fills=EXAM),
     "courses:exam_end": Page(post=HERS),
     "courses:exam_grade": Page(post=HERS),
@@ -411,16 +409,9 @@ PAGES: dict[str, Page] = {
     "courses:class_fault_curves": Page(get=TEACHES),
     "courses:class_fault_undo": Page(post=TEACHES),
     "courses:watch_learner": Page(get=TEACHES),
-    # helping: a copy is its opener's alone, a fork and the spotlight are answered by the learner alone
-    "courses:help_open": Page(post=who("", anonymous=SIGN_IN, learner=SIGN_IN, stranger=SIGN_IN)),
-    "courses:help_playing": Page(get=NOBODY),
-    "courses:help": Page(get={**TEACHES, "assistant": NONE}),
-    "courses:help_fork": Page(post={**TEACHES, "assistant": NONE}),
-    "courses:help_send": Page(post={**TEACHES, "assistant": NONE}),
-    "courses:help_point": Page(post=who("", anonymous=SIGN_IN, learner=SIGN_IN, stranger=SIGN_IN)),
+    # the spotlight is answered by the learner alone
     "courses:spotlight_ask": Page(post=TEACHES),
     "courses:spotlight_end": Page(post=TEACHES),
-    "courses:answer_fork": Page(post=HERS),
     "courses:answer_spotlight": Page(post=HERS),
     # lectures: Amara follows this one, and Kim has not opened it yet
     "courses:lecture_steps": Page(get=TEACHES),

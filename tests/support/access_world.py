@@ -12,10 +12,10 @@ from django.urls import URLPattern, URLResolver
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.classroom import classes, live
-from courses.classroom.help import copies
+from courses.classroom.help import offers
 from courses.classroom.projector import spotlight
 from courses.identity.users import allow_creating_classes
-from courses.models import ClassFault, Classroom, Help, Lecture, Offer, Spotlight
+from courses.models import ClassFault, Classroom, Lecture, Offer, Spotlight
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.actions import moments as engine_moments
 from k8sarch.sandbox.engine.host.host import host
@@ -39,7 +39,6 @@ class World:
     module: str
     lesson: Lesson
     sandbox: SandboxRecord
-    help: Help
     offer: Offer
     spotlight: Spotlight
     class_fault: ClassFault
@@ -89,14 +88,7 @@ def create_world_without_moment() -> World:
     live.teach(classroom=room, lesson=lesson, is_lecture=True)
     lecture = room.lectures.get()
     lecture.attendances.create(membership=membership)
-    copy = copies.open_copy(
-        by=accounts["instructor"],
-        membership=membership,
-        source=sandbox.id,
-        position=sandboxes.Position(1, "A", 30_000_000),
-        sandbox=sandbox.id,
-    )
-    offer = copies.offer_fork(help=copy, sent=sandboxes.SentFork(sandbox.id, "A", 30_000_000), message="")
+    offer = offers.send_message(classroom=room, by=accounts["instructor"], message="Hello", to=membership)
     asked = spotlight.ask(membership=membership)
     affected = ClassFault.objects.create(classroom=room, lesson=lesson.number, lines=[], label="x")
     return World(
@@ -107,7 +99,6 @@ def create_world_without_moment() -> World:
         lesson.module_slug,
         lesson,
         sandbox,
-        copy,
         offer,
         asked,
         affected,

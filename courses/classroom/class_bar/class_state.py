@@ -22,7 +22,7 @@ from courses.notices import learners_group_of
 # How long the state of a class is cached for its class bars. Changes by another process appear this late.
 CLASS_CACHE_SECONDS = 1.0
 
-OFFER_ORDER = (OfferKind.QUESTION, OfferKind.FORK, OfferKind.MESSAGE)
+OFFER_ORDER = (OfferKind.QUESTION, OfferKind.MESSAGE)
 """The order in which open offers are shown."""
 
 

@@ -7,7 +7,6 @@ from django.utils.translation import gettext_lazy as _
 
 from courses.form_fields import REFERENCE, optional_printable_text
 from courses.limits import CHOICES_MAX
-from courses.models import OfferAnswer
 
 
 class HandForm(forms.Form):
@@ -15,7 +14,6 @@ class HandForm(forms.Form):
 
     message = forms.CharField(required=False, max_length=200, label=_("Your question (optional)"))
     of = forms.RegexField(REFERENCE, required=False, max_length=300)
-    sandbox = forms.UUIDField(required=False)
 
     def clean_message(self) -> str:
         return optional_printable_text(self.cleaned_data["message"])
@@ -36,10 +34,6 @@ class AnswerForm(forms.Form):
 
 
 class DecisionForm(forms.Form):
-    """An answer to a fork or to a request for the spotlight."""
+    """An answer to a request for the spotlight."""
 
-    answer = forms.ChoiceField(
-        choices=[
-            (each, each) for each in (OfferAnswer.TAKEN, OfferAnswer.DECLINED, "agree", "decline", "end")
-        ]
-    )
+    answer = forms.ChoiceField(choices=[(each, each) for each in ("agree", "decline", "end")])

@@ -19,7 +19,6 @@ from courses.classroom import roster
 from courses.classroom.class_bar.class_state import OFFER_ORDER, STATES, ClassState
 from courses.classroom.help.offers import filter_received
 from courses.classroom.predictions.distribution import Distribution
-from courses.formats import in_seconds
 from courses.limits import OFFERS_READ_MAX
 from courses.models import (
     ClassFault,
@@ -38,7 +37,7 @@ from courses.models import (
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.web.identity import known_owner
 
-SLOTS = ("spotlight", "offer", "fork", "message", "lesson", "fault", "hand")
+SLOTS = ("spotlight", "offer", "message", "lesson", "fault", "hand")
 """The parts of the bar, the most important first. The page shows as many as fit into one line."""
 
 MEMBERSHIPS = Prepared(lambda owner: Membership.objects.filter(learner=owner).order_by("-joined_at")[:20])
@@ -101,20 +100,8 @@ class ClassBarState:
         """The offer in a sentence: the instructor's own, or where it leads."""
         if self.offer is None or self.offer.message:
             return self.offer.message if self.offer else ""
-        content = self.offer.content
-        if "at" in content:
-            at = {"at": in_seconds(content["at"]), "of": content.get("of", "").split("/", 1)[-1]}
-            return _("Look at %(of)s at %(at)s.") % at if at["of"] else _("Look at %(at)s.") % at
-        lesson = catalogue.current().numbered(content.get("lesson", ""))
+        lesson = catalogue.current().numbered(self.offer.content.get("lesson", ""))
         return f"{lesson.number} {lesson.title}" if lesson else _("A moment of a cluster.")
-
-    @property
-    def way_back(self) -> str:
-        """In an instructor's sandbox, the URL of the lesson with the learner's own cluster; else ""."""
-        if self.followed_offer is None or not is_own_sandbox(self.followed_offer):
-            return ""
-        lesson = catalogue.current().numbered(self.followed_offer.lesson)
-        return lesson.url if lesson else ""
 
     @property
     def before_fault(self) -> str:
@@ -130,7 +117,7 @@ class ClassBarState:
             return "spotlight"
         if self.offer is None:
             return ""
-        return "fork" if self.offer.kind == OfferKind.FORK else "offer"
+        return "offer"
 
     def has(self, slot: str) -> bool:
         """Whether the slot has anything to show."""
@@ -139,8 +126,6 @@ class ClassBarState:
                 return self.spotlight is not None
             case "offer":
                 return self.asks == "offer" or self.question is not None
-            case "fork":
-                return self.asks == "fork"
             case "message":
                 return self.followed_offer is not None
             case "fault":
@@ -229,13 +214,8 @@ def select_offers(
         question_state(question, answers.get(question.pk), state)
         if question is not None and settled
         else None,
-        next((offer for offer in followed if offer.message or is_own_sandbox(offer)), None),
+        next((offer for offer in followed if offer.message), None),
     )
-
-
-def is_own_sandbox(offer: Offer) -> bool:
-    """Whether the learner got a fork as a new sandbox, because it could not become a branch."""
-    return offer.kind == OfferKind.FORK and not offer.content.get("is_branch", True)
 
 
 def question_state(question: Offer, answer: OfferAnswer | None, state: ClassState) -> QuestionState | None:

@@ -1,31 +1,24 @@
-"""What a learner sends to the class: a raised hand, answers to offers, forks and spotlights.
+"""What a learner sends to the class: a raised hand, answers to offers and spotlights.
 
 The response is the new class bar, or without JavaScript the page that the form was on.
 """
 
-from uuid import UUID
-
-from asgiref.sync import sync_to_async
 from django.contrib import messages
 from django.http import Http404, HttpResponse, HttpResponseRedirect
 from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import reverse
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 from django_htmx.http import HttpResponseClientRedirect
 
-from courses import catalogue
 from courses.classroom import classes
 from courses.classroom.class_bar.forms import AnswerForm, DecisionForm, HandForm
 from courses.classroom.class_bar.state import class_bar_of, membership_of, parts_of
-from courses.classroom.help import copies, hands, offers
+from courses.classroom.help import hands, offers
 from courses.classroom.help.offer_targets import offer_url
 from courses.classroom.projector import spotlight
 from courses.errors import Refused
-from courses.models import Membership, Offer, OfferAnswer, OfferKind, Spotlight
-from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.protocol.requests import RequestError
+from courses.models import Membership, Spotlight
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.site.htmx import HtmxRequest
 
@@ -72,7 +65,7 @@ def answer_offer(request: HtmxRequest, offer_id: int) -> HttpResponse:
         elif form.cleaned_data["do"] == AnswerForm.PUT_AWAY:
             offers.dismiss(offer=offer, membership=membership)
         else:
-            url = offer_url(offer, membership)
+            url = offer_url(offer)
             offers.accept(offer=offer, membership=membership)
             if url:
                 return redirect_to(request, url)
@@ -112,46 +105,6 @@ def redirect_back(request: HtmxRequest) -> HttpResponse:
     is_ours = url_has_allowed_host_and_scheme(referer, {request.get_host()}, request.is_secure())
     # redirect() would treat a value such as "x" as a view name.
     return HttpResponseRedirect(referer) if is_ours else redirect("courses:lessons")
-
-
-@require_POST
-async def answer_fork(request: HtmxRequest, offer_id: int) -> HttpResponse:
-    """Open a fork from an instructor, or decline it."""
-    offer, url = await sync_to_async(own_fork_or_404)(request, offer_id)
-    form = DecisionForm(request.POST)
-    is_taken = form.is_valid() and form.cleaned_data["answer"] == OfferAnswer.TAKEN
-    if is_taken and not url:
-        # So that it is not offered again.
-        await sync_to_async(copies.record_answer)(offer=offer, is_taken=False)
-        messages.error(request, _("The sandbox of this fork no longer exists."))
-        return redirect_to(request, redirect_back(request).headers["Location"])
-    if is_taken:
-        try:
-            content = offer.content
-            await sync_to_async(copies.check_attempt)(content)
-            await sandboxes.show_branch(UUID(content["sandbox"]), content["branch"], int(content["at"]))
-        except (Refused, RequestError) as error:
-            messages.error(request, str(error))
-            return redirect_to(request, url)
-    await sync_to_async(copies.record_answer)(offer=offer, is_taken=is_taken)
-    if is_taken:
-        return redirect_to(request, url)
-    return HttpResponse(status=204) if request.htmx else redirect_back(request)
-
-
-def own_fork_or_404(request: HtmxRequest, offer_id: int) -> tuple[Offer, str]:
-    """A fork that was offered to this browser's learner, and the URL of its sandbox; "" if that was
-    deleted.
-    """
-    offers = Offer.objects.filter(kind=OfferKind.FORK, withdrawn_at=None).select_related("membership")
-    offer = get_object_or_404(offers, pk=offer_id, membership__learner=known_owner(request.session) or "-")
-    record = sandboxes.load_record(UUID(offer.content["sandbox"]))
-    if record is None:
-        return offer, ""
-    lesson = catalogue.current().numbered(record.lesson) if record.kind == record.LESSON else None
-    if lesson is None:
-        return offer, reverse("sandbox:show", kwargs={"sandbox_id": record.id})
-    return offer, lesson.url
 
 
 @require_POST

@@ -1,1 +1,1 @@
-"""Raised hands, offers, and copies of a learner's cluster."""
+"""Raised hands and offers."""

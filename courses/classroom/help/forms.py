@@ -1,4 +1,4 @@
-"""An instructor's forms for helping: moments, notes, and everything that can be offered."""
+"""An instructor's forms for messages and questions."""
 
 from typing import Any
 
@@ -7,58 +7,14 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext_lazy as _
 
 from courses import catalogue
-from courses.form_fields import REFERENCE, optional_printable_text, printable_text
+from courses.form_fields import optional_printable_text, printable_text
 from courses.limits import CHOICE_CHARACTERS_MAX, CHOICES_MAX, OFFER_CHARACTERS_MAX
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.api import Position
-
-INSTANT_MAX = 2**53  # microseconds; JavaScript cannot represent larger integers exactly
 
 
 def list_lesson_choices() -> list[tuple[str, str]]:
     lessons = catalogue.current().lessons
     return [("", "–"), *((lesson.number, f"{lesson.number} {lesson.title}") for lesson in lessons)]
-
-
-class MomentForm(forms.Form):
-    """A learner and a moment: that of a raised hand, a position, or now."""
-
-    membership = forms.IntegerField(min_value=1, max_value=2**31)
-    hand = forms.IntegerField(min_value=1, max_value=2**31, required=False)
-    sandbox = forms.UUIDField(required=False)
-    attempt = forms.IntegerField(min_value=1, max_value=2**31, required=False)
-    branch = forms.RegexField(r"^[A-Z]$", required=False)
-    at = forms.IntegerField(min_value=0, max_value=INSTANT_MAX, required=False)
-
-    def clean(self) -> dict[str, Any]:
-        cleaned_data = super().clean() or {}
-        is_named = cleaned_data.get("sandbox") is not None
-        if is_named and (
-            cleaned_data.get("attempt") is None
-            or not cleaned_data.get("branch")
-            or cleaned_data.get("at") is None
-        ):
-            raise ValidationError("A moment needs an attempt, a branch and an instant.")
-        return cleaned_data
-
-    def position(self) -> Position:
-        """The position, if one is given."""
-        cleaned_data = self.cleaned_data
-        return Position(cleaned_data["attempt"], cleaned_data["branch"], cleaned_data["at"])
-
-
-class NoteForm(forms.Form):
-    """A note that goes with a fork."""
-
-    message = forms.CharField(max_length=OFFER_CHARACTERS_MAX, required=False)
-
-
-class PointerForm(NoteForm):
-    """What to look at in the learner's cluster."""
-
-    of = forms.RegexField(REFERENCE, max_length=300, required=False)
-    # The copy that the instructor is looking at.
-    help = forms.IntegerField(min_value=1, max_value=2**31)
 
 
 class MessageForm(forms.Form):

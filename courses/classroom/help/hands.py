@@ -1,9 +1,6 @@
-"""Raise and lower hands. A hand can refer to a moment of the learner's own cluster: sandbox, branch, time
-and selected thing.
-"""
+"""Raise and lower hands."""
 
 from datetime import timedelta
-from uuid import UUID
 
 from django.db import IntegrityError, transaction
 from django.db.models import QuerySet
@@ -15,7 +12,6 @@ from courses.errors import Refused
 from courses.learning import reports
 from courses.limits import HANDS_PER_HOUR
 from courses.models import Classroom, Hand, Membership
-from k8sarch.sandbox import api as sandboxes
 
 
 def select_raised(classroom: Classroom) -> QuerySet[Hand]:
@@ -24,20 +20,9 @@ def select_raised(classroom: Classroom) -> QuerySet[Hand]:
     return raised.select_related("membership").order_by("raised_at")
 
 
-def raise_hand(
-    *, membership: Membership, message: str = "", of: str = "", sandbox: UUID | None = None
-) -> Hand:
-    """Raise the member's hand at the moment that their cluster shows now. A hand that is already up is
-    replaced.
-
-    `sandbox` is the one on the page. Unless it is the member's own, the hand refers to no cluster. Raises
-    Refused.
-    """
-    position = sandboxes.locate_sandbox(membership.learner_id, sandbox) if sandbox else None
-    fields: dict[str, object] = {"lesson": membership.classroom.lesson}
-    if position is not None:
-        fields = {"lesson": position.lesson, "sandbox": position.sandbox_id, "of": of}
-        fields |= {"attempt": position.attempt, "branch": position.branch, "at": position.at}
+def raise_hand(*, membership: Membership, message: str = "", of: str = "") -> Hand:
+    """Raise the member's hand, in place of one that is already up. `of` is what they have selected in their
+    cluster. Raises Refused."""
     hour_ago = timezone.now() - timedelta(hours=1)
     if Hand.objects.filter(membership=membership, raised_at__gte=hour_ago).count() >= HANDS_PER_HOUR:
         raise Refused(
@@ -47,7 +32,9 @@ def raise_hand(
     try:
         with transaction.atomic():
             Hand.objects.filter(membership=membership, lowered_at=None).update(lowered_at=timezone.now())
-            hand = Hand.objects.create(membership=membership, message=message, **fields)
+            hand = Hand.objects.create(
+                membership=membership, lesson=membership.classroom.lesson, message=message, of=of
+            )
     except IntegrityError:  # another page of this browser was faster
         return Hand.objects.get(membership=membership, lowered_at=None)
     notices.refresh_members(membership.classroom_id, membership.pk)

@@ -1,4 +1,4 @@
-"""Offers from an instructor to the class or one member: messages and questions. `copies.py` offers forks.
+"""Offers from an instructor to the class or one member: messages and questions.
 
 Learners may ignore an offer. They answer once, but can still dismiss a question that they answered. Only one
 question is open at a time. Before the reveal, the projector shows how many answered; the distribution and the

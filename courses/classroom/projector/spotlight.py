@@ -10,9 +10,9 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import notices
-from courses.classroom.help.copies import find_moment
 from courses.errors import Refused
 from courses.models import Classroom, Membership, Spotlight
+from k8sarch.sandbox import api as sandboxes
 
 
 def open_requests(classroom_id: int) -> QuerySet[Spotlight]:
@@ -33,7 +33,11 @@ def ask(*, membership: Membership, is_named: bool = False) -> Spotlight:
     """Ask a learner to show their cluster. Asking again changes nothing, but asking for the name too is a new
     request, so that an answer to the old one does not show it. Raises Refused if there is no cluster.
     """
-    sandbox, _position = find_moment(membership)
+    position = sandboxes.locate_lesson_sandbox(membership.learner_id, membership.classroom.lesson)
+    if position is None:
+        message = _("%(nickname)s has not opened a cluster yet. Nothing was changed.")
+        raise Refused(message % {"nickname": membership.nickname})
+    sandbox = position.sandbox_id
     with transaction.atomic():
         request = open_requests(membership.classroom_id).filter(membership=membership).last()
         if request is not None and request.agreed_at is None and request.is_named != is_named:

@@ -78,7 +78,6 @@ def _offers(session: ClassSession) -> Iterator[Event]:
     labels: dict[str, str] = {
         OfferKind.MESSAGE: _("Your message"),
         OfferKind.QUESTION: _("Your question"),
-        OfferKind.FORK: _("Your fork"),
     }
     offers = session.classroom.offers.select_related("membership")
     for offer in _within(offers, session, "created_at")[:SESSION_EVENTS_MAX]:

@@ -44,7 +44,7 @@ plans:
         live: Look at the wall on Live. It shows who is stuck and who asked for help.
       - lesson: "0.3"
         minutes: 20
-        live: When everybody has predicted, choose **Work alone**. Walk around, or open the cluster of whoever is stuck.
+        live: When everybody has predicted, choose **Work alone**. Walk around, or watch the cluster of whoever is stuck.
         ask:
           - question: When does the first old pod stop?
             right: When a new one is ready

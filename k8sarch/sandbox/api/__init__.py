@@ -13,7 +13,7 @@ from k8sarch.sandbox.api.clients import (
     take_turn,
     wait_for_undo,
 )
-from k8sarch.sandbox.api.copies import copy_at, copy_tape, send_branch, show_branch
+from k8sarch.sandbox.api.copies import copy_tape
 from k8sarch.sandbox.api.exercises import (
     assess,
     assess_tape,
@@ -80,10 +80,8 @@ from k8sarch.sandbox.api.positions import (
     load_summaries,
     load_tape,
     locate_lesson_sandbox,
-    locate_sandbox,
 )
 from k8sarch.sandbox.engine.actions.class_faults import AppliedFault
-from k8sarch.sandbox.engine.actions.copies import CannotSend, SentFork
 from k8sarch.sandbox.engine.core.collector import GC_THRESHOLDS
 from k8sarch.sandbox.engine.core.sandbox import FRAME_PERIOD, Sandbox
 from k8sarch.sandbox.engine.core.tasks import TaskSpec

@@ -62,12 +62,6 @@ class SandboxPosition:
     at: int
 
 
-def locate_sandbox(owner: str, sandbox_id: UUID) -> SandboxPosition | None:
-    """Return the position of this person's sandbox; None if the sandbox is not theirs."""
-    record = SandboxRecord.objects.filter(id=sandbox_id, owner=owner).first()
-    return _locate(record) if record else None
-
-
 def locate_lesson_sandbox(owner: str, lesson: str) -> SandboxPosition | None:
     """Return the position of the person's sandbox for a lesson, or else of the one that they used last."""
     records = SandboxRecord.objects.filter(owner=owner).order_by("-used_at")
@@ -121,7 +115,7 @@ async def add_live_state(saved: dict[str, dict[str, Any]]) -> dict[str, dict[str
 
 def list_instructor_commands(owners: Sequence[str]) -> dict[str, list[Position]]:
     """Map each sandbox ID, as text, to the positions at which instructors changed something, oldest first.
-    Covers the lesson sandboxes of these people: faults for the whole class and branches that were sent."""
+    Covers the lesson sandboxes of these people."""
     lines = TapeLine.objects.filter(
         branch__sandbox__owner__in=list(owners),
         branch__sandbox__kind=SandboxRecord.LESSON,

@@ -108,7 +108,6 @@ class Branch(TypedDict):
     end: int
     first: str  # its first command, in words
     bands: dict[str, BandRow | VisitorsBand]  # the tracks of the timeline, up to `end`
-    instructors: bool  # whether an instructor made it, so that it does not count for the lesson
     turning_points: NotRequired[dict[str, TurningPointRow]]  # only of the shown branch, in its past
 
 

@@ -40,8 +40,8 @@ request in `do`, and the server its message in `kind`:
   receives nothing until it has acknowledged all of them, and then a new `projection`.
 - Close codes: 4404 (no such sandbox, or no right to see it) and 4429 (too many connections) are final.
   After any other code, such as 4013, the page connects again.
-- The owner of a sandbox has the right `drive`. An instructor who helps in a copy has `travel`. Others have
-  `watch` at most.
+- The owner of a sandbox has the right `drive`. An instructor has `travel` in the replay of an exam and in a
+  lecture that has ended. Others have `watch` at most.
 - Types are written as in TypeScript, where `?` marks a key that may be missing.
   `static/js/sandbox/connection/protocol.d.ts` has those that are not on this page, such as the rows.
 

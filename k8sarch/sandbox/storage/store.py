@@ -156,7 +156,6 @@ def _build_branch(row: BranchRecord, tape: Tape) -> Branch:
         bands=row.bands,
         digest=row.digest if is_same_release else "",
         digests=bytes(row.digests),
-        is_sent=row.is_sent,
     )
 
 
@@ -449,19 +448,19 @@ def undo_stuck_command(sandbox_id: UUID) -> bool:
 
 
 def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, *, replaces_parent: bool = False) -> None:
-    """Save a branch that was made elsewhere. Its parent is a branch of the same attempt, which is dropped if
-    `replaces_parent`. Raises TooMany."""
+    """Save a new branch that has no commands of its own yet. Its parent is a branch of the same attempt,
+    which is dropped if `replaces_parent`. Raises TooMany."""
     with transaction.atomic():
         record = SandboxRecord.objects.get(id=sandbox_id)
         if BranchRecord.objects.filter(sandbox=record, attempt=attempt).count() >= BRANCHES_PER_ATTEMPT:
             raise TooMany(_describe_branch_limit())
-        assert branch.parent is not None, "a branch that comes from elsewhere forks from one of the sandbox"
+        assert branch.parent is not None, "a new branch forks from another"
         parent = BranchRecord.objects.get(
             sandbox=record, attempt=attempt, letter=branch.parent, dropped=False
         )
         if replaces_parent:
             _save_fields(parent, dropped=True)
-        row = BranchRecord.objects.create(
+        BranchRecord.objects.create(
             sandbox=record,
             attempt=attempt,
             letter=branch.letter,
@@ -469,14 +468,7 @@ def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, *, replaces_paren
             forked_at=branch.forked_at,
             shared=branch.own_from,
             end=branch.end,
-            digest=branch.digest,
             digests=branch.digests,
-            bands=branch.bands,
-            is_sent=branch.is_sent,
-        )
-        own_lines = enumerate(branch.tape.lines[branch.own_from :], start=branch.own_from)
-        TapeLine.objects.bulk_create(
-            TapeLine(branch=row, index=index, at=at, line=line) for index, (at, line) in own_lines
         )
 
 

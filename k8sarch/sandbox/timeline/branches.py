@@ -5,7 +5,7 @@ same result.
 """
 
 from bisect import bisect_right
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -29,8 +29,8 @@ FIRST = "A"
 
 
 def next_letter(taken: Collection[str]) -> str:
-    """Return the letter after the highest that is taken, and after Z the first free one. Grades and raised
-    hands name a branch by its letter, so that of a dropped branch is used again as late as possible."""
+    """Return the letter after the highest that is taken, and after Z the first free one. Grades name a
+    branch by its letter, so that of a dropped branch is used again as late as possible."""
     start = BRANCH_LETTERS.index(max(taken)) + 1
     return next(letter for letter in BRANCH_LETTERS[start:] + BRANCH_LETTERS if letter not in taken)
 
@@ -164,7 +164,6 @@ class Branch:
     is_saved: bool = True  # whether the digest and bands here are in the database
     digest: str = ""  # of the history up to the end, if known
     digests: bytes = b""  # along its history; see digests.py
-    is_sent: bool = False  # an instructor made it in a copy of the sandbox
     snapshots: Snapshots = field(default_factory=Snapshots, compare=False)
 
     def fork(self, letter: str, cluster: Cluster) -> "Branch":
@@ -202,15 +201,3 @@ class Branch:
             return ""
         _at, line = self.tape.lines[self.own_from]
         return truncate(parse_command(line).describe())
-
-
-def is_instructors(branch: Branch, branches: Mapping[str, Branch]) -> bool:
-    """Whether this branch contains commands that an instructor gave in a copy and then sent. The commands of
-    class faults do not count."""
-    count = len(branch.tape.lines)
-    while not (branch.is_sent and branch.own_from < count):
-        parent = branches.get(branch.parent or "")
-        if parent is None:
-            return False
-        branch, count = parent, min(count, branch.own_from)
-    return True

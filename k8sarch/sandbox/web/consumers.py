@@ -14,7 +14,7 @@ from django.db import DatabaseError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
-from k8sarch.cluster import AddMachine, ByInstructor, Command
+from k8sarch.cluster import AddMachine, Command
 from k8sarch.components import COMPONENTS
 from k8sarch.explain.completion import completions, unchanged_files
 from k8sarch.explain.manifest_fields import suggest_fields
@@ -99,7 +99,6 @@ class SandboxConsumer(PromptConsumer):
     has_sandbox = False
     has_joined = False  # `hello` has opened the sandbox
     right = WATCH
-    is_copy = False  # a helper's copy of somebody's cluster
     is_exercise = False  # it may be the task of an exam
     viewers_max = SOCKETS_PER_SANDBOX
     files: Mapping[str, str] = MappingProxyType({})  # the text of each file that kubectl can read, by name
@@ -152,7 +151,6 @@ class SandboxConsumer(PromptConsumer):
         if right is None:
             raise RequestError(_("This sandbox does not exist, or you do not have access to it."))
         kind = await sync_to_async(store.load_kind)(sandbox_id)
-        self.is_copy = kind == SandboxRecord.HELP
         self.is_exercise = kind == SandboxRecord.EXERCISE
         return sandbox_id, right
 
@@ -246,7 +244,7 @@ class SandboxConsumer(PromptConsumer):
         """Handle a request if the viewer may send it now. Raises RequestError."""
         if not request.is_allowed(self.right):
             if self.right == TRAVEL:
-                raise RequestError(_("This copy is read-only. Work in a fork to change it."))
+                raise RequestError(_("This cluster is read-only. You can only move in time."))
             raise RequestError(_("You are watching this sandbox; only its learner can change it."))
         if request.needs_hello and not self.has_joined:
             raise RequestError(_("Send hello first: it asks for the projection of the cluster."))
@@ -273,7 +271,7 @@ class SandboxConsumer(PromptConsumer):
 
     async def _check_visitors(self, service: str) -> None:
         """Raise RequestError unless visitors can be sent to that Service. Tasks are judged by what their
-        visitors get, and a helper's copy can send its branch to a task."""
+        visitors get."""
         kind = await sync_to_async(store.load_kind)(self.sandbox_id)
         if kind not in (SandboxRecord.OWN, SandboxRecord.HOME):
             raise RequestError(_("You can send the visitors to another Service only in your own sandbox."))
@@ -326,10 +324,7 @@ class SandboxConsumer(PromptConsumer):
                 raise RequestError(describe_unknown_request(request.do))
 
     async def execute(self, command: Command, request_id: str = "", approach: int | None = None) -> None:
-        """Give the cluster a command. In a copy it is marked as an instructor's, so that the learner who gets
-        the fork sees who gave it."""
-        if self.is_copy:
-            command = ByInstructor(command)
+        """Give the cluster a command."""
         if not await reads.read_in_lesson(host, self.sandbox_id, command, request_id):
             await host.execute(self.sandbox_id, command, request_id, approach)
 

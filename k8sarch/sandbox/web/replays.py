@@ -29,7 +29,7 @@ def start_import(tape: Tape, until: int, *, name: str, owner: str) -> Job[Destin
 
     async def create_sandbox(job: Job[Destination]) -> Destination:
         # All visitors of an embed have the same tape.
-        replay = await job.compute(replay_to_checkpoint, tape, until, b"", cached="personal")
+        replay = await job.compute(replay_to_checkpoint, tape, until, cached="personal")
         return await sync_to_async(save)(replay)
 
     return jobs.start(create_sandbox, owner=owner)

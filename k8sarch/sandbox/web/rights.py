@@ -1,8 +1,8 @@
 """What a user may do with a sandbox. Its owner may do everything. For others, the `SandboxPolicy`
 decides.
 
-`watch`: see what the owner sees. `travel`: also move in time, but give no commands; only in a copy, where
-this affects nobody else. `drive`: everything.
+`watch`: see what the owner sees. `travel`: also move in time, but give no commands; only in a replay or
+after a lecture, where this affects nobody else. `drive`: everything.
 """
 
 from uuid import UUID

@@ -25,11 +25,6 @@ export class Stage {
     this.root = page.root;
   }
 
-  /** The ID of the sandbox. It is empty until the first projection arrives. */
-  get sandboxId() {
-    return this.#page.sandboxId;
-  }
-
   /** The cluster at the shown instant. */
   get projection() {
     return this.#page.projection;

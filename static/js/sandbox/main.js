@@ -110,7 +110,7 @@ function selectInitialThing(page) {
   const linkedReference = decodeURIComponent(location.hash).split('#see=')[1]; // from a link in a drawing
   const deepLink = page.isStill ? null : parseDeepLink(location.search);
   if (linkedReference) page.events.on('projection', () => askWhy(page, linkedReference), { once: true });
-  if (deepLink) followDeepLink(page, deepLink, (reference) => askWhy(page, reference));
+  if (deepLink) followDeepLink(page, deepLink);
 }
 
 /**

@@ -177,9 +177,7 @@ const handDetails = /** @type {HTMLDetailsElement | null} */ (document.getElemen
  * @param {HTMLDetailsElement} form
  */
 function prepareHandForm(form) {
-  const subject = { sandbox: stage?.sandboxId ?? '', of: stage?.selectedReference ?? '' };
-  for (const [name, value] of Object.entries(subject))
-    form.querySelector(`[data-hand-${name}]`)?.setAttribute('value', value);
+  form.querySelector('[data-hand-of]')?.setAttribute('value', stage?.selectedReference ?? '');
   /** @type {HTMLElement | null} */ (form.querySelector('[name="message"]'))?.focus();
 }
 

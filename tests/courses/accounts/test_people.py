@@ -15,16 +15,16 @@ from courses.accounts import merging, own_data
 from courses.accounts.relations import related_rows
 from courses.accounts.roster_forms import NewAccountForm
 from courses.classroom import classes, team
-from courses.classroom.help import copies
 from courses.errors import Refused
+from courses.exams import replays
 from courses.identity import users
 from courses.learning import progress
 from courses.limits import INSTRUCTORS_MAX, PASSWORD_MAILS_MAX
 from courses.models import (
     ChainAttempt,
     Classroom,
+    ExamReplay,
     Hand,
-    Help,
     Learner,
     LearnerAction,
     LessonProgress,
@@ -318,9 +318,7 @@ def test_merge_combines_memberships_of_same_class(room, kim):
     first = classes.join(owner=account, code=room.join_code, nickname="Kim")
     second = classes.join(owner=browser, code=room.join_code, nickname="Kim on the phone")
     Learner.objects.filter(id=account).update(user=kim)
-    sandbox = sandboxes.get_or_create_for_lesson(browser, "0.1", "x", SPEC)
-    hand = {"sandbox": sandbox.id, "attempt": 1, "branch": "A", "at": 5}
-    Hand.objects.create(membership=second, **hand)
+    Hand.objects.create(membership=second)
     Note.objects.create(classroom=room, membership=second, text="asks about leases")
 
     merging.merge_on_sign_in(browser=browser, user=kim)
@@ -387,7 +385,7 @@ def test_export_contains_all_related_rows(room, join, choice_lesson):
     exam_tables = {"submissions", "exam answers", "device uses"}
     assert (learner_tables - {"memberships"}) | exam_tables == exported["lessons"].keys()
     assert len(list(related_rows(membership))) >= 8, (
-        "hands, offers, answers, class_faults, helps, spotlights, notes, events"
+        "hands, offers, answers, class_faults, exam_replays, spotlights, notes, events"
     )
 
 
@@ -411,14 +409,12 @@ def test_the_export_holds_nothing_of_others(room, join, choice_lesson):
 def test_deletion_needs_confirmation_and_removes_everything(room, instructor, join, choice_lesson):
     client, membership = everything(room, join, choice_lesson)
     copy = store.create(owner="i" * 32, kind=SandboxRecord.HELP, name="Copy", spec=ClusterSpec())
-    Help.objects.create(
-        membership=membership, by=instructor, source=copy.id, attempt=1, branch="A", at=0, sandbox=copy.id
-    )
+    ExamReplay.objects.create(membership=membership, by=instructor, source=copy.id, at=0, sandbox=copy.id)
     assert client.post("/me/remove/").status_code == 400 and Learner.objects.exists()
 
     client.post("/me/remove/", {"is_sure": "on"})
 
-    for model in (Learner, Membership, Prediction, Note, Help, SandboxRecord, Moment):
+    for model in (Learner, Membership, Prediction, Note, ExamReplay, SandboxRecord, Moment):
         assert not model.objects.exists(), model
     assert "owner" not in client.session
 
@@ -426,11 +422,11 @@ def test_deletion_needs_confirmation_and_removes_everything(room, instructor, jo
 def test_account_is_deleted_with_its_data(kim):
     client = Client()
     sign_in(client, "kim")
-    store.create(owner=copies.owner_of(kim), kind=SandboxRecord.HELP, name="Copy", spec=ClusterSpec())
+    store.create(owner=replays.owner_of(kim), kind=SandboxRecord.HELP, name="Copy", spec=ClusterSpec())
     client.post("/me/remove/", {"is_sure": "on"})
 
     assert not User.objects.filter(username="kim").exists()
-    assert not SandboxRecord.objects.exists(), "copies of learners' clusters, made to help"
+    assert not SandboxRecord.objects.exists(), "replays of exams"
 
 
 def test_lead_must_hand_over_before_deleting_account(room, signed_in, instructor):
@@ -449,16 +445,14 @@ def test_other_instructor_can_delete_account_while_lead_exists(room, instructor,
     assert "You lead a class" in own_data.deletion_refusal(kim)
 
 
-def test_deleting_instructor_deletes_their_copies(room, kim, join):
+def test_deleting_instructor_deletes_their_replays(room, kim, join):
     join(room, "Amara")
     room.instructors.add(kim)
-    copy = store.create(owner=copies.owner_of(kim), kind=SandboxRecord.HELP, name="Copy", spec=ClusterSpec())
-    Help.objects.create(
+    copy = store.create(owner=replays.owner_of(kim), kind=SandboxRecord.HELP, name="Copy", spec=ClusterSpec())
+    ExamReplay.objects.create(
         membership=room.memberships.get(),
         by=kim,
         source=copy.id,
-        attempt=1,
-        branch="A",
         at=0,
         sandbox=copy.id,
     )

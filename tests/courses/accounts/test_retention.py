@@ -25,15 +25,15 @@ from courses.accounts.retention import (
     remove_surplus_visitors,
 )
 from courses.classroom import classes
-from courses.classroom.help import copies
+from courses.exams import replays
 from courses.identity import users
 from courses.learning import progress
 from courses.models import (
     Classroom,
     ClassSession,
+    ExamReplay,
     Extension,
     Hand,
-    Help,
     Learner,
     LearnerAction,
     LessonProgress,
@@ -180,19 +180,18 @@ def test_old_events_of_active_class_are_listed_by_class(room, instructor):
     owner = "a" * 32
     member = classes.join(owner=owner, code=room.join_code, nickname="Amara")
     copy = store.create(
-        owner=copies.owner_of(instructor), kind=SandboxRecord.HELP, name="Copy", spec=ClusterSpec()
+        owner=replays.owner_of(instructor), kind=SandboxRecord.HELP, name="Copy", spec=ClusterSpec()
     )
-    where = {"membership": member, "attempt": 1, "branch": "A", "at": 0}
-    Help.objects.create(by=instructor, source=copy.id, sandbox=copy.id, **where)
-    Hand.objects.create(sandbox=copy.id, lowered_at=timezone.now(), **where)
-    Hand.objects.create(sandbox=copy.id, **where)
+    member.exam_replays.create(by=instructor, source=copy.id, at=0, sandbox=copy.id)
+    member.hands.create(lowered_at=timezone.now())
+    member.hands.create()
     for minutes in (1, -1):
         offer = Offer.objects.create(classroom=room, kind="hint", message="Look at the leases.")
         note = Note.objects.create(classroom=room, text="asks about leases")
         Offer.objects.filter(pk=offer.pk).update(created_at=before("sessions", minutes))
         Note.objects.filter(pk=note.pk).update(written_at=before("notes", minutes))
     Hand.objects.update(raised_at=before("sessions", 1))
-    Help.objects.update(created_at=before("sessions", 1))
+    ExamReplay.objects.update(created_at=before("sessions", 1))
 
     output = remove_old()
 

@@ -15,7 +15,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from courses.accounts import merging, own_data
-from courses.classroom.help import copies
 from courses.classroom.wall.tiles import wall_of
 from courses.errors import Refused
 from courses.exams import background, results, submissions, variants
@@ -24,9 +23,9 @@ from courses.models import (
     AuthoredExercise,
     ClassExam,
     ExamAnswer,
+    ExamReplay,
     ExerciseAttempt,
     ExerciseVersion,
-    Help,
     Sitting,
     Submission,
     Try,
@@ -42,7 +41,7 @@ from k8sarch.sandbox.engine.core import template
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import EXERCISES_KEPT
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.web.rights import WATCH, right_to
+from k8sarch.sandbox.web.rights import TRAVEL, WATCH, right_to
 from tests.courses.sockets import open_socket, receive_kind
 from tests.support.exams import EXERCISE, exam_fields, window
 from tests.support.sandboxes import wait_for_jobs
@@ -279,9 +278,6 @@ async def test_nothing_is_told_before_the_release(exam, task, amara, signed_in, 
 
     await sync_to_async(act)(signed_in, exam, "release")
     assert not exam.is_released and await told() == [] and await is_closed()
-    with pytest.raises(sandboxes.CannotSend, match="belongs to an exam"):
-        position = sandboxes.load_position(sandbox.id)
-        await sandboxes.send_branch(copy=sandbox.id, source=sandbox.id, position=position, name="")
 
     await host.saver.write_checkpoint(sandbox)  # the check starts from it
     assert (await time_is_over()).share == 1
@@ -317,7 +313,9 @@ async def test_cluster_stands_still_after_the_deadline(task, amara):
     assert (await time_is_over()).share == 1, "looking at the past loses no work"
 
 
-async def test_evidence_outlasts_the_sandbox(exam, task, amara, signed_in, room):
+async def test_evidence_outlasts_the_sandbox(
+    exam, task, amara, signed_in, room, instructor, other_instructor
+):
     sandbox = await work(task, SOLUTION)
 
     @sync_to_async
@@ -343,8 +341,13 @@ async def test_evidence_outlasts_the_sandbox(exam, task, amara, signed_in, room)
     await sync_to_async(signed_in.post)(replay)
     await wait_for_jobs()
     assert "as it was handed in" in (await get(replay)).text
-    copy = await host.open((await Help.objects.aget()).sandbox)
+    copy = await host.open((await ExamReplay.objects.aget()).sandbox)
     assert copy.tape.lines == sandbox.tape.lines
+    await room.instructors.aadd(other_instructor)
+    right_of = sync_to_async(lambda user: right_to(copy.id, None, user))
+    assert (await right_of(instructor), await right_of(other_instructor)) == (TRAVEL, None)
+    await room.instructors.aremove(instructor)
+    assert await right_of(instructor) is None
 
 
 async def test_tape_that_cannot_be_judged_is_reported_and_can_be_tried_again(exam, task, signed_in):
@@ -403,14 +406,11 @@ def test_deleting_an_exam_needs_a_confirmation_and_leaves_no_cluster(exam, task,
     assert not room.assignments.exists() and sandboxes.load_record(sandbox) is None
 
 
-def test_team_of_another_class_neither_watches_nor_copies_a_task(task, room, other_room):
+def test_team_of_another_class_cannot_watch_a_task(task, room, other_room):
     sandbox = attempts.open_sandbox(task)
-    elsewhere = other_room.memberships.create(learner_id=task.learner_id, nickname="Amara")
+    other_room.memberships.create(learner_id=task.learner_id, nickname="Amara")
 
     assert [right_to(sandbox, None, each.lead) for each in (room, other_room)] == [WATCH, None]
-    copies.check_sandbox(room.memberships.get(), sandbox)
-    with pytest.raises(Refused, match="exam of another class"):
-        copies.check_sandbox(elsewhere, sandbox)
 
 
 async def test_cluster_that_was_left_at_once_gets_time_to_finish(task):

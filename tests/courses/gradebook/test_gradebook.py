@@ -54,9 +54,6 @@ def complete_lesson(lesson) -> None:
                 "begun": 1,
                 "at": 41_000_000,
                 "message": "worker-1 lost its power",
-                "sandbox": SANDBOX,
-                "attempt": 2,
-                "branch": "B",
                 "is_right": False,
             }
         },
@@ -86,7 +83,6 @@ def test_every_cell_has_evidence(room, amara, choice_lesson):
         "Answered correctly on try 2: Four survive no more losses than three."
         in evidence["explained"].message
     )
-    assert [fact.at for fact in evidence["checked"].facts] == [None, 42_500_000]
 
 
 def test_evidence_mentions_instructor_commands(room, amara, choice_lesson):

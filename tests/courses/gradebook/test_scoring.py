@@ -18,7 +18,6 @@ from courses.learning import challenges, points, progress
 from courses.models import (
     Assignment,
     ClassExam,
-    Help,
     LessonProgress,
     Prediction,
     ScoreChange,
@@ -28,8 +27,6 @@ from courses.models import (
 )
 from courses.practice import attempts
 from courses.term.assignments import assign
-from k8sarch.cluster import ClusterSpec
-from k8sarch.sandbox.api import get_or_create_for_lesson
 
 pytestmark = pytest.mark.django_db
 HOUR = timedelta(hours=1)
@@ -227,18 +224,11 @@ def test_a_bad_change_is_refused(amara, work, signed_in, other_room, join):
     assert not ScoreChange.objects.exists()
 
 
-def test_a_comment_leads_the_learner_to_its_moment(amara, work, browser, signed_in, instructor):
-    record = get_or_create_for_lesson(amara.learner_id, "0.1", "x", ClusterSpec().plain())
-    copy = Help.objects.create(membership=amara, by=instructor, source=record.id, attempt=1, branch="A", at=9)
-
-    post(signed_in, amara, "comments", message="Look here", help=copy.pk, at=5, of="nodes/worker-1")
+def test_the_learner_reads_a_comment(amara, work, browser, signed_in):
+    post(signed_in, amara, "comments", message="Look here")
 
     comment = ScoreComment.objects.get()
     assert "Look here" in browser.get("/grades/").text
-    assert (
-        browser.post(f"/grades/comments/{comment.pk}/").url
-        == f"{work['lesson'].url}?at=5&of=nodes%2Fworker-1&branch=A"
-    )
     assert "Look here" not in post(signed_in, amara, f"comments/{comment.pk}/delete")
 
 
@@ -345,9 +335,9 @@ def test_a_comment_in_the_replay_of_an_exam_names_its_time(room, amara, signed_i
     sitting = exam.sittings.create(learner=amara.learner, ends_at=timezone.now(), share=1, is_collected=True)
     attempt = sitting.attempts.create(learner=amara.learner, exercise="node-not-ready", variant=0)
     source = Submission.objects.create(attempt=attempt, sandbox=uuid4(), tape={}).sandbox
-    copy = Help.objects.create(membership=amara, by=instructor, source=source, attempt=0, at=42_000_000)
+    replay = amara.exam_replays.create(by=instructor, source=source, at=42_000_000, sandbox=uuid4())
 
-    page = post(signed_in, amara, "comments", exam.assignment_id, message="Wrong node", help=copy.pk)
+    page = post(signed_in, amara, "comments", exam.assignment_id, message="Wrong node", replay=replay.pk)
 
     assert "Wrong node" in page and "42.0 s" in page and "Tasks and evidence" in page
 

@@ -279,7 +279,7 @@ def test_merging_keeps_every_mark_answer_and_prediction_and_both_browsers(
     after.post(f"/lessons/first/one-choice/answer/{quiz.name}/", {"choice": right})
     progress.pass_task(owner=owner(after), lesson=choice_lesson, task=choice_lesson.task.name)
     sandbox = sandboxes.get_or_create_for_lesson(owner(after), choice_lesson.number, "x", SPEC)
-    Hand.objects.create(membership=member(room, "Amara 2"), sandbox=sandbox.id, attempt=1, branch="A", at=5)
+    Hand.objects.create(membership=member(room, "Amara 2"))
     old_code, new_code = read_personal_code(before, "/join/"), read_personal_code(after, "/join/")
 
     assert merge(signed_in, room, "Amara 2", "Amara").status_code == 302

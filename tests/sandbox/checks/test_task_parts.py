@@ -17,7 +17,6 @@ from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.protocol.requests import Go, RequestError
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.timeline import look_ahead
-from k8sarch.sandbox.timeline.branches import is_instructors
 from tests.support.sandboxes import SECOND, sandbox_after
 from tests.support.workers import SMALL, new_worker
 
@@ -250,17 +249,6 @@ async def test_undo_replaces_the_branch_and_keeps_its_tape():
     assert list(sandbox.timeline.branches) == ["B"]
     old_tape = await sync_to_async(store.load_tape)(record.id, sandbox.attempt, "A")
     assert [line for _, line in old_tape.lines] == [CUT, HEAL]
-
-
-@pytest.mark.asyncio
-@pytest.mark.django_db(transaction=True)
-async def test_undo_does_not_turn_an_instructors_commands_into_the_learners():
-    record = await sandbox_after((40, CUT), (80, HEAL), until=90)
-    host.worker.sandboxes[record.id].branch.is_sent = True
-
-    sandbox = await undo_command(record, 80 * SECOND)
-
-    assert is_instructors(sandbox.branch, sandbox.timeline.branches)
 
 
 @pytest.mark.asyncio

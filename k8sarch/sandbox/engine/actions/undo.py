@@ -1,8 +1,8 @@
 """Undoes what happened from an instant on: a sandbox goes back to just before it and continues in a new
 branch.
 
-Learners do this in their own sandbox. The old branch is dropped, unless it has an instructor's commands. Its
-tape stays in the database, for the grades and raised hands that refer to it.
+Learners do this in their own sandbox. The old branch is dropped. Its tape stays in the database, for the
+grades that refer to it.
 
 Instructors do it with a fault for the whole class. The old branch stays. If there is no room for another, it
 is replaced, but only if the learner gave no commands there afterwards. A sandbox whose learner has already
@@ -22,7 +22,7 @@ from k8sarch.sandbox.limits import UNDO_ARRIVAL_MAX
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.writer import writing
-from k8sarch.sandbox.timeline.branches import free_letter, is_instructors, next_letter
+from k8sarch.sandbox.timeline.branches import free_letter, next_letter
 
 
 async def undo_own(host: Host, sandbox_id: UUID, at: int) -> None:
@@ -57,7 +57,7 @@ async def _continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_
     sandbox.check_running()
     old = timeline.branch
     if gives_up:
-        replaces = not is_instructors(old, timeline.branches)
+        replaces = True
     else:
         later_lines = [line for instant, line in old.tape.lines if instant >= at]
         is_only_fault = all(line.startswith(f"{ByInstructor.verb} ") for line in later_lines)

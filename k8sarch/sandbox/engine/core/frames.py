@@ -24,7 +24,7 @@ from k8sarch.sandbox.protocol.messages import (
 )
 from k8sarch.sandbox.protocol.requests import FAULT_SETTINGS
 from k8sarch.sandbox.protocol.rows import MachineRole, RowPatch, TurningPointRow
-from k8sarch.sandbox.timeline.branches import Branch, is_instructors
+from k8sarch.sandbox.timeline.branches import Branch
 
 STILL_PERIOD = 0.5  # real seconds between frames in which only the clock has moved
 
@@ -239,9 +239,9 @@ def take_turning_points_patch(sandbox: Sandbox) -> list[RowPatch]:
 
 def judge_task(sandbox: Sandbox, *, always: bool = False) -> Verdict | None:
     """Judge the open task, and return the verdict if it is new, or `always`. A passed task reveals what the
-    cluster hides. In the past the verdict stays as it was, and an instructor's branch has none."""
+    cluster hides. In the past the verdict stays as it was."""
     task = sandbox.task
-    if task is None or sandbox.stopped or is_instructors(sandbox.branch, sandbox.timeline.branches):
+    if task is None or sandbox.stopped:
         return None
     is_branch_judged = task.last is not None and task.branch == sandbox.branch.letter
     if sandbox.is_past and is_branch_judged:
@@ -286,7 +286,6 @@ def _describe_branch(sandbox: Sandbox, branch: Branch) -> messages.Branch:
         "end": end,
         "first": branch.describe_first_command(),
         "bands": {track: band for track, band in bands.items() if track != "turning_points"},
-        "instructors": is_instructors(branch, timeline.branches),
     }
     if is_shown and timeline.is_past:
         description["turning_points"] = _select_stops(sandbox, bands.get("turning_points", {}), end)

@@ -1,7 +1,7 @@
 """Jobs that replay a tape, and then save or check the cluster.
 
-Each takes a packed `checkpoint` that shortens the replay, or b"". All raise CommandError if this release
-refuses a command of the tape.
+A `checkpoint` is packed and shortens the replay, or is b"". All raise CommandError if this release refuses a
+command of the tape.
 """
 
 from typing import NamedTuple
@@ -34,9 +34,9 @@ def replay(tape: Tape, until: int, checkpoint: bytes, *observers: Observer) -> t
     return cluster, projection
 
 
-def replay_to_checkpoint(tape: Tape, until: int, checkpoint: bytes) -> Replay:
+def replay_to_checkpoint(tape: Tape, until: int) -> Replay:
     """Replay a tape, so that a sandbox can open at the instant `until` at once."""
-    cluster, projection = replay(tape, until, checkpoint, track_progress(0, until))
+    cluster, projection = replay(tape, until, b"", track_progress(0, until))
     projection.take_patch()
     return Replay(take_checkpoint(cluster, projection, tape).pack(), cluster.digest)
 

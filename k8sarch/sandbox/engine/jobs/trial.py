@@ -82,7 +82,7 @@ class Trial:
     def verdict(self) -> Verdict:
         """What the sandbox reports about the task; see OpenTask.look."""
         verdict = judge_task(self.sandbox, always=True)
-        assert verdict is not None, "a trial is no instructor's branch"
+        assert verdict is not None, "a trial has a task, and has not stopped"
         return verdict
 
     def cards(self, seed: str) -> list[dict[str, Any]] | None:

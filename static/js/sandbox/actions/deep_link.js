@@ -1,11 +1,8 @@
-/**
- * A link to an instant of the user's own cluster, with a thing selected:
- * ?at=MICROSECONDS&of=REFERENCE&branch=LETTER.
- */
+/** A link to an instant of the user's own cluster: ?at=MICROSECONDS&branch=LETTER. */
 
 /** @import { Page } from '../state/page.js' */
 
-/** @typedef {{at: number, of: string, branch: string}} DeepLink */
+/** @typedef {{at: number, branch: string}} DeepLink */
 
 /**
  * The target in a URL, or null.
@@ -18,27 +15,22 @@ export function parseDeepLink(search) {
   if (!/^\d{1,15}$/.test(query.get('at') ?? '')) return null;
   return {
     at: Number(query.get('at')),
-    of: (query.get('of') ?? '').slice(0, 300),
     branch: (query.get('branch') ?? '').slice(0, 1),
   };
 }
 
 /**
- * Go to the target when the first projection arrives. Selects the thing at once and again after the jump, and
- * removes the query from the URL, so that a reload does not jump again.
+ * Go to the target when the first projection arrives. Removes the query from the URL, so that a reload does not
+ * jump again.
  *
  * @param {Page} page
  * @param {DeepLink} link
- * @param {(reference: string) => void} select
  */
-export function followDeepLink(page, link, select) {
-  const selectTarget = () => link.of && select(link.of);
+export function followDeepLink(page, link) {
   const onFirstProjection = () => {
     if (link.branch && link.branch !== page.branches.current)
       page.send({ do: 'branch', branch: link.branch });
     page.send({ do: 'go', at: link.at });
-    selectTarget();
-    page.events.on('projection', selectTarget, { once: true });
     history.replaceState(history.state, '', location.pathname + location.hash);
   };
   page.events.on('projection', onFirstProjection, { once: true });

@@ -474,7 +474,6 @@ export interface Branch {
   end: number;
   first: string;
   bands: Record<string, BandRow | VisitorsBand>;
-  instructors: boolean;
   turning_points?: Record<string, TurningPointRow>;
 }
 

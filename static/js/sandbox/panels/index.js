@@ -5,7 +5,6 @@ import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import * as ideas from './ideas.js';
 import * as metrics from './metrics.js';
-import * as branch from './branch.js';
 import * as counter from './counter.js';
 import * as because from './causes.js';
 import { requestCauses } from '../actions/causes.js';
@@ -75,7 +74,6 @@ export function drawPanels(page, wall, now, sizes) {
       faultmenu.draw(projection, page.faults, page.selection.menu, { mayBuild: page.mayBuild }),
     );
   drawConnection(page, wall);
-  drawBranchNote(page);
   narrate(page, wall);
 }
 
@@ -213,19 +211,6 @@ function drawSidePanel(page, wall, now) {
   if (body.hidden || (trees && trees === renderedRecord)) return;
   renderedRecord = trees;
   render(body, trees ?? events.draw(page.projection, page.drawer.eventFilter));
-}
-
-/**
- * Show the note about an instructor's branch in the header.
- *
- * @param {Page} page
- */
-function drawBranchNote(page) {
-  const element = /** @type {HTMLElement | null} */ (document.querySelector('[data-branch-note]'));
-  if (!element) return;
-  const note = branch.draw(page.branches, page.mayTravel);
-  element.hidden = !note.length;
-  render(element, note);
 }
 
 /**

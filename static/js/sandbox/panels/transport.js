@@ -148,7 +148,7 @@ const menuItem = (action, label, disabled, attributes = {}) =>
 function drawTimeMenu(page) {
   const { playback, timeline, mayTravel } = page;
   const disabled = !mayTravel;
-  const mayDelete = !mayTravel || page.mayAct; // an instructor's copy keeps its branches
+  const mayDelete = !mayTravel || page.mayAct; // a replay keeps its branches
   return tag(
     'details',
     { key: 'more', class: 'menu', 'data-more': '' },

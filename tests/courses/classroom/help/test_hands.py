@@ -1,4 +1,4 @@
-"""Raised hands are tied to a moment of the learner's own cluster; either side lowers them."""
+"""Raised hands name what the learner has selected; either side lowers them."""
 
 import pytest
 from asgiref.sync import sync_to_async
@@ -7,8 +7,7 @@ from courses.classroom.help import hands
 from courses.errors import Refused
 from courses.limits import HANDS_PER_HOUR
 from courses.models import Hand, Membership
-from k8sarch.sandbox import api as sandboxes
-from tests.courses.sockets import open_lesson, open_socket
+from tests.courses.sockets import open_socket
 from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -18,34 +17,11 @@ def member(nickname: str) -> Membership:
     return Membership.objects.select_related("classroom").get(nickname=nickname)
 
 
-def test_hand_in_a_practice_task_names_no_lesson(room, join):
-    amara = join(room, "Amara")
-    sandbox = sandboxes.get_or_create_for_exercise(amara.session["owner"], "1234567/11", "x", {})
+def test_hand_names_the_selected_thing(room, join):
+    join(room, "Amara").post("/class/hand/", {"message": "Why does it wait?", "of": "nodes/worker-1"})
 
-    amara.post("/class/hand/", {"sandbox": sandbox})
-
-    assert Hand.objects.get(sandbox=sandbox).lesson == ""
-
-
-async def test_hand_refers_to_current_cluster_time(room, join, choice_lesson):
-    amara = await sync_to_async(join)(room, "Amara")
-    socket, projection = await open_lesson(amara, choice_lesson)
-
-    response = await sync_to_async(amara.post)(
-        "/class/hand/",
-        {"message": "Why does it wait?", "of": "nodes/worker-1", "sandbox": projection["sandbox"]},
-    )
-
-    hand = await Hand.objects.aget()
-    assert response.status_code == 302
-    assert (str(hand.sandbox), hand.attempt, hand.branch) == (projection["sandbox"], 1, "A")
-    assert (hand.lesson, hand.of, hand.message) == (
-        choice_lesson.number,
-        "nodes/worker-1",
-        "Why does it wait?",
-    )
-    assert hand.at >= projection["at"]
-    await socket.disconnect()
+    hand = Hand.objects.get()
+    assert (hand.of, hand.message) == ("nodes/worker-1", "Why does it wait?")
 
 
 async def test_class_bar_shows_raised_and_lowered_hand(room, join):
@@ -63,14 +39,6 @@ async def test_class_bar_shows_raised_and_lowered_hand(room, join):
     assert 'id="class-bar-hand"' in down
     assert "Your hand is raised" not in down
     await socket.disconnect()
-
-
-def test_hand_cannot_refer_to_foreign_sandbox(room, join):
-    others = sandboxes.get_or_create_for_lesson(join(room, "Birk").session["owner"], "0.1", "x", {})
-
-    join(room, "Amara").post("/class/hand/", {"sandbox": others.id, "of": "nodes/worker-1"})
-
-    assert list(Hand.objects.values_list("sandbox", "of")) == [(None, "")]
 
 
 def test_a_second_hand_replaces_the_first(room, join):

@@ -12,7 +12,6 @@ from courses.classroom.help import offers
 from courses.errors import Refused
 from courses.limits import OFFER_LIFETIME_SECONDS, OFFERS_PER_HOUR
 from courses.models import Membership, Offer, OfferAnswer
-from k8sarch.sandbox.models import SandboxRecord
 from tests.courses.classroom.class_state import control
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -129,22 +128,6 @@ def test_a_question_has_two_to_five_different_choices_and_one_right(choices, roo
 
     assert not Offer.objects.exists()
     assert refusal.startswith("Choices: ")
-
-
-def test_pointer_into_earlier_attempt_is_refused(room, amara, instructor, choice_lesson):
-    record = SandboxRecord.objects.create(
-        owner=member().learner_id, kind="lesson", lesson=choice_lesson.number, name="x", spec={}
-    )
-    for attempt in (1, 2):
-        position = {"sandbox": str(record.id), "attempt": attempt, "branch": "A", "at": 7}
-        offers.send_message(classroom=room, by=instructor, message="", attachment=position, to=member())
-    first, second = Offer.objects.order_by("id")
-
-    stale = amara.post(f"/class/offers/{second.pk}/", {"do": "take"}, headers={"HX-Request": "true"})
-    led = amara.post(f"/class/offers/{first.pk}/", {"do": "take"}, headers={"HX-Request": "true"})
-
-    assert "You started over since then" in stale.content.decode()
-    assert led.headers["HX-Redirect"].endswith("?at=7&branch=A")
 
 
 def test_attachment_is_an_existing_lesson_or_moment(room, amara, signed_in, number_lesson):

@@ -5,7 +5,7 @@ from django.urls import path
 from courses.classroom.class_bar.consumers import ClassBarConsumer
 from courses.classroom.console.consumers import ConsoleConsumer
 from courses.classroom.lectures.consumers import FollowerConsumer, PresenterConsumer, SlideConsumer
-from courses.classroom.projector.consumers import ProjectorConsumer, SpotlightConsumer
+from courses.classroom.projector.consumers import ProjectorConsumer
 from courses.learning.consumers import LessonConsumer
 from courses.practice.consumers import ExerciseConsumer
 
@@ -17,7 +17,6 @@ websocket_urlpatterns = [
     path("ws/class/", ClassBarConsumer.as_asgi()),
     path("ws/classes/<int:class_id>/", ConsoleConsumer.as_asgi()),
     path("ws/classes/<int:class_id>/projector/", ProjectorConsumer.as_asgi()),
-    path("ws/classes/<int:class_id>/spotlight/", SpotlightConsumer.as_asgi()),
     path(f"{LECTURE}slides/", SlideConsumer.as_asgi()),
     path(f"{LECTURE}cluster/", FollowerConsumer.as_asgi()),
     path(f"{LECTURE}console/", PresenterConsumer.as_asgi()),

@@ -144,12 +144,6 @@ in_class = [
     path("class/offers/<int:offer_id>/", class_bar.answer_offer, name="answer_offer"),
 ]
 
-helping = [
-    path(f"{CLASS}spotlight/", projector.spotlight_ask, name="spotlight_ask"),
-    path(f"{CLASS}spotlight/<int:spotlight_id>/end/", projector.spotlight_end, name="spotlight_end"),
-    path("class/spotlights/<int:spotlight_id>/", class_bar.answer_spotlight, name="answer_spotlight"),
-]
-
 following = [
     path(f"{LECTURE}steps/", lectures.steps, name="lecture_steps"),
     path(f"{LECTURE}show/", lectures.show, name="lecture_show"),
@@ -199,7 +193,6 @@ urlpatterns = [
     *results,
     *exams.urlpatterns,
     *in_class,
-    *helping,
     *following,
     *people,
     *lti.urlpatterns,

@@ -145,7 +145,7 @@ def make_class_screenshots(browser: Browser, site: Server) -> None:
     console.get_by_role("button", name="Work alone").click()
     expect(console.locator(".tile .spark").nth(12)).to_be_visible()
     console.locator(".tile.is-asking [data-learner]").first.click()
-    expect(console.get_by_text("Open a copy")).to_be_visible()
+    expect(console.get_by_role("link", name="Watch")).to_be_visible()
     save_screenshot(console, "wall")
     console.get_by_role("button", name="End the class").click()
     console.get_by_role("button", name="End it").click()

@@ -86,7 +86,6 @@ from courses.models import (
     ScoreSync,
     SessionEvent,
     Sitting,
-    Spotlight,
     Submission,
     TaskPass,
     Try,
@@ -329,7 +328,6 @@ CLASS_EVENTS = (
     (Hand, "membership__classroom", "raised_at"),
     (Offer, "classroom", "created_at"),
     (ClassFault, "classroom", "created_at"),
-    (Spotlight, "membership__classroom", "asked_at"),
     (ExamReplay, "membership__classroom", "created_at"),
 )
 
@@ -480,7 +478,7 @@ RULES = (
         old_class_events,
         (
             *(ClassSession, SessionEvent, Lecture, Attendance),
-            *(Hand, Offer, OfferAnswer, ClassFault, FaultOutcome, Spotlight, ExamReplay),
+            *(Hand, Offer, OfferAnswer, ClassFault, FaultOutcome, ExamReplay),
         ),
     ),
     Rule("notes", _("What instructors wrote down about you or the class"), old_notes, (Note,)),

@@ -12,7 +12,6 @@ from courses.catalogue.lesson import Lesson
 from courses.classroom.faults import class_faults
 from courses.classroom.help import hands, offers
 from courses.classroom.lectures import lectures
-from courses.classroom.projector import spotlight
 from courses.classroom.sessions import sessions
 from courses.limits import SESSION_IDLE_SECONDS
 from courses.models import Classroom, ClassSession, Projector
@@ -64,8 +63,6 @@ def _move_to(classroom: Classroom, lesson: str) -> None:
     classroom.save(update_fields=["lesson", "called_at", "live_group", "held_before", "projector"])
     class_faults.close_all(classroom=classroom)
     offers.withdraw_all(classroom=classroom)
-    for request in spotlight.open_requests(classroom.pk):
-        spotlight.end(spotlight=request)
     transaction.on_commit(lambda: notices.refresh_class(classroom.pk))
 
 

@@ -66,6 +66,7 @@ class Migration(migrations.Migration):
                 to=settings.AUTH_USER_MODEL,
             ),
         ),
+        migrations.DeleteModel(name="Spotlight"),
         migrations.RemoveField(model_name="hand", name="sandbox"),
         migrations.RemoveField(model_name="hand", name="attempt"),
         migrations.RemoveField(model_name="hand", name="branch"),

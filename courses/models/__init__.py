@@ -28,7 +28,6 @@ from courses.models.classroom import (
     OfferKind,
     Projector,
     SessionEvent,
-    Spotlight,
     Tutor,
 )
 from courses.models.exams import (
@@ -114,7 +113,6 @@ __all__ = [
     "ScoreSync",
     "SessionEvent",
     "Sitting",
-    "Spotlight",
     "Tutor",
     "Step",
     "Submission",

@@ -145,7 +145,7 @@ class Classroom(models.Model):
 class Membership(models.Model):
     """A learner in a class.
 
-    - `nickname`: unique in the class; other learners and the projector see only this
+    - `nickname`: unique in the class; other learners see only this
     - `name`, `email`, `student_number`, `group`: from the roster, or ""
     - `last_visited_at`: None for somebody who never came
     - `is_rehearsal`: the learner is simulated
@@ -480,24 +480,6 @@ class FaultOutcome(models.Model):
 
     def __str__(self) -> str:
         return f"{self.membership}: {self.state}"
-
-
-class Spotlight(models.Model):
-    """A request to show a learner's cluster on the projector. The learner has to agree.
-
-    `is_named`: the request includes showing the learner's nickname.
-    """
-
-    membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="spotlights")
-    sandbox = models.UUIDField()
-    is_named = models.BooleanField(default=False)
-    asked_at = models.DateTimeField(auto_now_add=True)
-    agreed_at = models.DateTimeField(null=True, blank=True)
-    declined_at = models.DateTimeField(null=True, blank=True)
-    ended_at = models.DateTimeField(null=True, blank=True)
-
-    def __str__(self) -> str:
-        return str(self.membership)
 
 
 class Note(models.Model):

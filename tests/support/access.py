@@ -128,7 +128,6 @@ FILLINGS: dict[str, Callable[[Any], Any]] = {
         Sitting.objects.create(learner_id=world.amara, name="CKA", ends_at=timezone.now()).pk
     ),
     "offer_id": lambda world: world.offer.pk,
-    "spotlight_id": lambda world: world.spotlight.pk,
     "session_id": lambda world: world.lecture.session_id,
     "lecture_id": lambda world: world.lecture.pk,
 }
@@ -409,10 +408,6 @@ PAGES: dict[str, Page] = {
     "courses:class_fault_curves": Page(get=TEACHES),
     "courses:class_fault_undo": Page(post=TEACHES),
     "courses:watch_learner": Page(get=TEACHES),
-    # the spotlight is answered by the learner alone
-    "courses:spotlight_ask": Page(post=TEACHES),
-    "courses:spotlight_end": Page(post=TEACHES),
-    "courses:answer_spotlight": Page(post=HERS),
     # lectures: Amara follows this one, and Kim has not opened it yet
     "courses:lecture_steps": Page(get=TEACHES),
     "courses:lecture_show": Page(post=TEACHES, sends={"step": "end", "slide": "end"}),
@@ -532,7 +527,6 @@ SOCKETS: dict[str, Who] = {
     "ws/class/": {**NO_SOCKET, "learner": SHOWN, "stranger": SHOWN, "account": SHOWN},
     "ws/classes/<int:class_id>/": TEACHERS_WALL,
     "ws/classes/<int:class_id>/projector/": TEACHERS_WALL,
-    "ws/classes/<int:class_id>/spotlight/": NO_SOCKET,  # until somebody agreed
     f"{LECTURE}slides/": {**TEACHERS_WALL, "learner": SHOWN},
     f"{LECTURE}cluster/": {**NO_SOCKET, "learner": WATCH, "instructor": WATCH, "assistant": WATCH},
     f"{LECTURE}console/": {**NO_SOCKET, "instructor": DRIVE, "assistant": DRIVE},

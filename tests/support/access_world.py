@@ -13,9 +13,8 @@ from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.classroom import classes, live
 from courses.classroom.help import offers
-from courses.classroom.projector import spotlight
 from courses.identity.users import allow_creating_classes
-from courses.models import ClassFault, Classroom, Lecture, Offer, Spotlight
+from courses.models import ClassFault, Classroom, Lecture, Offer
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.actions import moments as engine_moments
 from k8sarch.sandbox.engine.host.host import host
@@ -40,7 +39,6 @@ class World:
     lesson: Lesson
     sandbox: SandboxRecord
     offer: Offer
-    spotlight: Spotlight
     class_fault: ClassFault
     lecture: Lecture
     moment: Moment | None = None
@@ -89,7 +87,6 @@ def create_world_without_moment() -> World:
     lecture = room.lectures.get()
     lecture.attendances.create(membership=membership)
     offer = offers.send_message(classroom=room, by=accounts["instructor"], message="Hello", to=membership)
-    asked = spotlight.ask(membership=membership)
     affected = ClassFault.objects.create(classroom=room, lesson=lesson.number, lines=[], label="x")
     return World(
         people,
@@ -100,7 +97,6 @@ def create_world_without_moment() -> World:
         lesson,
         sandbox,
         offer,
-        asked,
         affected,
         lecture,
     )

@@ -16,7 +16,7 @@ from courses.classroom.class_cache import ClassCache
 from courses.classroom.help import offers
 from courses.classroom.predictions.distribution import Distribution
 from courses.limits import CLASS_OFFERS_READ_MAX, OFFER_LIFETIME_SECONDS
-from courses.models import ClassFault, Classroom, FaultOutcome, Hand, Lecture, Offer, OfferKind, Spotlight
+from courses.models import ClassFault, Classroom, FaultOutcome, Hand, Lecture, Offer, OfferKind
 from courses.notices import learners_group_of
 
 # How long the state of a class is cached for its class bars. Changes by another process appear this late.
@@ -30,9 +30,8 @@ OFFER_ORDER = (OfferKind.QUESTION, OfferKind.MESSAGE)
 class ClassState:
     """A class as its class bars show it.
 
-    `lecture` is the running one, and `class_fault` the latest. `outcomes`, `hands` and `spotlights` are
-    keyed by membership. `offers` are open, the newest first. `answered` has the answers to revealed
-    questions.
+    `lecture` is the running one, and `class_fault` the latest. `outcomes` and `hands` are keyed by
+    membership. `offers` are open, the newest first. `answered` has the answers to revealed questions.
     """
 
     classroom: Classroom
@@ -41,7 +40,6 @@ class ClassState:
     class_fault: ClassFault | None
     outcomes: dict[int, FaultOutcome]
     hands: dict[int, Hand]
-    spotlights: dict[int, Spotlight]
     offers: tuple[Offer, ...]
     answered: dict[int, Distribution]
 
@@ -58,7 +56,6 @@ def read_class(class_id: int) -> ClassState | None:
     recent_offers = classroom.offers.filter(withdrawn_at=None, created_at__gte=since)
     open_offers = tuple(recent_offers.order_by("-id")[:CLASS_OFFERS_READ_MAX])
     hands = Hand.objects.filter(membership__classroom=class_id, lowered_at=None)
-    spotlights = Spotlight.objects.filter(membership__classroom=class_id, declined_at=None, ended_at=None)
     return ClassState(
         classroom=classroom,
         lesson=catalogue.current().numbered(classroom.lesson),
@@ -66,7 +63,6 @@ def read_class(class_id: int) -> ClassState | None:
         class_fault=class_fault,
         outcomes=outcomes_of(class_fault) if class_fault else {},
         hands={hand.membership_id: hand for hand in hands},
-        spotlights={each.membership_id: each for each in spotlights.order_by("id")},
         offers=open_offers,
         answered={
             offer.pk: offers.distribution(offer)

@@ -31,9 +31,3 @@ class AnswerForm(forms.Form):
         if cleaned_data.get("do") == self.CHOOSE and cleaned_data.get("choice") is None:
             self.add_error("choice", _("Choose one answer first."))
         return cleaned_data
-
-
-class DecisionForm(forms.Form):
-    """An answer to a request for the spotlight."""
-
-    answer = forms.ChoiceField(choices=[(each, each) for each in ("agree", "decline", "end")])

@@ -32,12 +32,11 @@ from courses.models import (
     Offer,
     OfferAnswer,
     OfferKind,
-    Spotlight,
 )
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.web.identity import known_owner
 
-SLOTS = ("spotlight", "offer", "message", "lesson", "fault", "hand")
+SLOTS = ("offer", "message", "lesson", "fault", "hand")
 """The parts of the bar, the most important first. The page shows as many as fit into one line."""
 
 MEMBERSHIPS = Prepared(lambda owner: Membership.objects.filter(learner=owner).order_by("-joined_at")[:20])
@@ -61,9 +60,9 @@ class ClassBarState:
 
     `page_lesson`: the number of the lesson on this page, or "". `offer`: the offer that is shown, or None;
     `waiting` is the number of others. `question`: the latest question, once it is answered or revealed.
-    `followed_offer`: the latest offer that the member followed and whose sentence is not closed. `spotlight`:
-    requested and not answered, or running. `outcome` is the member's part in the latest `class_fault`.
-    `lesson` and `lecture` are None unless the member takes part in the live class.
+    `followed_offer`: the latest offer that the member followed and whose sentence is not closed. `outcome`
+    is the member's part in the latest `class_fault`. `lesson` and `lecture` are None unless the member takes
+    part in the live class.
     """
 
     membership: Membership
@@ -75,7 +74,6 @@ class ClassBarState:
     waiting: int
     question: QuestionState | None
     followed_offer: Offer | None
-    spotlight: Spotlight | None
     lecture: Lecture | None
     class_fault: ClassFault | None
     outcome: FaultOutcome | None
@@ -113,17 +111,11 @@ class ClassBarState:
     @property
     def asks(self) -> str:
         """The slot that asks for an answer now, or ""."""
-        if self.spotlight is not None and self.spotlight.agreed_at is None:
-            return "spotlight"
-        if self.offer is None:
-            return ""
-        return "offer"
+        return "" if self.offer is None else "offer"
 
     def has(self, slot: str) -> bool:
         """Whether the slot has anything to show."""
         match slot:
-            case "spotlight":
-                return self.spotlight is not None
             case "offer":
                 return self.asks == "offer" or self.question is not None
             case "message":
@@ -175,7 +167,6 @@ def class_bar_of(owner: str | None, page_lesson: str = "", since: int | None = N
         waiting=max(len(pending) - 1, 0),
         question=question,
         followed_offer=followed,
-        spotlight=state.spotlights.get(membership.pk),
         lecture=state.lecture if is_live else None,
         class_fault=state.class_fault,
         outcome=state.outcomes.get(membership.pk),

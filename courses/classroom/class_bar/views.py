@@ -1,24 +1,23 @@
-"""What a learner sends to the class: a raised hand, answers to offers and spotlights.
+"""What a learner sends to the class: a raised hand, and answers to offers.
 
 The response is the new class bar, or without JavaScript the page that the form was on.
 """
 
 from django.contrib import messages
 from django.http import Http404, HttpResponse, HttpResponseRedirect
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import redirect, render
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 from django_htmx.http import HttpResponseClientRedirect
 
 from courses.classroom import classes
-from courses.classroom.class_bar.forms import AnswerForm, DecisionForm, HandForm
+from courses.classroom.class_bar.forms import AnswerForm, HandForm
 from courses.classroom.class_bar.state import class_bar_of, membership_of, parts_of
 from courses.classroom.help import hands, offers
 from courses.classroom.help.offer_targets import offer_url
-from courses.classroom.projector import spotlight
 from courses.errors import Refused
-from courses.models import Membership, Spotlight
+from courses.models import Membership
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.site.htmx import HtmxRequest
 
@@ -105,24 +104,3 @@ def redirect_back(request: HtmxRequest) -> HttpResponse:
     is_ours = url_has_allowed_host_and_scheme(referer, {request.get_host()}, request.is_secure())
     # redirect() would treat a value such as "x" as a view name.
     return HttpResponseRedirect(referer) if is_ours else redirect("courses:lessons")
-
-
-@require_POST
-def answer_spotlight(request: HtmxRequest, spotlight_id: int) -> HttpResponse:
-    """Agree to the spotlight, decline it, or end it."""
-    rows = Spotlight.objects.select_related("membership")
-    spotlight_request = get_object_or_404(
-        rows, pk=spotlight_id, membership__learner=known_owner(request.session) or "-"
-    )
-    form = DecisionForm(request.POST)
-    answer = form.cleaned_data["answer"] if form.is_valid() else ""
-    try:
-        if answer == "agree":
-            spotlight.agree(spotlight=spotlight_request)
-        elif answer == "decline":
-            spotlight.decline(spotlight=spotlight_request)
-        elif answer == "end":
-            spotlight.end(spotlight=spotlight_request)
-    except Refused as refusal:
-        messages.error(request, str(refusal))
-    return HttpResponse(status=204) if request.htmx else redirect_back(request)

@@ -24,7 +24,7 @@ from courses.classroom.projector.content import is_joinable
 from courses.classroom.wall.tiles import Tile, wall_of
 from courses.learning import reports
 from courses.limits import HANDS_SHOWN
-from courses.models import Classroom, LessonProgress, OfferKind, Spotlight
+from courses.models import Classroom, LessonProgress, OfferKind
 from k8sarch.site.limits import CLUSTERS_MAX
 
 RECENT_ACTIONS = 4
@@ -100,7 +100,6 @@ def describe_learner(classroom: Classroom, learner_id: str) -> Context:
         **context,
         "progress": selected_learner.describe_progress(progress, classroom.lesson),
         "actions": selected_learner.recent_actions(learner_id, RECENT_ACTIONS),
-        "spotlight": Spotlight.objects.filter(membership=member, declined_at=None, ended_at=None).last(),
     }
 
 

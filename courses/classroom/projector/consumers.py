@@ -1,26 +1,18 @@
-"""The WebSockets of the projector: its content without names, and the cluster in the spotlight."""
+"""The WebSocket of the projector, which sends its content without names."""
 
-from typing import Any, cast
+from typing import cast
 from urllib.parse import parse_qs
-from uuid import UUID
 
-from asgiref.sync import sync_to_async
 from django.conf import settings
 from django.core import signing
 from django.template.loader import render_to_string
-from django.utils.translation import gettext as _
 
-from courses import rights
 from courses.classroom.consumers import LiveClassConsumer
 from courses.classroom.memo import followed
-from courses.classroom.projector import content, spotlight
+from courses.classroom.projector import content
 from courses.classroom.public_urls import short_url
 from courses.models import Classroom
-from courses.notices import group_of, listen, stop_listening
 from courses.qr import qr_svg
-from k8sarch.sandbox.protocol.requests import RequestError, Right
-from k8sarch.sandbox.web.consumers import GONE, SandboxConsumer
-from k8sarch.sandbox.web.rights import WATCH
 
 JOIN_SALT = "the address of a join page"
 
@@ -70,41 +62,3 @@ def render_content(classroom: Classroom, shown: content.Content, join_url: str) 
         "is_here_only": not settings.CLASSROOM_HOSTS,
     }
     return render_to_string("courses/projector/_shown.html", context)
-
-
-class SpotlightConsumer(SandboxConsumer):
-    """Shows the cluster in the spotlight, read-only, until the spotlight ends."""
-
-    channel_layer_alias = "default"
-    shown: int | None = None  # the spotlight that this socket shows
-
-    async def resolve_sandbox(self) -> tuple[UUID, Right]:
-        class_id = self.scope["url_route"]["kwargs"]["class_id"]
-        await listen(group_of(class_id), self.channel_name)
-        running = await sync_to_async(self.running)()
-        if running is None:
-            raise RequestError(_("No cluster of this class is in the spotlight."))
-        self.shown, sandbox_id = running
-        return sandbox_id, WATCH
-
-    def running(self) -> tuple[int, UUID] | None:
-        """The running spotlight and its sandbox, or None if there is none or the viewer does not teach the
-        class.
-        """
-        class_id = self.scope["url_route"]["kwargs"]["class_id"]
-        classroom = rights.taught_by(self.scope["user"]).filter(pk=class_id).first()
-        current = spotlight.running(classroom) if classroom is not None else None
-        return (current.pk, current.sandbox) if current is not None else None
-
-    async def progress_changed(self, event: dict[str, Any]) -> None:
-        """Close the socket when its spotlight has ended."""
-        if self.shown is None:
-            return
-        running = await sync_to_async(self.running)()
-        if running is None or running[0] != self.shown:
-            self.shown = None
-            await self.close(code=GONE)
-
-    async def disconnect(self, code: int) -> None:
-        await stop_listening(group_of(self.scope["url_route"]["kwargs"]["class_id"]), self.channel_name)
-        await super().disconnect(code)

@@ -1,5 +1,5 @@
-"""What the projector shows: the cluster in the spotlight, a question, the slides of a lecture, or what the
-instructor has chosen for a class that works alone.
+"""What the projector shows: a question, the slides of a lecture, or what the instructor has chosen for a
+class that works alone.
 
 Nothing here names a learner or contains a learner's id. Each mode has a template in
 `templates/courses/projector/`, which also gets `classroom`, `join_shown`, `qr` and `mode`.
@@ -18,12 +18,11 @@ from courses.classroom.help import offers
 from courses.classroom.lectures import lectures, slides
 from courses.classroom.memo import followed, polled
 from courses.classroom.predictions import tallies
-from courses.classroom.projector import spotlight
 from courses.classroom.wall.tiles import wall_of
-from courses.models import ClassFault, Classroom, Lecture, Offer, OfferKind, Projector, Spotlight
+from courses.models import ClassFault, Classroom, Lecture, Offer, OfferKind, Projector
 
 JOIN, SLIDE, PREDICTIONS, CURVES = "join", "slide", "predictions", "curves"
-QUESTION, SPOTLIGHT = "question", "spotlight"
+QUESTION = "question"
 
 
 @dataclass(frozen=True, slots=True, eq=False)  # rows with the same key may differ
@@ -31,7 +30,7 @@ class Content:
     """The mode of a projector, the row that it is about, and the running lecture."""
 
     mode: str
-    row: ClassFault | Spotlight | Offer | None = None
+    row: ClassFault | Offer | None = None
     lecture: Lecture | None = None
 
 
@@ -50,8 +49,6 @@ def current_content(classroom: Classroom) -> Content:
         return Content(QUESTION, question, lecture)
     if lecture is not None:
         return Content(JOIN if lecture.view["slide"] == slides.JOIN else SLIDE, lecture=lecture)
-    if request := spotlight.running(classroom):
-        return Content(SPOTLIGHT, request)
     if classroom.projector == Projector.CURVES and (class_fault := class_faults.latest(classroom)):
         return Content(CURVES, class_fault)
     shows_predictions = classroom.projector in (Projector.VOTES, Projector.RESULTS)
@@ -62,8 +59,6 @@ def context_of(classroom: Classroom, shown: Content) -> dict[str, Any]:
     """The context of a mode's template, except `join_shown` and `qr`."""
     if isinstance(shown.row, Offer):
         context = _describe_question(classroom, shown.row)
-    elif isinstance(shown.row, Spotlight):
-        context = _describe_spotlight(classroom, shown.row)
     elif isinstance(shown.row, ClassFault):
         context = load_recovery(shown.row).projector_context()
     elif shown.mode == PREDICTIONS:
@@ -98,21 +93,6 @@ def _describe_predictions(classroom: Classroom) -> dict[str, Any]:
     measured: tallies.Measured | None = None if classroom.projector == Projector.RESULTS else {}
     counted = tallies.tally_prediction(lesson, presence.select_present(classroom), measured=measured)
     return {"tallies": counted, "answered": _describe_answered(classroom, counted[0].distribution.whole)}
-
-
-def _describe_spotlight(classroom: Classroom, request: Spotlight) -> dict[str, Any]:
-    """The name is shown only if the learner agreed to that."""
-    title = (
-        _("The cluster of %(nickname)s") % {"nickname": request.membership.nickname}
-        if request.is_named
-        else _("One cluster of this class")
-    )
-    return {
-        "title": title,
-        "asked": _("Live and read-only."),
-        "spotlight": request,
-        "stage_socket": f"/ws/classes/{classroom.pk}/spotlight/",
-    }
 
 
 def _describe_question(classroom: Classroom, question: Offer) -> dict[str, Any]:

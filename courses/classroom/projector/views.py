@@ -1,7 +1,7 @@
 """The projector of a class, and the controls for it."""
 
 from django.http import HttpResponse
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import render
 from django.utils.http import urlencode
 from django.utils.safestring import mark_safe
 from django.views.decorators.cache import never_cache
@@ -9,13 +9,12 @@ from django.views.decorators.http import require_safe
 
 from courses import catalogue, notices
 from courses.classroom import presence
-from courses.classroom.access import Role, class_view, member_or_404
+from courses.classroom.access import Role, class_view
 from courses.classroom.controls import clean, control
 from courses.classroom.lectures import lectures
-from courses.classroom.projector import spotlight
 from courses.classroom.projector.consumers import render_content, sign_url
-from courses.classroom.projector.content import SPOTLIGHT, current_content
-from courses.classroom.projector.forms import ProjectorForm, SpotlightForm
+from courses.classroom.projector.content import current_content
+from courses.classroom.projector.forms import ProjectorForm
 from courses.classroom.public_urls import join_url
 from courses.learning import progress
 from courses.models import Classroom, Projector
@@ -31,7 +30,6 @@ def projector(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     query = urlencode({"join": sign_url(url)})
     context = {
         "classroom": classroom,
-        "has_stage": shown.mode == SPOTLIGHT,
         **(lectures.build_page_context(shown.lecture) if shown.lecture else {}),
         "shown": mark_safe(render_content(classroom, shown, url)),
         "socket": f"/ws/classes/{classroom.pk}/projector/?{query}",
@@ -50,16 +48,3 @@ def set_projector(request: HtmxRequest, classroom: Classroom) -> None:
         progress.excuse_predictions(lesson=lesson, owners=present)  # each works at their own pace
         progress.close_predictions(lesson=lesson, owners=present)
     notices.refresh_consoles([classroom.pk])
-
-
-@control
-def spotlight_ask(request: HtmxRequest, classroom: Classroom) -> None:
-    """Ask a learner to show their cluster on the projector."""
-    data = clean(SpotlightForm(request.POST))
-    spotlight.ask(membership=member_or_404(classroom, data["membership"]), is_named=data["is_named"])
-
-
-@control
-def spotlight_end(request: HtmxRequest, classroom: Classroom, spotlight_id: int) -> None:
-    """End the spotlight or withdraw the request."""
-    spotlight.end(spotlight=get_object_or_404(spotlight.open_requests(classroom.pk), pk=spotlight_id))

@@ -70,7 +70,6 @@ from k8sarch.sandbox.api.owners import (
 )
 from k8sarch.sandbox.api.positions import (
     Position,
-    SandboxPosition,
     add_live_state,
     describe_command,
     is_moment,
@@ -79,7 +78,6 @@ from k8sarch.sandbox.api.positions import (
     load_record,
     load_summaries,
     load_tape,
-    locate_lesson_sandbox,
 )
 from k8sarch.sandbox.engine.actions.class_faults import AppliedFault
 from k8sarch.sandbox.engine.core.collector import GC_THRESHOLDS

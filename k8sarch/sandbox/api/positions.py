@@ -49,36 +49,6 @@ def load_tape(sandbox: UUID, position: Position) -> Tape:
     return tape.cut(position.at)
 
 
-@dataclass(frozen=True, slots=True)
-class SandboxPosition:
-    """The position of a sandbox with its name. `is_of_lesson`: it belongs to the page of lesson `lesson`."""
-
-    sandbox_id: UUID
-    name: str
-    lesson: str
-    is_of_lesson: bool
-    attempt: int
-    branch: str
-    at: int
-
-
-def locate_lesson_sandbox(owner: str, lesson: str) -> SandboxPosition | None:
-    """Return the position of the person's sandbox for a lesson, or else of the one that they used last."""
-    records = SandboxRecord.objects.filter(owner=owner).order_by("-used_at")
-    record = records.filter(kind=SandboxRecord.LESSON, lesson=lesson).first() or records.first()
-    return _locate(record) if record else None
-
-
-def _locate(record: SandboxRecord) -> SandboxPosition:
-    position = load_position(record.id)
-    assert position is not None, "the record exists"
-    is_of_lesson = record.kind == SandboxRecord.LESSON
-    lesson = "" if record.kind == SandboxRecord.EXERCISE else record.lesson
-    return SandboxPosition(
-        record.id, record.name, lesson, is_of_lesson, position.attempt, position.branch, position.at
-    )
-
-
 def load_summaries(owners: list[str]) -> dict[str, dict[str, Any]]:
     """Map each owner to a summary of the cluster they used last: {sandbox_id, name, lesson, alive, is_open,
     attempt, branch, control_planes, workers, success, ready, desired, at}. `is_open` says whether a page

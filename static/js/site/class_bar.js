@@ -110,7 +110,7 @@ function rankPart(part) {
   const selectorsByRank = [
     '.class-bar-refusal, #class-bar-lost',
     '.asks',
-    '#class-bar-message, #class-bar-spotlight',
+    '#class-bar-message',
     '#class-bar-fault',
   ];
   const rank = selectorsByRank.findIndex((selector) => part.matches(selector));

@@ -385,7 +385,7 @@ def test_export_contains_all_related_rows(room, join, choice_lesson):
     exam_tables = {"submissions", "exam answers", "device uses"}
     assert (learner_tables - {"memberships"}) | exam_tables == exported["lessons"].keys()
     assert len(list(related_rows(membership))) >= 8, (
-        "hands, offers, answers, class_faults, exam_replays, spotlights, notes, events"
+        "hands, offers, answers, class_faults, exam_replays, notes, events"
     )
 
 

@@ -18,7 +18,6 @@ from courses.classroom.faults.forms import build_fault
 from courses.classroom.help import hands, offers
 from courses.classroom.lectures import lectures
 from courses.classroom.memo import followed
-from courses.classroom.projector import spotlight
 from courses.classroom.projector.consumers import render_update
 from courses.classroom.render_thread import in_render_thread
 from courses.classroom.wall.tiles import wall_of
@@ -135,9 +134,6 @@ async def test_model_follows_learners_instructor_and_time(pages, room, instructo
     await pages.after(Classroom.objects.update, projector="votes")
     message = await in_class(offers.send_message, by=instructor, message="Look at the leader.")
     await pages.after(offers.withdraw, offer=message)
-    request = await pages.after(spotlight.ask, membership=amara, is_named=True)
-    await pages.after(spotlight.agree, spotlight=request)
-    await pages.after(classes.rename, membership=amara, nickname="Mara")
     await in_class(live.teach, lesson=lesson, is_lecture=True)
     lecture = await Lecture.objects.aget()
     await pages.after(lectures.attend, lecture=lecture, lesson=lesson, membership=amara)

@@ -12,11 +12,9 @@ from django.utils import timezone
 from courses.classroom import classes
 from courses.classroom.class_bar.state import SLOTS
 from courses.classroom.help import offers
-from courses.classroom.projector import spotlight
 from courses.limits import CLASS_BARS_PER_BROWSER
-from courses.models import Membership, Offer, OfferKind, Spotlight
+from courses.models import Membership, Offer, OfferKind
 from courses.notices import learners_group_of, refresh_class
-from k8sarch.sandbox import api as sandboxes
 from k8sarch.site.limits import FULL
 from tests.courses.sockets import close_code, count_notices, open_socket
 from tests.support.markup import compact
@@ -112,24 +110,17 @@ async def test_rendering_error_closes_socket_and_cleans_up(room, join):
     assert not get_channel_layer().groups.get(learners_group_of(room.pk))
 
 
-@pytest.mark.parametrize("verb", ["ask", "decline", "end", "choose", "put away"])
-async def test_member_notice_reaches_only_that_member(room, join, instructor, number_lesson, verb):
+@pytest.mark.parametrize("verb", ["choose", "put away"])
+async def test_member_notice_reaches_only_that_member(room, join, verb):
     for nickname in ("Amara", "Birk"):
         await sync_to_async(join)(room, nickname)
     amara = await Membership.objects.select_related("classroom").aget(nickname="Amara")
-    room.lesson = amara.classroom.lesson = number_lesson.number
-    record = await sync_to_async(sandboxes.get_or_create_for_lesson)(amara.learner_id, room.lesson, "x", {})
-    cluster = record.id
-    lit = await Spotlight.objects.acreate(membership=amara, sandbox=cluster)
     question, answered = [
         await Offer.objects.acreate(classroom=room, kind=OfferKind.QUESTION, content={"choices": ["a", "b"]})
         for _each in range(2)
     ]
     await sync_to_async(offers.choose)(offer=answered, membership=amara, choice=0)
     acts = {
-        "ask": lambda: spotlight.ask(membership=amara),
-        "decline": lambda: spotlight.decline(spotlight=lit),
-        "end": lambda: spotlight.end(spotlight=lit),
         "choose": lambda: offers.choose(offer=question, membership=amara, choice=0),
         "put away": lambda: offers.dismiss(offer=answered, membership=amara),
     }

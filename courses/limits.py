@@ -282,16 +282,6 @@ CHOICE_CHARACTERS_MAX = 200
 CLASS_FAULTS_MAX = 200
 """Class faults of one class: one every ten minutes of a whole term. A new one deletes the oldest."""
 
-CURVE_BEFORE_SECONDS = 30
-"""Cluster time before the fault that a recovery curve shows."""
-
-CURVE_SECONDS = 430
-"""Cluster time after the fault that a recovery curve shows: 50 s of grace period and 300 s of toleration, the
-longest default wait of Kubernetes, and what follows."""
-
-CURVE_REFRESH_SECONDS = 1.0
-"""How often recovery curves are updated while somebody watches them."""
-
 # Sessions
 
 SESSION_IDLE_SECONDS = 1800

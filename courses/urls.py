@@ -121,7 +121,6 @@ consoles = [
     path(f"{CLASS}projector/", projector.projector, name="projector"),
     path(f"{CLASS}projector/show/", projector.set_projector, name="projector_show"),
     path(f"{CLASS}faults/", faults.begin, name="class_fault"),
-    path(f"{CLASS}faults/<int:fault_id>/", faults.curves, name="class_fault_curves"),
     path(f"{CLASS}faults/<int:fault_id>/undo/", faults.undo, name="class_fault_undo"),
     path(SESSION, sessions.summary_page, name="session"),
     path(f"{SESSION}remove/", sessions.remove, name="session_remove"),

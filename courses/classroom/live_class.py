@@ -14,15 +14,12 @@ from math import inf
 from typing import Any, TypeVar
 from weakref import WeakValueDictionary
 
-from asgiref.sync import sync_to_async
 from django.utils.translation import get_language
 
 from courses import notices
-from courses.classroom.faults import class_faults
 from courses.classroom.memo import Memo
 from courses.classroom.render_thread import in_render_thread
 from courses.classroom.wall import tiles
-from courses.limits import CURVE_REFRESH_SECONDS
 from courses.models import Classroom
 from k8sarch.database import changes
 from k8sarch.sandbox import api as sandboxes
@@ -44,7 +41,7 @@ class LiveClass:
         self.lock = asyncio.Lock()
         self.memo = Memo()
         self.memo_key: object = None  # the memo is replaced when this changes
-        self.memo_expires = self.refreshed_at = self.curves_due = -inf
+        self.memo_expires = self.refreshed_at = -inf
 
     async def read(self, reader: Callable[..., T], *arguments: object, since: float = inf) -> T:
         """Call `reader(classroom, *arguments)` in the render thread, with the memo. It shares the last round
@@ -56,17 +53,13 @@ class LiveClass:
 
     async def refresh(self) -> None:
         now, self.refreshed_at = time.monotonic(), -inf  # nobody may share a round that failed halfway
-        saved_summaries, curves = await in_render_thread(self.begin_round)(now)
+        saved_summaries = await in_render_thread(self.begin_round)(now)
         self.memo.provide(
             tiles.summaries_of, self.classroom, value=await sandboxes.add_live_state(saved_summaries)
         )
-        if now >= self.curves_due:
-            self.curves_due = now + CURVE_REFRESH_SECONDS - now % CURVE_REFRESH_SECONDS
-            if changed_curves := await class_faults.read_curves(curves):
-                await sync_to_async(class_faults.save_curves)(changed_curves)
         self.refreshed_at = now
 
-    def begin_round(self, now: float) -> tuple[dict[str, dict[str, Any]], list[class_faults.OpenCurve]]:
+    def begin_round(self, now: float) -> dict[str, dict[str, Any]]:
         """Return what the database has about the clusters to read."""
         # The row of the class is an argument of most followed functions, so they cannot see it change.
         row_version = changes.version_of(Classroom._meta.db_table)
@@ -76,7 +69,7 @@ class LiveClass:
             self.memo, self.memo_key, self.memo_expires = Memo(), key, now + LIVE_CLASS_SECONDS
         self.memo.begin_round()
         with self.memo.activate():
-            return tiles.saved_summaries_of(self.classroom), class_faults.open_curves(self.class_id)
+            return tiles.saved_summaries_of(self.classroom)
 
 
 _classes: WeakValueDictionary[tuple[asyncio.AbstractEventLoop, int, str], LiveClass] = WeakValueDictionary()

@@ -26,6 +26,10 @@ def convert_offers(apps, schema_editor):
             offer.delete()
 
 
+def reset_projectors(apps, schema_editor):
+    apps.get_model("courses", "Classroom").objects.filter(projector="curves").update(projector="join")
+
+
 def check_constraints(apps, schema_editor):
     """PostgreSQL cannot alter a table while checks of its foreign keys are pending."""
     schema_editor.connection.check_constraints()
@@ -41,6 +45,7 @@ class Migration(migrations.Migration):
     operations = [
         migrations.RunPython(delete_copies),
         migrations.RunPython(convert_offers),
+        migrations.RunPython(reset_projectors),
         migrations.RunPython(check_constraints),
         migrations.RenameModel(old_name="Help", new_name="ExamReplay"),
         migrations.RemoveField(model_name="examreplay", name="attempt"),
@@ -75,5 +80,24 @@ class Migration(migrations.Migration):
             model_name="offer",
             name="kind",
             field=models.CharField(choices=[("message", "message"), ("question", "question")], max_length=10),
+        ),
+        migrations.RemoveField(model_name="faultoutcome", name="attempt"),
+        migrations.RemoveField(model_name="faultoutcome", name="prepared"),
+        migrations.RemoveField(model_name="faultoutcome", name="curve"),
+        migrations.RemoveField(model_name="faultoutcome", name="reached"),
+        migrations.RemoveField(model_name="faultoutcome", name="marks"),
+        migrations.AlterField(
+            model_name="classroom",
+            name="projector",
+            field=models.CharField(
+                choices=[
+                    ("join", "how to join"),
+                    ("votes", "the predictions"),
+                    ("results", "predictions and results"),
+                ],
+                db_default="join",
+                default="join",
+                max_length=8,
+            ),
         ),
     ]

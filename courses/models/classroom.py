@@ -24,7 +24,6 @@ class Projector(models.TextChoices):
     JOIN = "join", _("how to join")
     VOTES = "votes", _("the predictions")
     RESULTS = "results", _("predictions and results")
-    CURVES = "curves", _("the recovery curves")
 
 
 class DemoState(models.TextChoices):
@@ -445,13 +444,11 @@ class ClassFault(models.Model):
 
 
 class FaultOutcome(models.Model):
-    """What a fault for the whole class did in one sandbox. An offset is in microseconds since the fault.
+    """What a fault for the whole class did in one sandbox.
 
     - `state`: one of the constants
-    - `prepared`: what the learner had prepared, as [[what, value], ...], the most important first
-    - `curve`: [[offset, per cent of requests answered], ...]
-    - `reached`: the offset at which the curve ends
-    - `marks`: {name of a later event: offset}
+    - `branch`, `at`: where the fault happened
+    - `message`: why commands were left out
     """
 
     WAITING = "waiting"
@@ -462,15 +459,10 @@ class FaultOutcome(models.Model):
     fault = models.ForeignKey(ClassFault, on_delete=models.CASCADE, related_name="outcomes")
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="fault_outcomes")
     sandbox = models.UUIDField()
-    attempt = models.PositiveIntegerField(default=0)
     branch = models.CharField(max_length=1, blank=True)
     at = models.BigIntegerField(default=0, db_default=0)
     state = models.CharField(max_length=8, default=WAITING)
     message = models.CharField(max_length=200, blank=True)
-    prepared = models.JSONField(default=list, blank=True)
-    curve = models.JSONField(default=list, blank=True)
-    reached = models.BigIntegerField(default=0)
-    marks = models.JSONField(default=dict, blank=True)
 
     class Meta:
         verbose_name_plural = "outcomes of class faults"

@@ -39,7 +39,6 @@ from .api.jsonpath import Invalid as InvalidPath
 from .api.jsonpath import value_at, values_of
 from .api.other_versions import OtherVersion, find_other_version
 from .api.resources import KINDS_WITHOUT_EFFECT, RESOURCES
-from .api.taints import toleration_seconds
 from .api.times import EPOCH
 from .api.wall_time import entries_field, shift_body_timestamps, shift_timestamp, shift_timestamps
 from .api.yaml_documents import NotYaml, parse_yaml_documents
@@ -356,7 +355,6 @@ __all__ = [
     "seconds",
     "parse_spec",
     "parse_tape",
-    "toleration_seconds",
     "transitions",
     "extract_typed_text",
     "find_typed_line",

@@ -12,8 +12,9 @@ from typing import Any
 
 import pytest
 
-from k8sarch.cluster import cost, parse_command, seconds, toleration_seconds
+from k8sarch.cluster import cost, parse_command, seconds
 from k8sarch.cluster.api.cron import schedule_from
+from k8sarch.cluster.api.taints import toleration_seconds
 
 from .cases import create, workload
 from .entrances import path_of

@@ -405,7 +405,6 @@ PAGES: dict[str, Page] = {
     "courses:projector": Page(get=TEACHES),
     "courses:projector_show": Page(post=TEACHES),
     "courses:class_fault": Page(post=TEACHES),
-    "courses:class_fault_curves": Page(get=TEACHES),
     "courses:class_fault_undo": Page(post=TEACHES),
     "courses:watch_learner": Page(get=TEACHES),
     # lectures: Amara follows this one, and Kim has not opened it yet

@@ -15,7 +15,6 @@ from courses import catalogue, rights
 from courses.classroom import presence
 from courses.classroom.console import selected_learner
 from courses.classroom.faults import class_faults
-from courses.classroom.faults.recoveries import load_recovery
 from courses.classroom.help import hands, offers
 from courses.classroom.lectures import lectures, slides
 from courses.classroom.memo import followed
@@ -24,7 +23,7 @@ from courses.classroom.projector.content import is_joinable
 from courses.classroom.wall.tiles import Tile, wall_of
 from courses.learning import reports
 from courses.limits import HANDS_SHOWN
-from courses.models import Classroom, LessonProgress, OfferKind
+from courses.models import Classroom, FaultOutcome, LessonProgress, OfferKind
 from k8sarch.site.limits import CLUSTERS_MAX
 
 RECENT_ACTIONS = 4
@@ -78,8 +77,17 @@ def describe_hands(classroom: Classroom, learner_id: str) -> Context:
 
 
 def describe_fault(classroom: Classroom, learner_id: str) -> Context:
+    """The latest fault for the whole class: how many clusters have it, and why the others do not."""
     class_fault = class_faults.latest(classroom)
-    return load_recovery(class_fault).console_context() if class_fault else {}
+    if class_fault is None:
+        return {}
+    outcomes = class_fault.outcomes.select_related("membership").order_by("pk")
+    return {
+        "class_fault": class_fault,
+        "cluster_count": len(outcomes),
+        "affected_count": sum(outcome.state == FaultOutcome.DONE for outcome in outcomes),
+        "refusals": [outcome for outcome in outcomes if outcome.state == FaultOutcome.REFUSED],
+    }
 
 
 @followed

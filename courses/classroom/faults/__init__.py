@@ -1,1 +1,1 @@
-"""Faults for the whole class and how the clusters recover."""
+"""Faults for the whole class."""

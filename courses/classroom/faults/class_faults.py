@@ -1,12 +1,10 @@
 """A fault for the whole class: the same commands in every cluster of its lesson.
 
 A cluster gets the fault in its own present, as soon as a page shows it. Its learner then goes on at their
-own pace. The curves count the time from the fault, so they can be compared.
+own pace.
 """
 
 import asyncio
-from typing import Any, NamedTuple
-from uuid import UUID
 
 from asgiref.sync import async_to_sync, sync_to_async
 from django.contrib.auth.models import User
@@ -18,12 +16,10 @@ from django.utils.translation import gettext as _
 from courses import catalogue, notices
 from courses.catalogue.lesson import Lesson
 from courses.classroom.faults.forms import FaultCommands
-from courses.classroom.memo import followed
 from courses.classroom.sessions import sessions
 from courses.errors import Refused
-from courses.formats import SECOND
 from courses.learning import progress
-from courses.limits import CLASS_FAULTS_MAX, CURVE_BEFORE_SECONDS, CURVE_SECONDS
+from courses.limits import CLASS_FAULTS_MAX
 from courses.models import ClassFault, Classroom, FaultOutcome, Membership
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
@@ -106,11 +102,9 @@ async def _apply(outcome: FaultOutcome) -> None:
 def _save_applied(outcome: FaultOutcome, applied: sandboxes.AppliedFault) -> None:
     is_member = FaultOutcome.objects.filter(pk=outcome.pk).update(
         state=FaultOutcome.DONE,
-        attempt=applied.attempt,
         branch=applied.branch,
         at=applied.at,
         message=applied.message[:200],
-        prepared=list(applied.prepared),
     )
     if is_member and (lesson := catalogue.current().numbered(outcome.fault.lesson)):
         progress.record_act(owner=outcome.membership.learner_id, lesson=lesson, by_learner=False)
@@ -141,46 +135,3 @@ def undo(*, class_fault: ClassFault) -> None:
 def close_all(*, classroom: Classroom) -> None:
     """Stop showing the faults of a class, and applying them to latecomers. They stay in the clusters."""
     classroom.class_faults.filter(closed_at=None).update(closed_at=timezone.now())
-
-
-# Recovery curves
-
-
-class OpenCurve(NamedTuple):
-    """An outcome whose curve can still grow."""
-
-    pk: int
-    sandbox: UUID
-    attempt: int
-    branch: str
-    at: int
-    reached: int
-
-
-@followed
-def open_curves(class_id: int) -> list[OpenCurve]:
-    outcomes = FaultOutcome.objects.filter(fault__classroom=class_id, fault__closed_at=None)
-    growing = outcomes.filter(state=FaultOutcome.DONE, reached__lt=CURVE_SECONDS * SECOND)
-    return [OpenCurve(*row) for row in growing.values_list(*OpenCurve._fields)]
-
-
-async def read_curves(rows: list[OpenCurve]) -> dict[int, dict[str, Any]]:
-    """Read the clusters of these outcomes. Returns the new fields of those that changed, by key."""
-    limit, changed_curves = CURVE_SECONDS * SECOND, {}
-    for row in rows:
-        recovery = await sandboxes.describe_recovery(
-            row.sandbox, row.attempt, row.branch, row.at, CURVE_BEFORE_SECONDS * SECOND
-        )
-        if recovery is not None and recovery.reached > row.reached:
-            changed_curves[row.pk] = {
-                "reached": min(recovery.reached, limit),
-                "curve": [point for point in recovery.curve if point[0] <= limit],
-                "marks": {name: at for name, at in recovery.marks.items() if at <= limit},
-            }
-    return changed_curves
-
-
-@transaction.atomic
-def save_curves(changed_curves: dict[int, dict[str, Any]]) -> None:
-    for pk, fields in changed_curves.items():
-        FaultOutcome.objects.filter(pk=pk).update(**fields)

@@ -12,25 +12,22 @@ from django.utils.translation import gettext as _
 
 from courses import catalogue
 from courses.classroom import presence
-from courses.classroom.faults import class_faults
-from courses.classroom.faults.recoveries import load_recovery
 from courses.classroom.help import offers
 from courses.classroom.lectures import lectures, slides
 from courses.classroom.memo import followed, polled
 from courses.classroom.predictions import tallies
 from courses.classroom.wall.tiles import wall_of
-from courses.models import ClassFault, Classroom, Lecture, Offer, OfferKind, Projector
+from courses.models import Classroom, Lecture, Offer, OfferKind, Projector
 
-JOIN, SLIDE, PREDICTIONS, CURVES = "join", "slide", "predictions", "curves"
-QUESTION = "question"
+JOIN, SLIDE, PREDICTIONS, QUESTION = "join", "slide", "predictions", "question"
 
 
 @dataclass(frozen=True, slots=True, eq=False)  # rows with the same key may differ
 class Content:
-    """The mode of a projector, the row that it is about, and the running lecture."""
+    """The mode of a projector, its question, and the running lecture."""
 
     mode: str
-    row: ClassFault | Offer | None = None
+    question: Offer | None = None
     lecture: Lecture | None = None
 
 
@@ -49,18 +46,14 @@ def current_content(classroom: Classroom) -> Content:
         return Content(QUESTION, question, lecture)
     if lecture is not None:
         return Content(JOIN if lecture.view["slide"] == slides.JOIN else SLIDE, lecture=lecture)
-    if classroom.projector == Projector.CURVES and (class_fault := class_faults.latest(classroom)):
-        return Content(CURVES, class_fault)
     shows_predictions = classroom.projector in (Projector.VOTES, Projector.RESULTS)
     return Content(PREDICTIONS if shows_predictions and lesson and lesson.predict else JOIN)
 
 
 def context_of(classroom: Classroom, shown: Content) -> dict[str, Any]:
     """The context of a mode's template, except `join_shown` and `qr`."""
-    if isinstance(shown.row, Offer):
-        context = _describe_question(classroom, shown.row)
-    elif isinstance(shown.row, ClassFault):
-        context = load_recovery(shown.row).projector_context()
+    if shown.question is not None:
+        context = _describe_question(classroom, shown.question)
     elif shown.mode == PREDICTIONS:
         context = _describe_predictions(classroom)
     elif shown.mode == SLIDE and shown.lecture is not None:

@@ -65,7 +65,7 @@ plans:
           - question: How long did visitors get errors?
             right: Less than a minute
             wrong: [About six minutes, Not at all]
-        skip: Stop after the curves. Learners can restore the power at home.
+        skip: Stop after the result. Learners can restore the power at home.
       - title: Wrap-up
         minutes: 5
         live: >-
@@ -156,13 +156,13 @@ plans:
         minutes: 35
         live: >-
           When everybody has predicted, choose **Work alone**, and click **Break all clusters**. While the learners let time pass,
-          put the recovery curves on the projector. Let the class explain where they fall and rise.
+          watch their tiles on the wall. Then let the class explain when the requests failed, and why they came back.
         ask:
           - question: Why does the cluster wait at all?
             right: It may be only a loose cable
             wrong: [It copies the pods' memory, The scheduler is busy]
           - question: Which of your own programs could wait for six minutes?
-        skip: Stop after the curves. Learners can restore the power at home.
+        skip: Stop after the result. Learners can restore the power at home.
       - lesson: "6.4"
         minutes: 20
         live: When everybody has predicted, choose **Work alone**. Ask those who finish early to drain two workers at once.

@@ -28,7 +28,7 @@ from k8sarch.sandbox.api.experiments import (
     poll_experiment,
     start_design_test,
 )
-from k8sarch.sandbox.api.faults import apply_fault, describe_recovery, has_instructor_command, undo_fault
+from k8sarch.sandbox.api.faults import apply_fault, has_instructor_command, undo_fault
 from k8sarch.sandbox.api.lectures import (
     copy_for_lesson,
     create_for_lecture,

@@ -3,7 +3,6 @@
 import logging
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
 from uuid import UUID
 
 from django.core.exceptions import ObjectDoesNotExist
@@ -14,7 +13,6 @@ from k8sarch.cluster import ByInstructor
 from k8sarch.sandbox.engine.actions import class_faults, undo
 from k8sarch.sandbox.engine.actions.class_faults import AppliedFault
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.projection.recovery import affected_nodes
 from k8sarch.sandbox.protocol.requests import RequestError
 
 log = logging.getLogger(__name__)
@@ -50,37 +48,3 @@ def has_instructor_command(sandbox_id: UUID) -> bool:
     sandbox = host.worker.sandboxes.get(sandbox_id)
     lines = sandbox.tape.lines if sandbox else ()
     return any(line.startswith(f"{ByInstructor.verb} ") for _at, line in lines)
-
-
-@dataclass(frozen=True, slots=True)
-class RecoveryReport:
-    """How a branch recovered from a fault, up to now. Instants are microseconds since the fault.
-
-    `reached`: how far the branch has come. `curve`: the answered requests as [[instant, per cent]]. `marks`:
-    when each kind of event first happened on the machines with the fault.
-    """
-
-    reached: int
-    curve: list[list[int]]
-    marks: dict[str, int]
-
-
-async def describe_recovery(
-    sandbox_id: UUID, attempt: int, letter: str, at: int, before: int
-) -> RecoveryReport | None:
-    """Describe how a branch recovered from a fault at the instant `at`. The curve starts `before`
-    microseconds earlier. Returns None if the end of the branch is not in memory."""
-    sandbox = host.worker.sandboxes.get(sandbox_id)
-    if sandbox is None or sandbox.attempt != attempt or letter not in sandbox.timeline.branches:
-        return None
-    branch = sandbox.timeline.branches[letter]
-    if sandbox.branch is branch and not sandbox.is_past:
-        if not sandbox.stopped:  # between two frames, the projection is behind the clock
-            host.worker.run_guarded(sandbox, sandbox.absorb)
-        end, projection = sandbox.now, sandbox.projection
-    elif branch.head is not None:
-        end, projection = branch.head[0].now, branch.head[1]
-    else:
-        return None
-    affected = affected_nodes(line for instant, line in branch.tape.lines if instant >= at)
-    return RecoveryReport(end - at, *projection.recovery.since(at, before, affected))

@@ -12,7 +12,6 @@ from k8sarch.cluster import Change
 from k8sarch.explain import Scope
 from k8sarch.sandbox.projection.folds import FOLDS
 from k8sarch.sandbox.projection.pod_names import short_name
-from k8sarch.sandbox.projection.recovery import Recovery
 from k8sarch.sandbox.projection.rows import Row, truncate
 from k8sarch.sandbox.projection.tally import Tally
 from k8sarch.sandbox.projection.turning_points import TurningPoints
@@ -61,9 +60,7 @@ class Projection:
         self.totals = [0, 0]  # all answered requests, and all failed ones
         self.older: dict[str, list[Segment]] = {}  # track → the segments that are no longer in its row
         self.tally = Tally()
-        self.recovery = Recovery()
         self.turning_points = TurningPoints(self.tables)
-        self.evictions: dict[str, int] = {}  # pod → when taint eviction will delete it
         self.known: Projection | None = None  # what the cluster can know, if it hides the rest; see known.py
 
     # Rows

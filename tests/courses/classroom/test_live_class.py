@@ -26,7 +26,7 @@ from courses.models import Classroom, Lecture, Membership
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sharding import broadcast
-from tests.courses.classroom.class_state import POWER_CUT, SECOND, as_view, control
+from tests.courses.classroom.class_state import POWER_CUT, as_view
 from tests.courses.sockets import open_lesson
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -143,30 +143,18 @@ async def test_model_follows_learners_instructor_and_time(pages, room, instructo
 
 
 @pytest.mark.slow
-async def test_model_follows_clusters_after_a_fault(pages, room, instructor, signed_in, join, number_lesson):
+async def test_model_follows_clusters_after_a_fault(pages, room, instructor, join, number_lesson):
     await pages.after(live.teach, classroom=room, lesson=number_lesson, is_lecture=False)
     socket, _projection = await open_lesson(await sync_to_async(join)(room, "Birk"), number_lesson)
     fault = await as_view(class_faults.begin, classroom=room, by=instructor, fault=build_fault(POWER_CUT))
     await socket.disconnect()
     await host.task
-    pages.model.curves_due = 0
-    await pages.update()  # which saves the curves
-    await pages.after(control, client=signed_in, room=room, path="projector/show/", projector="curves")
+    await pages.check()
+    assert "In 1 of 1 clusters." in pages.shown["fault"]
     assert await pages.work_of_update() == (0, [])
 
-    before, outcome = pages.shown, await fault.outcomes.aget()
-    sandbox = host.worker.sandboxes[outcome.sandbox]
-    host.worker.run_until(sandbox, sandbox.cluster.now + 30 * SECOND)
-    pages.model.curves_due = 0
+    await as_view(class_faults.undo, class_fault=fault)
     await pages.check()
-    assert pages.shown["projector"] != before["projector"]
-    await pages.after(presence.expect_learner, owner=AMARA, seconds=0)
-
-    sandbox.cluster.run(sandbox.now + 10 * SECOND)
-    sandbox.stopped, folded = "Stopped in the middle of an event.", sandbox.projection.number
-    pages.model.curves_due = 0
-    await pages.update()
-    assert sandbox.projection.number == folded
 
 
 async def test_only_what_changed_is_read_and_rendered(pages, room, instructor):

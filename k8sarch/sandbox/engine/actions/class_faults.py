@@ -1,7 +1,6 @@
 """Gives a learner's sandbox the fault that an instructor has chosen for the whole class."""
 
 from dataclasses import dataclass
-from typing import Any
 from uuid import UUID
 
 from django.utils.translation import gettext as _
@@ -11,22 +10,19 @@ from k8sarch.explain import ClusterView
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.engine.host.travel_requests import go_live
-from k8sarch.sandbox.projection.prepared import prepared_of
 from k8sarch.sandbox.protocol.requests import APPROACH_SECONDS, RequestError
 
 
 @dataclass(frozen=True, slots=True)
 class AppliedFault:
-    """Where a fault happened: the attempt, the branch, and the instant in microseconds.
+    """Where a fault happened: the branch, and the instant in microseconds.
 
-    `message` says which of its commands were left out. `prepared`: see projection/prepared.py.
+    `message` says which of its commands were left out.
     """
 
-    attempt: int
     branch: str
     at: int
     message: str
-    prepared: tuple[tuple[str, Any], ...]
 
 
 async def apply(host: Host, sandbox_id: UUID, lines: list[str]) -> AppliedFault:
@@ -42,14 +38,12 @@ async def apply(host: Host, sandbox_id: UUID, lines: list[str]) -> AppliedFault:
         if not lines:
             raise RequestError(message)
         sandbox.playback.pause(sandbox.now)  # the machines of a zone fail together
-        sandbox.absorb()
-        prepared = prepared_of(sandbox.projection, sandbox.cluster, lines)
     instants = []
     for line in lines:
         approach = APPROACH_SECONDS[0] if line == lines[-1] else None
         await host.execute(sandbox_id, ByInstructor(parse_command(line)), approach=approach)
         instants += [at for at, _line in sandbox.tape.lines[-1:]]
-    return AppliedFault(sandbox.attempt, sandbox.branch.letter, min(instants, default=0), message, prepared)
+    return AppliedFault(sandbox.branch.letter, min(instants, default=0), message)
 
 
 def is_on_tape(sandbox: Sandbox, at: int) -> bool:

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any
 from k8sarch.cluster import Change, Document, Fact, ObjectStored, RoutineStored, find_condition
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.projection.application import get_own_service, is_in_application, list_counted_pods
-from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
 from k8sarch.sandbox.projection.rows import Fold, truncate
 from k8sarch.sandbox.protocol.rows import PodRow, PodStatus, WorkloadRow
 
@@ -69,8 +68,6 @@ def _node_stored(
         projection.set("nodes", key, change=change.number)
     if before.get("ready") != ready:
         projection.set("nodes", key, since=change.at)
-        if ready == "Unknown":
-            projection.recovery.mark(change.at, SILENT, key)
         projection.set_band(
             f"{key} believed",
             change.at,
@@ -105,7 +102,6 @@ def _pod_stored(
     projection: Projection, change: Change, fact: ObjectStored, key: str, document: Document
 ) -> None:
     if fact.verb == "deleted":
-        projection.evictions.pop(key, None)
         if key in projection.tables["pods"]:
             projection.add_event(change, "pod", f"pods/{key}", f"Pod {projection.get_pod_name(key)} is gone")
         projection.remove("pods", key)
@@ -120,8 +116,6 @@ def _pod_stored(
     if metadata.get("deletionTimestamp") and deleting is None:
         deleting = change.at
         projection.set("pods", key, grace=metadata.get("deletionGracePeriodSeconds", 0) * 1_000_000)
-        if projection.evictions.get(key, change.at + 1) <= change.at:
-            projection.recovery.mark(change.at, EVICTED, node)
         projection.add_event(
             change,
             "pod",

@@ -15,10 +15,6 @@ def _eviction_changed(
     projection: Projection, change: Change, fact: EvictionScheduled | EvictionCancelled
 ) -> None:
     """Taint eviction scheduled the deletion of a pod, or cancelled it."""
-    if isinstance(fact, EvictionScheduled):
-        projection.evictions[fact.pod] = fact.due
-    else:
-        projection.evictions.pop(fact.pod, None)
     projection.add_event(change, "event", f"pods/{fact.pod}")
 
 

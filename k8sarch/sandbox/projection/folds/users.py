@@ -87,7 +87,6 @@ def _count_traffic(projection: Projection, change: Change) -> None:
         latency=latencies[(len(latencies) * 95) // 100] if latencies else None,
         low=success if low is None else min(low, success),
     )
-    projection.recovery.rate(change.at, success)
     projection.set_band("answered", change.at, "ok" if success == 100 else "failing")
     if (
         success == 100

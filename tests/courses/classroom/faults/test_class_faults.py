@@ -1,6 +1,5 @@
-"""The fault for the whole class: its clusters, its curves, and undoing it."""
+"""The fault for the whole class: its clusters, and undoing it."""
 
-import re
 from collections.abc import AsyncIterator
 from uuid import UUID
 
@@ -13,13 +12,11 @@ from courses.classroom import live
 from courses.classroom.class_bar.state import class_bar_of, part_of
 from courses.classroom.faults import class_faults
 from courses.classroom.faults.forms import ClassFaultForm, build_fault, suggest_fault
-from courses.classroom.faults.recoveries import load_recovery
 from courses.learning import progress
 from courses.models import ClassFault, FaultOutcome, LessonProgress, Mark, TaskPass
 from k8sarch.cluster import ClusterSpec, parse_command
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.engine.core.frames import describe_branches
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import TapeLine
 from k8sarch.sandbox.protocol.requests import Go
@@ -111,12 +108,14 @@ async def test_latecomer_gets_the_fault_once_and_not_after_the_undo(alone, choic
     assert len(await list_commands()) == 1
 
 
-async def test_learner_is_told_when_the_fault_is_impossible_in_their_cluster(alone):
+async def test_learner_and_instructor_are_told_when_the_fault_is_impossible(alone):
     await alone.add_learner(spec=ClusterSpec(control_planes=1, workers=1, zones=1, app="none"))
 
     await alone.break_all()
 
     assert "did not reach your cluster" in await alone.read_notice()
+    console = await alone.read("live/")
+    assert "In 0 of 1 clusters." in console and "<b>Amara:</b>" in console
     assert await list_commands() == []
 
 
@@ -206,7 +205,6 @@ async def test_fault_passes_the_task_and_the_gradebook_says_so(alone, choice_les
 async def test_one_button_undoes_a_fault_for_everybody(alone):
     idle, busy = await alone.add_learner(), await alone.add_learner("Birk")
     await alone.break_all()
-    await as_view(control, alone.console, alone.room, "projector/show/", projector="curves")
     await host.execute(busy, OWN_FAULT)
 
     assert await alone.undo() == ""
@@ -217,22 +215,9 @@ async def test_one_button_undoes_a_fault_for_everybody(alone):
         assert (sandbox.branch.letter, sandbox.branch.tape.lines, sandbox.is_past) == ("B", (), False)
         assert len(sandbox.timeline.branches["A"].tape.lines) == kept_commands
     assert await LessonProgress.objects.filter(acted=True).acount() == 1
-    assert 'data-mode="join"' in await alone.read("projector/")
     assert "Your instructor undid the fault" in await alone.read_notice()
     await as_view(live.end, classroom=alone.room)
     assert "fault for" not in await alone.read_notice()
-
-
-async def test_fault_after_undo_marks_no_branch_as_instructors(alone):
-    sandbox_id = await alone.add_learner()
-    await alone.break_all()
-    await alone.undo()
-
-    await alone.break_all()
-
-    described = describe_branches(await host.open(sandbox_id))
-    branches = [(branch["letter"], branch["instructors"]) for branch in described["branches"]]
-    assert (described["current"], branches) == ("B", [("A", False), ("B", False)])
 
 
 async def test_undo_on_busy_server_leaves_no_cluster_in_past(alone, monkeypatch):
@@ -299,43 +284,3 @@ async def test_undo_does_not_move_learner_on_other_branch(alone):
     await alone.undo()
 
     assert (sandbox.branch.letter, len(sandbox.branch.tape.lines)) == ("B", 1)
-
-
-# Curves
-
-
-@pytest.mark.slow
-async def test_curves_count_from_each_clusters_fault_and_the_projector_names_nobody(alone):
-    shop = ClusterSpec(control_planes=1, workers=2, zones=1, seed=3)
-    clusters = [await host.open(await alone.add_learner(nickname, shop)) for nickname in ("Amara", "Birk")]
-    host.worker.run_until(clusters[1], clusters[1].now + 20 * SECOND)
-    await alone.break_all(where="worker-1")
-    for sandbox in clusters:
-        sandbox.cluster.run(sandbox.cluster.now + 90 * SECOND)  # which leaves its projection behind
-
-    curves = await class_faults.read_curves(await sync_to_async(class_faults.open_curves)(alone.room.pk))
-    await sync_to_async(class_faults.save_curves)(curves)
-
-    await as_view(control, alone.console, alone.room, "projector/show/", projector="curves")
-    projector = await alone.read("projector/")
-    named = await alone.read(f"faults/{(await ClassFault.objects.aget()).pk}/")
-    assert 'data-mode="curves"' in projector and len(re.findall('class="thin', projector)) == 1
-    async for row in FaultOutcome.objects.select_related("membership"):
-        for trace in (row.membership.nickname, row.membership.learner_id, str(row.sandbox)):
-            assert trace not in projector
-        assert row.membership.nickname in named
-        assert min(rate for _at, rate in row.curve) < 100
-        assert 40 * SECOND <= row.marks["silent"] <= 60 * SECOND
-
-
-async def test_learner_who_had_caused_the_fault_is_in_a_group_of_their_own(alone):
-    early, *_others = [await alone.add_learner(nickname) for nickname in ("Amara", "Birk", "Chidi")]
-    await host.execute(early, OWN_FAULT)
-
-    await alone.break_all()
-
-    recovery = await sync_to_async(load_recovery)(await ClassFault.objects.aget())
-    assert [(group.head[:6], group.words[0]) for group in recovery.groups] == [
-        ("2 of 3", "unchanged before the fault"),
-        ("1 of 3", "changed by the learner before the fault"),
-    ]

@@ -92,7 +92,7 @@ def find_step(lesson: Lesson) -> PlanStep:
     elif lesson.form == "tour":
         live = _("Before each step of the tour, ask what comes next.")
     else:
-        live = _("In **Work alone**, let learners work in pairs. Open the cluster of whoever is stuck.")
+        live = _("In **Work alone**, let learners work in pairs. Watch the cluster of whoever is stuck.")
     minutes = 5 * ceil(lesson.minutes * CLASS_TIME_FACTOR / 5)
     return PlanStep.model_construct(minutes=minutes, title=lesson.title, lesson=lesson, live=live)
 

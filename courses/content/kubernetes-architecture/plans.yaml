@@ -11,7 +11,7 @@ plans:
       - Ask learners who are new to Kubernetes to do lesson 0.0 at home.
       - On Live, click **Try it with simulated learners**. They follow you through any lesson.
       - Start the server with `--classroom`, so that other devices reach it. Learners need only a browser.
-      - Choose this plan on the class page, and click each step when its time has come. That sets the lesson and the pace, and holds the class before Act.
+      - Print this plan. When the time of a step has come, choose its lesson in the menu at the top of Live. That brings the class there.
     steps:
       - title: Arrive
         minutes: 10
@@ -80,7 +80,7 @@ plans:
       - Start the server with `--classroom`, so that other devices reach it. Learners need a laptop, because they will type a lot.
       - Ask learners who are new to Kubernetes to do lesson 0.0 at home.
       - Assign the lessons of the plan to the class.
-      - Choose this plan on the class page, and click each step when its time has come. That sets the lesson and the pace, and holds the class before Act.
+      - Print this plan. When the time of a step has come, choose its lesson in the menu at the top of Live. That brings the class there.
     steps:
       - title: Arrive
         minutes: 15

@@ -43,10 +43,10 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.RunPython(delete_copies),
-        migrations.RunPython(convert_offers),
-        migrations.RunPython(reset_projectors),
-        migrations.RunPython(check_constraints),
+        migrations.RunPython(delete_copies, migrations.RunPython.noop),
+        migrations.RunPython(convert_offers, migrations.RunPython.noop),
+        migrations.RunPython(reset_projectors, migrations.RunPython.noop),
+        migrations.RunPython(check_constraints, migrations.RunPython.noop),
         migrations.RenameModel(old_name="Help", new_name="ExamReplay"),
         migrations.RemoveField(model_name="examreplay", name="attempt"),
         migrations.RemoveField(model_name="examreplay", name="branch"),

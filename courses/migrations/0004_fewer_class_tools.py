@@ -37,8 +37,8 @@ def check_constraints(apps, schema_editor):
 
 class Migration(migrations.Migration):
     dependencies = [
-        ("courses", "0001_squashed"),
-        ("sandbox", "0005_remove_sent_branches"),
+        ("courses", "0003_delete_mastery"),
+        ("sandbox", "0003_remove_sent_branches"),
         migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 

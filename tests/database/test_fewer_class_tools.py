@@ -16,8 +16,8 @@ from k8sarch.sandbox.models import SandboxRecord
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 MIGRATIONS = {
-    "courses": "courses.migrations.0013_fewer_class_tools",
-    "sandbox": "k8sarch.sandbox.migrations.0005_remove_sent_branches",
+    "courses": "courses.migrations.0004_fewer_class_tools",
+    "sandbox": "k8sarch.sandbox.migrations.0003_remove_sent_branches",
 }
 COPY, REPLAY, LECTURE, OWN = (UUID(int=number) for number in range(1, 5))
 

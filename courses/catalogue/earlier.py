@@ -13,12 +13,11 @@ from courses.catalogue.lesson import Lesson, NumberedLesson
 
 class EarlierLesson(Model):
     """`slug` was its address. `steps` were its `Lesson.scored_steps`. A lesson that is
-    `merged_into` another one has no file any more, and keeps its `title` here.
+    `merged_into` another one has no file any more.
     """
 
     slug: Text = ""
     steps: Lines = ()
-    title: Text = ""
     merged_into: Single[NumberedLesson] | None = None
 
 

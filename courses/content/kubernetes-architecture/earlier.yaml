@@ -2,7 +2,7 @@
 # "steps" when you edit a lesson: they apply only to learners who began it before the site stored the steps with the progress.
 "0.0": {steps: [tour, quiz/scheduler-is-down, quiz/worker-is-lost]}
 "0.1": {slug: desired-and-observed, steps: [predict, task, cards, quiz/who-creates, quiz/when-gone]}
-"0.2": {slug: map-of-the-machine, title: The components of a cluster, merged_into: "0.1", steps: [predict, task, cards, quiz/who-writes-etcd, quiz/who-starts-it]}
+"0.2": {slug: map-of-the-machine, merged_into: "0.1", steps: [predict, task, cards, quiz/who-writes-etcd, quiz/who-starts-it]}
 "0.3": {slug: a-new-version-and-back, steps: [predict, task, quiz/what-undo-brings-back]}
 "0.4": {slug: the-image-that-is-not-there, steps: [predict, task, point-who-downloads, quiz/who-checks]}
 "0.5": {slug: the-container-that-keeps-stopping, steps: [predict, task, cards, quiz/where-next]}

@@ -18,9 +18,7 @@ class Publisher:
 
     def __init__(self, worker: Worker, connections: Connections, verdicts: Verdicts, views: Views) -> None:
         self._worker, self._connections, self._verdicts, self._views = worker, connections, verdicts, views
-        self._moves: dict[
-            Connection, tuple[UUID, str]
-        ] = {}  # unanswered: the sandbox and the request ID
+        self._moves: dict[Connection, tuple[UUID, str]] = {}  # unanswered: the sandbox and the request ID
 
     async def send_everything(self, sandbox_id: UUID) -> None:
         """Send the whole projection and all branches to every connection."""

@@ -49,6 +49,7 @@ class Projection:
             "visitors": {},
         }
         self.dirty: dict[tuple[str, str], Row | None] = {}  # the next patch, by table and key
+        self.recreated: dict[tuple[str, str], None] = {}  # its rows that must first lose their old fields
         self.at = 0  # the instant of the last change
         self.number = 0  # of the last change
         self.shapes = dict(SHOP_SHAPES)  # of each application, by namespace and name
@@ -109,6 +110,7 @@ class Projection:
             pending.update(changed)
         elif (table, key) in self.dirty:  # it was removed since the last patch
             self.dirty[table, key] = dict(row)
+            self.recreated[table, key] = None
         else:
             self.dirty[table, key] = changed
 
@@ -122,8 +124,9 @@ class Projection:
 
     def take_patch(self, *, hides: bool = False) -> list[RowPatch]:
         """Return the rows that changed since the last call. With `hides`, those of `known` instead."""
-        patch: list[RowPatch] = [(table, key, fields) for (table, key), fields in self.dirty.items()]
-        self.dirty = {}
+        patch: list[RowPatch] = [(table, key, None) for table, key in self.recreated]
+        patch += [(table, key, fields) for (table, key), fields in self.dirty.items()]
+        self.dirty, self.recreated = {}, {}
         if self.known is None:
             return patch
         known_patch = self.known.take_patch()

@@ -107,6 +107,8 @@ class Timers:
             old_row = self.rows.get(key)
             if old_row is None:
                 patch.append(("timers", key, row))
+            elif old_row.keys() - row.keys():  # a patch cannot remove a single field
+                patch += [("timers", key, None), ("timers", key, row)]
             elif old_row != row:
                 changed = {name: value for name, value in row.items() if old_row.get(name) != value}
                 patch.append(("timers", key, changed))

@@ -70,7 +70,7 @@ def sandbox_after(lesson, lines):
 
 def played(lesson, lines):
     """The last verdict after `lines`, as a learner's sandbox gives it."""
-    return judge_task(sandbox_after(lesson, tuple(lines)), always=True)
+    return judge_task(sandbox_after(lesson, tuple(lines)))
 
 
 def cards_of(lesson, lines, seed=SEED):
@@ -339,7 +339,7 @@ def test_predicted_number_counts_from_the_event_of_its_question():
     assert played(lesson, earlier)["begun"] is None
     sandbox = sandbox_after(lesson, (*earlier, lesson.task.answer[0], "run 2s"))
     cut = sandbox.task.evidence.of(MachineWentDown)[-1]
-    assert judge_task(sandbox, always=True)["begun"] == cut.at
+    assert judge_task(sandbox)["begun"] == cut.at
 
 
 @pytest.mark.slow

@@ -103,11 +103,13 @@ def watch_task(
     """Judge the task of a lesson in a sandbox that `connection` has joined. Returns the verdict. `listener`
     is called with each later verdict until the connection closes."""
     sandbox = host.worker.sandboxes[sandbox_id]
-    if sandbox.task is None:
-        host.worker.watch_task(sandbox, asked)
+    new_task = host.worker.watch_task(sandbox, asked) if sandbox.task is None else None
     host.verdicts.listen(sandbox_id, connection, listener)
     with suppress(RequestError):  # the sandbox has stopped, and its projection says so
-        return host.worker.change(sandbox, partial(judge_task, always=True), sandbox)
+        verdict = host.worker.change(sandbox, judge_task, sandbox)
+        if new_task is not None:  # no other page has an older verdict
+            new_task.announced = verdict
+        return verdict
     return None
 
 

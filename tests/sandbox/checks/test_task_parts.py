@@ -46,7 +46,7 @@ class Task:
 
     @property
     def parts(self) -> list[dict]:
-        return judge_task(self.sandbox, always=True)["parts"]
+        return judge_task(self.sandbox)["parts"]
 
     @property
     def states(self) -> list[str]:

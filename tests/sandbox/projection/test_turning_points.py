@@ -233,7 +233,7 @@ def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(shor
 
     clock.approach(real_seconds, looks_first=True)
 
-    [state] = judge_task(clock.sandbox, always=True)["parts"]
+    [state] = judge_task(clock.sandbox)["parts"]
     assert (state["state"], state["at"]) == ("done", clock.sandbox.cluster.now)
     clock.approach(real_seconds)
     assert clock.sandbox.playback.is_over

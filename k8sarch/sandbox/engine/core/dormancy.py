@@ -41,5 +41,5 @@ def _inputs_of(sandbox: Sandbox) -> tuple[object, ...]:
         (sandbox.now, sandbox.timeline.number, sandbox.acted_at),
         (read_clock_state(sandbox), sandbox.turning_points),
         (sandbox.viewers, output.has_chatter, output.messages is None),
-        task and (task.evaluated_at, task.last, task.settled),
+        task and (task.evaluated_at, task.last, task.announced, task.settled),
     )

@@ -7,6 +7,7 @@ from k8sarch.cluster import FAULTS
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.shown_messages import take_shown_messages
+from k8sarch.sandbox.engine.core.tasks import OpenTask
 from k8sarch.sandbox.projection.commands import READ_ONLY_PATTERNS
 from k8sarch.sandbox.projection.timers import TIMERS_PERIOD
 from k8sarch.sandbox.projection.turning_points import timed_stops, visible_stops
@@ -77,7 +78,7 @@ def build_projection(sandbox: Sandbox) -> ProjectionMessage:
         "reading": list(READ_ONLY_PATTERNS),
         "digest": sandbox.disclosure.digest(timeline.cluster.digest),
         "differs": sandbox.differs,
-        "verdict": judge_task(sandbox, always=True),
+        "verdict": judge_task(sandbox),
         "end": timeline.end,
         "branch": timeline.branch.letter,
         **read_clock_state(sandbox),
@@ -96,7 +97,11 @@ def take_projection_after_jump(sandbox: Sandbox) -> ProjectionMessage:
     output.last_change = timeline.cluster.world.journal.count
     output.last_state = ()
     output.notices.append(describe_branches(sandbox))
-    return {**build_projection(sandbox), "jumped": True}
+    projection = build_projection(sandbox)
+    if sandbox.task is not None:
+        sandbox.task.announced, sandbox.task.is_saving = projection["verdict"], False
+        projection["judging"] = False
+    return {**projection, "jumped": True}
 
 
 def list_faults(*, hides: bool = False) -> list[Fault]:
@@ -136,7 +141,7 @@ def take_frame(sandbox: Sandbox, now: float, evaluation_period: float = 0.0) -> 
         is_awaited = sandbox.is_stepped and sandbox.playback.is_paused and position != task.evaluated_for
         if is_awaited or now - task.evaluated_at >= max(STILL_PERIOD, evaluation_period):
             task.evaluated_at, task.evaluated_for = now, position
-            new_verdict = judge_task(sandbox)
+            new_verdict = _take_new_verdict(sandbox, task)
     state = read_clock_state(sandbox)
     comparison = _take_comparison_patch(sandbox)
 
@@ -237,25 +242,29 @@ def take_turning_points_patch(sandbox: Sandbox) -> list[RowPatch]:
 # Verdicts
 
 
-def judge_task(sandbox: Sandbox, *, always: bool = False) -> Verdict | None:
-    """Judge the open task, and return the verdict if it is new, or `always`. A passed task reveals what the
-    cluster hides. In the past the verdict stays as it was."""
+def judge_task(sandbox: Sandbox) -> Verdict | None:
+    """Judge the open task, if there is one. A passed task reveals what the cluster hides. In the past the
+    verdict stays as it was."""
     task = sandbox.task
     if task is None or sandbox.stopped:
         return None
-    is_branch_judged = task.last is not None and task.branch == sandbox.branch.letter
-    if sandbox.is_past and is_branch_judged:
-        return task.last if always else None
+    if sandbox.is_past and task.last is not None and task.branch == sandbox.branch.letter:
+        return task.last
     player = sandbox.timeline.player
     objects = player.sample.objects if player else ClusterView(sandbox.cluster)
     task.evidence.update(sandbox.now, objects, sandbox.projection)
-    verdict = task.verdict(sandbox.projection, sandbox.timeline.find)
-    if verdict["passed"]:
+    task.last, task.branch = task.verdict(sandbox.projection, sandbox.timeline.find), sandbox.branch.letter
+    if task.last["passed"]:
         sandbox.reveal()
-    if verdict == task.last and not always:
+    return task.last
+
+
+def _take_new_verdict(sandbox: Sandbox, task: OpenTask) -> Verdict | None:
+    """Return the verdict, unless it is already on its way to all viewers."""
+    verdict = judge_task(sandbox)
+    if verdict is None or verdict == task.announced:
         return None
-    task.last, task.branch = verdict, sandbox.branch.letter
-    task.is_saving = not always
+    task.announced, task.is_saving = verdict, True
     return verdict
 
 

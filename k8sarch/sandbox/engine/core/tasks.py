@@ -44,10 +44,11 @@ class OpenTask:
     judge: Judge = field(init=False)
     last: Verdict | None = None  # the last verdict
     branch: str = ""  # that it is about
+    announced: Verdict | None = None  # the last one for all viewers; a page that joins may get a newer one
     settled: Verdict | None = None  # the last verdict that is saved and not shown yet
     evaluated_at: float = 0.0  # real clock of the last evaluation, which costs some milliseconds
     evaluated_for: tuple[int, int] = (0, 0)  # the instant and the number of the last change at that time
-    is_saving: bool = False  # the last verdict is not shown yet
+    is_saving: bool = False  # the announced verdict is not shown yet
     measured: dict[str, Measurement] = field(default_factory=dict)  # decided once and never changed
     begun: int | None = None  # the instant from which the predicted number counts, once it is known
     has_chain: bool = False  # the causal chain has happened; this may be after the task is passed
@@ -168,7 +169,7 @@ class OpenTask:
     def take_settled(self) -> Verdict | None:
         """Return the verdict that may be shown now, once."""
         verdict, self.settled = self.settled, None
-        if verdict is not None and verdict == self.last:
+        if verdict is not None and verdict == self.announced:
             self.is_saving = False
         return verdict
 

@@ -300,11 +300,12 @@ class Worker:
         if has_printed or sandbox.is_stepped:
             cluster.run(cluster.now + 1, events_max=1)
 
-    def watch_task(self, sandbox: Sandbox, asked: TaskSpec) -> None:
+    def watch_task(self, sandbox: Sandbox, asked: TaskSpec) -> OpenTask:
         """Judge a task from now on. The whole tape so far is evidence."""
         sandbox.task = OpenTask(asked, Evidence.opening(sandbox.cluster, sandbox.projection))
         sandbox.turning_points, sandbox.offered = asked.turning_points, asked.offered
         sandbox.wait_for_first_command()
+        return sandbox.task
 
     def build_chain_cards(self, sandbox_id: UUID, seed: str) -> list[dict[str, Any]] | None:
         """Return the cards for the question about causes of the open task, or None if there is no chain."""

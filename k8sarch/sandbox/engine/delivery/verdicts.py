@@ -59,7 +59,7 @@ class Verdicts:
                 if is_saved:
                     sandbox.task.settled = verdict
                 else:
-                    sandbox.task.last = None
+                    sandbox.task.announced = None
         finally:
             self.waiting.pop(sandbox_id, None)
 

@@ -81,7 +81,7 @@ class Trial:
     @property
     def verdict(self) -> Verdict:
         """What the sandbox reports about the task; see OpenTask.look."""
-        verdict = judge_task(self.sandbox, always=True)
+        verdict = judge_task(self.sandbox)
         assert verdict is not None, "a trial has a task, and has not stopped"
         return verdict
 

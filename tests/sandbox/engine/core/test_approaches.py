@@ -119,7 +119,7 @@ def state_of(page: Page):
     sandbox, cluster = page.sandbox, page.sandbox.cluster
     history = cluster.now, cluster.digest, cluster.world.journal.recent()
     scenes = [build_scene_tables(sandbox, ShowScene(name)) for name in SCENES]
-    verdict = judge_task(sandbox, always=True)
+    verdict = judge_task(sandbox)
     return history, sandbox.projection.tables, scenes, sandbox.task.evidence.changes, verdict
 
 
@@ -153,15 +153,15 @@ def test_recording_shows_the_same_pictures_as_a_running_cluster(hidden):
             plain.run_plainly(sample.at)
             other.output.timers.look(other.cluster, other.projection, other.hides)
             scenes = {each: build_scene_tables(other, each) for each in sandbox.output.scenes}
-            compared.append((scenes, other.output.timers.rows, judge_task(other, always=True)["parts"][-1]))
+            compared.append((scenes, other.output.timers.rows, judge_task(other)["parts"][-1]))
         plain.run_plainly(player.now)
         if compared and page.has_frame:
             scenes, timers, part = compared[-1]
             assert {each: build_scene_tables(sandbox, each) for each in scenes} == scenes
             assert page.tables == as_sent({**build_projection(other)["tables"], "timers": timers})
-            assert judge_task(sandbox, always=True)["parts"][-1] in (
+            assert judge_task(sandbox)["parts"][-1] in (
                 part,
-                judge_task(other, always=True)["parts"][-1],
+                judge_task(other)["parts"][-1],
             )
         assert page.timeline.computed.now == begun or player.is_finished
         page.tick()
@@ -448,7 +448,7 @@ def test_search_ends_early_if_the_task_is_done_without_a_turning_point():
     page.arrive()
 
     assert recorder.clear_until < begun + seconds(61)
-    assert judge_task(page.sandbox, always=True)["parts"][0]["at"] == page.sandbox.now
+    assert judge_task(page.sandbox)["parts"][0]["at"] == page.sandbox.now
 
 
 def test_turning_point_is_found_later_than_the_lesson_expects():

@@ -24,7 +24,7 @@ def open_task(*parts: Part, stops: tuple[Named, ...] = ()):
 
 
 def verdict_of(sandbox):
-    return judge_task(sandbox, always=True)
+    return judge_task(sandbox)
 
 
 def test_clock_stands_when_the_learner_arrives():

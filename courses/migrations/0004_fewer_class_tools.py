@@ -72,6 +72,7 @@ class Migration(migrations.Migration):
             ),
         ),
         migrations.DeleteModel(name="Spotlight"),
+        migrations.RemoveField(model_name="hand", name="lesson"),
         migrations.RemoveField(model_name="hand", name="sandbox"),
         migrations.RemoveField(model_name="hand", name="attempt"),
         migrations.RemoveField(model_name="hand", name="branch"),

@@ -329,7 +329,6 @@ class Hand(models.Model):
     """A raised hand. `of` is the reference of what the learner had selected in the cluster, or ""."""
 
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="hands")
-    lesson = models.CharField(max_length=8, blank=True)
     of = models.CharField(max_length=300, blank=True)
     message = models.CharField(max_length=200, blank=True)
     raised_at = models.DateTimeField(auto_now_add=True)

@@ -32,9 +32,7 @@ def raise_hand(*, membership: Membership, message: str = "", of: str = "") -> Ha
     try:
         with transaction.atomic():
             Hand.objects.filter(membership=membership, lowered_at=None).update(lowered_at=timezone.now())
-            hand = Hand.objects.create(
-                membership=membership, lesson=membership.classroom.lesson, message=message, of=of
-            )
+            hand = Hand.objects.create(membership=membership, message=message, of=of)
     except IntegrityError:  # another page of this browser was faster
         return Hand.objects.get(membership=membership, lowered_at=None)
     notices.refresh_members(membership.classroom_id, membership.pk)

@@ -744,6 +744,11 @@ export interface StoppedMessage {
   message: string;
 }
 
+export interface DoneMessage {
+  kind: "done";
+  id: string;
+}
+
 export interface ErrorMessage {
   kind: "error";
   message: string;
@@ -1380,17 +1385,18 @@ export type ServerMessage =
   | MomentMessage
   | QueueMessage
   | StoppedMessage
+  | DoneMessage
   | ErrorMessage
   | BeatMessage;
 
-export type Request =
+export type RequestBody =
   | { do: "hello"; since?: number | null; stream?: string | null; printed?: number | null }
   | { do: "seen"; number: number }
   | { do: "attend"; level: "closer" | "map" | "crowd" | "hidden" }
   | { do: "inject"; approach?: number | null; fault: string; machine?: string | null; process?: string | null; controller?: string | null }
   | { do: "heal"; approach?: number | null; fault: string; machine?: string | null; process?: string | null; controller?: string | null }
-  | { do: "kubectl"; approach?: number | null; line: string; id?: string; action?: string }
-  | { do: "apply"; approach?: number | null; manifest: string; id?: string }
+  | { do: "kubectl"; approach?: number | null; line: string; action?: string }
+  | { do: "apply"; approach?: number | null; manifest: string }
   | { do: "interrupt"; approach?: number | null; line: string }
   | { do: "say"; approach?: number | null; line: string }
   | { do: "move"; approach?: number | null; line: string }
@@ -1421,3 +1427,5 @@ export type Request =
   | { do: "moment"; of?: string | null; scene?: string; focus?: string; system?: boolean; picture?: string | null }
   | { do: "predict"; number?: number | null; choice?: string | null; shape?: string | null }
   | { do: "looked"; of: string };
+
+export type Request = RequestBody & { id?: string };

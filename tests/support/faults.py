@@ -7,7 +7,7 @@ from typing import ClassVar
 
 import pytest
 
-from k8sarch.cluster import Fact, faults, seconds
+from k8sarch.cluster import CommandError, Fact, faults, seconds
 from k8sarch.cluster.kernel.world import World
 from k8sarch.sandbox.projection.folds import FOLDS
 
@@ -39,6 +39,8 @@ class Defective(faults.Fault):
         match self.machine:
             case "raises":
                 raise ValueError
+            case "refuses":
+                raise CommandError("This was not checked before it was saved.")
             case "exits":
                 world.schedule(seconds(1) // 10, world, sys.exit, 1, ())
             case "raises-later":

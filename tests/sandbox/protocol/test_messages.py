@@ -29,6 +29,7 @@ REQUESTS_BY_REPLY = {
     "problems": {"do": "check", "text": "kind: Pod"},
     "moment": {"do": "moment"},
     "seek": {"do": "go", "at": 1_000_000},
+    "done": {"do": "live", "id": "r1"},
     "error": {"do": "fly"},
 }
 

@@ -33,7 +33,7 @@ async def test_output_is_that_of_the_cluster_and_the_history_stays_the_same():
     host.worker.run_until(plain, plain.now + 100_000)
 
     assert "worker-2" in first.output.notices[0]["text"]
-    assert first.output.notices == second.output.notices == plain.output.notices
+    assert first.output.notices == second.output.notices == plain.output.notices[-1:]
     assert (first.tape.lines, first.cluster.digest) == ((), digest)
 
 

@@ -56,7 +56,7 @@ def test_dormant_sandbox_is_not_judged_but_sends_every_change():
         "task": lambda: worker.watch_task(sandbox, TASK),
         "command": lambda: act(worker, sandbox, POWER_CUT),
         "saved verdict": lambda: setattr(sandbox.task, "settled", sandbox.task.last),
-        "unsaved verdict": lambda: setattr(sandbox.task, "last", None),
+        "unsaved verdict": lambda: setattr(sandbox.task, "announced", None),
         "speed": lambda: sandbox.playback.set_speed(sandbox.now, 10),
         "search": lambda: sandbox.playback.run_until(sandbox.now + seconds(1)),
         "notice": lambda: sandbox.output.notices.append(frames.describe_branches(sandbox)),
@@ -81,7 +81,18 @@ def test_sandbox_stays_awake_for_a_postponed_verdict(monkeypatch):
         worker.tick(0.05)
     monkeypatch.setattr(frames, "STILL_PERIOD", 0)
 
-    assert until_dormant(worker, sandbox)[-1]["judged"]["passed"]
+    [verdict] = [message["judged"] for message in until_dormant(worker, sandbox) if "judged" in message]
+    assert verdict["passed"]
+
+
+def test_verdict_for_a_page_that_joins_also_reaches_the_others():
+    worker, sandbox = opened()
+    worker.watch_task(sandbox, TASK)
+    paused(worker, sandbox)
+    act(worker, sandbox, POWER_CUT)
+
+    assert frames.build_projection(sandbox)["verdict"]["passed"]
+    assert until_dormant(worker, sandbox)[0]["judged"]["passed"]
 
 
 def test_scene_of_a_hidden_tab_is_computed_when_the_tab_is_shown():

@@ -21,6 +21,7 @@ pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 FIRST = "kubectl scale deployment web --replicas=4 -n shop"
 DEFECTS = [
     "raises",
+    "refuses",
     "raises-later",
     "exits",
     "raises-in-projection",

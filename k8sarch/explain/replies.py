@@ -269,26 +269,6 @@ class SequenceView(TypedDict):
     since: int
 
 
-# Offsets in bytes: the name begins at `at`, and the value lasts from `from` to just before `to`.
-BytesField = TypedDict(
-    "BytesField", {"name": str, "value": str, "at": int, "from": int, "to": int, "depth": int}
-)
-
-
-class BytesView(TypedDict):
-    """One message as it is sent."""
-
-    title: str
-    facts: list[tuple[str, str, str]]  # name, value, note
-    row: SequenceMessage
-    previous: str  # the ID of the message before it between the same programs, or empty
-    next: str
-    text: str  # JSON; the end of a long one is cut off
-    size: int  # bytes
-    fields: list[BytesField]
-    upstream: str  # how Kubernetes sends it
-
-
 # Manifests
 
 

@@ -1,12 +1,8 @@
-"""The messages between components, as plain data for a drawing.
-
-`sequence.py` shows the messages between programs, and `message_bytes.py` one of those messages.
-"""
+"""The messages between components, as plain data for a sequence diagram."""
 
 from k8sarch.cluster.cluster import Cluster
 
-from . import message_bytes, sequence
-from .message_bytes import build_bytes_view
+from . import sequence
 from .messages import KINDS, Message, numbered
 from .reference import UnknownPlace, address_of
 from .sequence import between
@@ -16,8 +12,7 @@ def check(cluster: Cluster, of: str, lifelines: tuple[str, ...] = ()) -> None:
     """Check that there can be messages of `of` and between the lifelines. Raises UnknownPlace."""
     for line in lifelines:
         address_of(cluster, f"components/{line}")
-    if not of.startswith(message_bytes.REFERENCE):
-        sequence.default_lifelines(cluster, of, [])
+    sequence.default_lifelines(cluster, of, [])
 
 
 __all__ = [
@@ -26,7 +21,6 @@ __all__ = [
     "UnknownPlace",
     "address_of",
     "between",
-    "build_bytes_view",
     "check",
     "numbered",
 ]

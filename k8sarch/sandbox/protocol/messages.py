@@ -10,7 +10,6 @@ import orjson
 
 from k8sarch.explain.replies import (
     AbsentView,
-    BytesView,
     Consequences,
     Explanation,
     ManifestProblem,
@@ -243,13 +242,13 @@ class SceneMessage(TypedDict):
 
 
 class ComponentViewMessage(TypedDict):
-    """A view of messages or bytes. It is sent whole whenever it has changed."""
+    """A view of messages. It is sent whole whenever it has changed."""
 
     kind: Literal["component_view"]
     level: ViewLevel
     of: str
     at: int  # the instant that is shown
-    view: SequenceView | BytesView | AbsentView
+    view: SequenceView | AbsentView
 
 
 class ReadMessage(TypedDict):

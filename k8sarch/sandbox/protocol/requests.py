@@ -32,7 +32,7 @@ BRANCH_LETTERS = tuple(ascii_uppercase)
 
 Right = Literal["watch", "travel", "drive"]  # each includes those before it
 DetailLevel = Literal["closer", "map", "crowd", "hidden"]
-ViewLevel = Literal["map", "messages", "bytes"]
+ViewLevel = Literal["map", "messages"]
 
 FAULT_SETTINGS = ("machine", "process", "controller")
 REQUEST_ID_PATTERN = "[a-z0-9]{1,20}"
@@ -442,7 +442,7 @@ class ShowScene(Request):
 
 @dataclass(frozen=True)
 class ComponentView(Request):
-    """Ask for the messages of a component, or the bytes of one, now and whenever they change."""
+    """Ask for the messages of a component, now and whenever they change."""
 
     right = "watch"
 

@@ -1,14 +1,9 @@
-"""Messages as rows of a sequence diagram, and one of them as bytes."""
-
-import orjson
-import pytest
+"""Messages as rows of a sequence diagram."""
 
 from k8sarch.cluster import ClusterSpec
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.cluster.kernel.component import ConnectionClosed
-from k8sarch.cluster.runtime import messages as runtime
 from k8sarch.explain import components
-from k8sarch.explain.components import message_bytes, messages, sequence
+from k8sarch.explain.components import messages, sequence
 from tests.cluster.components.worlds import do, healthy, lone_write, seen
 
 
@@ -99,62 +94,3 @@ def test_kinds_and_lifelines_are_chosen():
     assert len(watch["rows"]) == watch["kinds"]["watch"]
     assert {row["kind"] for row in every["rows"]} > {"watch"} and len(every["rows"]) <= sequence.ROWS_MAX
     assert watch["kinds"] == every["kinds"]
-
-
-@pytest.mark.parametrize("name", ["AppendEntries", "WatchEvents", "Request", "Response", "Txn", "Question"])
-def test_the_fields_of_a_message_are_its_bytes(name):
-    cluster = healthy()
-    cluster.world.wire = []
-    do(cluster, "kubectl scale deployment web -n shop --replicas=4")
-    cluster.run(cluster.now + 5_000_000)
-    everything = seen(cluster)
-    message = next(each for each in reversed(everything) if type(each.content).__name__ == name)
-
-    view = message_bytes.build_bytes_view(cluster, f"message/{message.id}", everything)
-
-    assert view["row"]["id"] == message.id and view["upstream"]
-    text = message_bytes.written(message_bytes.lines_of(message.content))[0].encode()
-    assert len(text) == view["size"] and text.startswith(view["text"].encode()[:1000])
-    for field in view["fields"]:
-        whole = text[field["from"] : field["to"]].decode()
-        if field["value"] and not field["value"].endswith("…"):
-            assert whole == field["value"]
-        orjson.loads(whole)
-
-
-@pytest.mark.parametrize(
-    ("content", "family"),
-    [
-        (runtime.Probe("u", "web", "readiness"), "probe"),
-        (runtime.Status(), "cri"),
-        (ConnectionClosed("cp-1/api-server"), "connection"),
-    ],
-)
-def test_what_upstream_sends_instead_names_the_right_protocol(content, family):
-    message = messages.Message(0, 0, "worker-1/kubelet", "worker-1/containers", content, "done", (), 0)
-
-    assert message_bytes.family(message) == family
-
-
-def test_a_watch_event_is_what_the_api_sends():
-    cluster = healthy()
-    cluster.world.wire = []
-    cluster.run(45_000_000)
-    message = next(each for each in seen(cluster) if type(each.content).__name__ == "WatchEvents")
-
-    lines = message_bytes.written(message_bytes.lines_of(message.content))[0].splitlines()
-
-    assert [set(orjson.loads(line)) for line in lines] == [{"type", "object"}] * len(message.content.events)
-
-
-def test_the_messages_beside_one_are_those_between_the_same_two():
-    cluster = healthy()
-    cluster.world.wire = []
-    cluster.run(40_000_000)
-    everything = seen(cluster)
-    view = message_bytes.build_bytes_view(cluster, "components/cp-1/api-server", everything)
-
-    before = message_bytes.build_bytes_view(cluster, f"message/{view['previous']}", everything)
-
-    assert {before["row"]["from"], before["row"]["to"]} == {view["row"]["from"], view["row"]["to"]}
-    assert before["next"] == view["row"]["id"]

@@ -4,7 +4,7 @@ import pytest
 
 from k8sarch.cluster import ClusterSpec, parse_command, seconds
 from k8sarch.explain import components, records
-from k8sarch.explain.replies import BytesView, Record, SequenceView
+from k8sarch.explain.replies import Record, SequenceView
 from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.projection.turning_points import visible_stops
 from k8sarch.sandbox.projection.why import explain_state, list_consequences
@@ -90,7 +90,6 @@ def test_records_and_component_views_match_their_types():
         record = records.read(cluster, what, "nodes/worker-1")
         assert "absent" not in record and find_mismatches(record, Record) == []
     assert find_mismatches(components.between(cluster, etcd, (), (), messages), SequenceView) == []
-    assert find_mismatches(components.build_bytes_view(cluster, etcd, messages), BytesView) == []
 
 
 def test_renamed_field_is_a_mismatch():

@@ -1,10 +1,10 @@
-"""The views that open from the stage: the messages of a component, and their bytes."""
+"""The view that opens from an arrow: the messages of a component."""
 
 from collections.abc import Callable
 from typing import Any
 
 from k8sarch.explain import HIDDEN_MESSAGE, components
-from k8sarch.explain.replies import AbsentView, BytesView, SequenceView
+from k8sarch.explain.replies import AbsentView, SequenceView
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import MESSAGES_SPEED_MAX
@@ -12,7 +12,7 @@ from k8sarch.sandbox.protocol.messages import ComponentViewMessage, encode
 from k8sarch.sandbox.protocol.requests import ComponentView, RequestError
 from k8sarch.sandbox.timeline.messages import Ring
 
-View = SequenceView | BytesView | AbsentView
+View = SequenceView | AbsentView
 TOO_FAST = "The cluster is running too fast to show individual messages. Slow down or pause to see them."
 # texts in which pods appear by their names
 TEXT_KEYS = ("what", "message", "so", "believed", "title", "words")
@@ -67,10 +67,8 @@ def view_of(sandbox: Sandbox, request: ComponentView) -> View:
     try:
         if ring is None:
             view = build_absent_view(request.of, TOO_FAST)
-        elif request.level == "messages":
-            view = components.between(cluster, request.of, request.between, request.kinds, messages)
         else:
-            view = components.build_bytes_view(cluster, request.of, messages)
+            view = components.between(cluster, request.of, request.between, request.kinds, messages)
     except components.UnknownPlace as error:  # the machine does not exist in this branch, or not yet
         view = build_absent_view(request.of, str(error))
     return _with_pod_names(view, sandbox.projection.insert_pod_names)

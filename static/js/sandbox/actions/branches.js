@@ -1,5 +1,5 @@
 /** Actions that switch, delete and compare branches. */
-import { openDepth } from '../components/depth.js';
+import { closeMessages } from '../components/depth.js';
 import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
 import { send } from './send.js';
@@ -19,7 +19,7 @@ export const branchActions = {
 /** @param {Page} page */
 function showBoth(page) {
   page.branches.isSideBySide = true;
-  openDepth(page, 'map', ''); // the view of a component would cover the comparison
+  closeMessages(page); // the view of a component would cover the comparison
 }
 
 /**

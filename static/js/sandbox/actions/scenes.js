@@ -1,5 +1,5 @@
 /** Chooses the scene that the stage shows. */
-import { openDepth } from '../components/depth.js';
+import { closeMessages } from '../components/depth.js';
 import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
 import { SCENES } from '../scenes/index.js';
@@ -34,7 +34,7 @@ export const sceneActions = {
  */
 function showScene(page, name, focus = '') {
   if (!Object.hasOwn(SCENES, name)) return;
-  if (page.depths.isOpen && !page.depths.returning) openDepth(page, 'map', '');
+  closeMessages(page);
   const needsOtherRows = focus !== '' && (name !== 'cluster' || focus.startsWith('api-server'));
   if (page.isStill && needsOtherRows)
     showToast(page, t('A saved moment keeps only one view of each scene. Continue from it to see others.'));

@@ -1,10 +1,9 @@
 /** Actions that select, highlight and open the things on the stage. */
-import { openDepth, toggleKind, toggleLine } from '../components/depth.js';
+import { closeMessages, openMessages, toggleKind, toggleLine } from '../components/depth.js';
 import { t } from '../i18n.js';
 import { placeCard } from '../panels/frame.js';
 import { showToast } from '../panels/notices.js';
 import { matchesReference } from '../scenes/kit/references.js';
-import { hasView } from '../state/depths.js';
 import { showOnly } from './branches.js';
 import { requestCauses, toggleConsequences } from './causes.js';
 import { openTab } from './drawer.js';
@@ -85,22 +84,23 @@ function confirmSelection(page, reference) {
 }
 
 /**
- * Open a depth and select what it shows.
+ * Open the messages of a thing and select it, or return to the map.
  *
  * @param {Page} page
  * @param {string} level
  * @param {...string} referenceParts
  */
 function selectDepth(page, level, ...referenceParts) {
+  if (level !== 'messages') return closeMessages(page);
   if (page.isStill)
     return showToast(page, t('A saved moment has no messages. Continue from it to see them.'));
   if (page.depths.returning)
     return void page.depths.returning.then(() => selectDepth(page, level, ...referenceParts));
   closeMenu(page);
-  openDepth(page, level, referenceParts.join(':'));
-  const { of } = page.depths.current;
+  const of = referenceParts.join(':');
+  openMessages(page, of);
   const subject = of.startsWith('links/') ? `machines/${of.slice('links/'.length).split('|')[0]}` : of;
-  if (hasView(of) && page.causes.of !== subject) select(page, subject);
+  if (page.causes.of !== subject) select(page, subject);
 }
 
 /** @param {string} reference */

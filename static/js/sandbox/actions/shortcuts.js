@@ -1,6 +1,6 @@
 /** What the keyboard shortcuts do. keyboard.js and keymap.js map keys to the names used here. */
 import { areBothShown } from '../compare/comparison.js';
-import { leaveDepth } from '../components/depth.js';
+import { closeMessages } from '../components/depth.js';
 import { placeCard } from '../panels/frame.js';
 import { SPEEDS } from '../panels/transport.js';
 import { findCurrentTurningPoint } from '../state/turning_points.js';
@@ -52,7 +52,7 @@ function closeTopmost(page) {
   const { causes, drawer, selection } = page;
   if (selection.menu) closeMenu(page);
   else if (areBothShown(page)) act(page, 'compare');
-  else if (page.depths.isOpen) leaveDepth(page);
+  else if (page.depths.isOpen) closeMessages(page);
   else if (causes.trail.length) act(page, 'back');
   else if (drawer.tab === 'because' && (page.usesCard || !page.hasText)) closePanel(page);
   else selection.reference = null;

@@ -11,6 +11,5 @@ import { t } from '../i18n.js';
 export function crumbsOf({ of }) {
   const [kind, ...rest] = of.split('/');
   if (kind === 'components') return rest;
-  if (kind === 'message') return [rest.join('/').split(':').slice(1, 3).join(' → ')];
   return kind === 'links' ? [rest.join('/').replace('|', t(' and '))] : [];
 }

@@ -1,14 +1,14 @@
 /**
- * The levels below the scene: messages between components, and the bytes of a message.
- * page.depths.current holds the current level. The server sends its content as "component_view" messages. The
- * drawing code (index.js) is loaded when first needed.
+ * The level below the scene: the messages between components. page.depths.current holds the current level.
+ * The server sends its content as "component_view" messages. The drawing code (index.js) is loaded when first
+ * needed.
  *
- * Each opened depth is an entry in the browser's history, so Back returns to the previous depth.
+ * The open view is an entry in the browser's history, so Back returns to the map.
  */
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
-import { hasView, MAP } from '../state/depths.js';
+import { MAP } from '../state/depths.js';
 import { loadStylesheet } from '../stylesheets.js';
 import { crumbsOf } from './crumbs.js';
 
@@ -17,8 +17,7 @@ import { crumbsOf } from './crumbs.js';
 /** @import { Page } from '../state/page.js' */
 
 const SCROLLBAR = 16; // px left free, so that one scrollbar does not cause a second one
-const TRAIL_MAX = 20,
-  END_TOLERANCE = 30; // px from the end within which the view keeps scrolling with new content
+const END_TOLERANCE = 30; // px from the end within which the view keeps scrolling with new content
 
 let drawingModule = /** @type {typeof import('./index.js') | null} */ (null);
 let isLoadStarted = false;
@@ -36,55 +35,41 @@ async function loadDrawingModule(page) {
   ]);
   drawingModule = module;
   page.redraw();
-  module.listenForHighlights(page);
 }
 
 /**
+ * Show the messages of a component or of a cable.
+ *
  * @param {Page} page
- * @param {string} level
- * @param {string} of
+ * @param {string} of Such as "components/cp-2/etcd" or "links/cp-1|cp-2".
  */
-export function openDepth(page, level, of) {
-  if (!['map', 'messages', 'bytes'].includes(level)) return;
-  const depth =
-    level === 'map'
-      ? MAP
-      : /** @type {Depth} */ ({
-          level,
-          of: of || (level === 'bytes' && getFocusedMessage()) || chooseDefaultSubject(page),
-        });
-  if (depth.level === page.depths.current.level && depth.of === page.depths.current.of) return;
-  if (level === 'map') return goBack(page, countHistorySteps());
-  if (!page.depths.isOpen)
-    page.depths.openedFrom = document.activeElement?.closest('[data-see]')?.getAttribute('data-see') ?? '';
-  page.depths.trail = [...page.depths.trail, page.depths.current].slice(-TRAIL_MAX);
-  history.pushState({ depth, trail: page.depths.trail, steps: countHistorySteps() + 1 }, '');
+export function openMessages(page, of) {
+  const { depths } = page;
+  if (of === depths.current.of) return;
+  /** @type {Depth} */
+  const depth = { level: 'messages', of };
+  if (depths.isOpen) {
+    history.replaceState({ depth }, '');
+  } else {
+    depths.openedFrom = document.activeElement?.closest('[data-see]')?.getAttribute('data-see') ?? '';
+    history.pushState({ depth }, '');
+  }
   showDepth(page, depth);
 }
 
 /**
- * Return to where this depth was opened from.
+ * Return to the map, by going back in the browser's history. `followHistory` updates the page;
+ * page.depths.returning is a promise until then.
  *
  * @param {Page} page
  */
-export const leaveDepth = (page) => goBack(page, 1);
-
-/** Number of history entries between the map and this depth. */
-const countHistorySteps = () => history.state?.steps ?? 0;
-
-/**
- * Go back in the browser's history. `followHistory` updates the page; page.depths.returning is a promise
- * until then.
- *
- * @param {Page} page
- * @param {number} steps
- */
-function goBack(page, steps) {
-  page.depths.returning = new Promise((resolve) => addEventListener('popstate', resolve, { once: true }));
-  page.depths.returning.then(() => {
-    page.depths.returning = null;
+export function closeMessages({ depths }) {
+  if (!depths.isOpen || depths.returning) return;
+  depths.returning = new Promise((resolve) => addEventListener('popstate', resolve, { once: true }));
+  depths.returning.then(() => {
+    depths.returning = null;
   });
-  history.go(-steps);
+  history.back();
 }
 
 /**
@@ -94,31 +79,22 @@ function goBack(page, steps) {
  */
 export function followHistory(page) {
   const follow = () => {
-    const { depth, trail } = history.state?.depth ? history.state : { depth: MAP, trail: [] };
+    const depth = history.state?.depth?.level === 'messages' ? history.state.depth : MAP;
     if (depth.level !== page.depths.current.level || depth.of !== page.depths.current.of)
-      showDepth(page, depth, trail);
+      showDepth(page, depth);
   };
   addEventListener('popstate', follow);
   page.events.on('projection', follow, { once: true });
 }
 
 /**
- * Store the current depth in the history entry.
- *
- * @param {Page} page
- */
-const saveDepthInHistory = (page) =>
-  history.replaceState({ ...history.state, depth: page.depths.current }, '');
-
-/**
  * @param {Page} page
  * @param {Depth} depth
  */
-function showDepth(page, depth, trail = page.depths.trail) {
+function showDepth(page, depth) {
   const wasOpen = page.depths.isOpen;
   page.depths.current = depth;
-  page.depths.trail = trail;
-  page.depths.componentView = page.depths.highlightedBytes = null;
+  page.depths.componentView = null;
   page.redraw();
   page.send(page.depths.request);
   if (depth.level !== 'map' && !isLoadStarted) loadDrawingModule(page);
@@ -130,7 +106,7 @@ function showDepth(page, depth, trail = page.depths.trail) {
 }
 
 /**
- * Show the component or message after the sandbox's name in the header.
+ * Show the component after the sandbox's name in the header.
  *
  * @param {Page} page
  * @param {string[]} crumbs
@@ -160,13 +136,6 @@ function focusOpener(page) {
     shape || page.root.querySelector('.stage [data-see][tabindex="0"]')
   )?.focus({ preventScroll: true });
 }
-
-/** Reference of the focused message, or an empty string. */
-const getFocusedMessage = () =>
-  document.activeElement
-    ?.closest('[data-act^="depth:bytes:"]')
-    ?.getAttribute('data-act')
-    ?.slice('depth:bytes:'.length) ?? '';
 
 /**
  * Add or remove a lifeline.
@@ -201,29 +170,9 @@ export function toggleKind(page, kind) {
  */
 function updateDepth(page, changes) {
   page.depths.current = { ...page.depths.current, ...changes };
-  saveDepthInHistory(page);
+  history.replaceState({ ...history.state, depth: page.depths.current }, '');
   page.send(page.depths.request);
   page.redraw();
-}
-
-/**
- * What a shortcut opens: the focused, open or selected thing, or else the leader of etcd.
- *
- * @param {Page} page
- */
-function chooseDefaultSubject(page) {
-  const focused = document.activeElement?.closest('[data-see]')?.getAttribute('data-see') ?? '';
-  const reference = [
-    focused,
-    page.depths.current.of,
-    page.depths.trail.findLast(({ of }) => hasView(of))?.of ?? '',
-    page.selection.reference ?? '',
-  ].find(hasView);
-  if (reference) return reference;
-  const components = Object.entries(page.projection.tables.components ?? {});
-  const [key] = components.find(([, row]) => row.program === 'etcd' && row.leads) ??
-    components.find(([, row]) => row.program === 'etcd') ?? ['cp-1/etcd'];
-  return `components/${key}`;
 }
 
 /**
@@ -236,13 +185,6 @@ export function receiveView(page, message) {
   const depth = page.depths.current;
   if (message.level !== depth.level || message.of !== depth.of) return;
   page.depths.componentView = message;
-  if (depth.level !== 'bytes' || depth.of.startsWith('message/') || !('row' in message.view)) return;
-  // Keep the newest message, otherwise it would change before anyone could read it.
-  page.depths.current = { level: 'bytes', of: `message/${message.view.row.id}` };
-  page.depths.componentView = { ...message, of: page.depths.current.of };
-  saveDepthInHistory(page);
-  page.send(page.depths.request);
-  showCrumbs(page, crumbsOf(page.depths.current));
 }
 
 /** @param {Page} page */
@@ -258,7 +200,7 @@ export function drawDepth(page) {
       !part.contains(document.activeElement) &&
       part.scrollHeight - part.scrollTop - part.clientHeight < END_TOLERANCE,
   );
-  const existingParts = new Set(container.querySelectorAll('[data-stick], [data-newest-right]'));
+  const existingParts = new Set(container.querySelectorAll('[data-stick]'));
   const restoreFocus = drawingModule?.rememberFocus(container);
   render(
     container,
@@ -269,6 +211,4 @@ export function drawDepth(page) {
   restoreFocus?.();
   for (const part of container.querySelectorAll('[data-stick]'))
     if (scrolledToEnd.includes(part) || !existingParts.has(part)) part.scrollTop = part.scrollHeight; // the newest entry
-  for (const part of container.querySelectorAll('[data-newest-right]'))
-    if (!existingParts.has(part)) part.scrollLeft = part.scrollWidth;
 }

@@ -1,8 +1,8 @@
-/** Parts that the views of messages and bytes share. Pure. */
+/** The header of the view of messages, and the colours of Raft terms. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** @import { AbsentView, BytesView, SequenceView } from '../connection/protocol.js' */
+/** @import { AbsentView, SequenceView } from '../connection/protocol.js' */
 
 /**
  * CSS class for the colour of a Raft term.
@@ -14,7 +14,7 @@ export const termClass = (term) => (term > 0 ? `term${((term - 1) % 6) + 1}` : '
 /**
  * The top line: the location, and the facts of the view.
  *
- * @param {SequenceView | BytesView | AbsentView} view
+ * @param {SequenceView | AbsentView} view
  * @param {string[]} crumbs
  */
 export const drawHeader = (view, crumbs) =>

@@ -73,9 +73,7 @@ export function drawSequence({ lifelines, rows, bands }, { now, width: available
       height,
       viewBox: `0 0 ${width} ${height}`,
       role: 'group',
-      'aria-label': t(
-        'Messages, from top to bottom. Arrow keys move the focus, Enter shows the bytes, B shows the causes.',
-      ),
+      'aria-label': t('Messages, from top to bottom. Arrow keys move the focus, Enter shows the causes.'),
     },
     ...lifelines.map((lifeline) =>
       drawLifeline(
@@ -210,11 +208,10 @@ function drawMessage(row, y, { now, timesRight, xByAddress }) {
     {
       key: row.id,
       class: classes('row', `is-${row.outcome}`, row.kind),
-      'data-act': `depth:bytes:message/${row.id}`,
       'data-see': row.because ? `change/${row.because}` : null,
       'data-walk': '',
       tabindex: -1,
-      role: 'button',
+      role: row.because ? 'button' : 'img',
       'aria-label': `${formatInstant(row.sent, 4)}, ${formatAddress(row.from)} ${t('to')} ${formatAddress(row.to)}: ${description}`,
     },
     tag('rect', {

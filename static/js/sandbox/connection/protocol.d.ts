@@ -213,39 +213,6 @@ export interface AbsentView {
   selection?: string;
 }
 
-export interface BytesView {
-  title: string;
-  facts: Array<[string, string, string]>;
-  row: SequenceMessage;
-  previous: string;
-  next: string;
-  text: string;
-  size: number;
-  fields: Array<BytesField>;
-  upstream: string;
-}
-
-export interface SequenceMessage {
-  id: string;
-  sent: number;
-  arrives: number;
-  from: string;
-  to: string;
-  kind: string;
-  outcome: string;
-  message: string;
-  because: number;
-}
-
-export interface BytesField {
-  name: string;
-  value: string;
-  at: number;
-  from: number;
-  to: number;
-  depth: number;
-}
-
 export interface Consequences {
   kind: "caused";
   of: string;
@@ -385,6 +352,18 @@ export interface Lifeline {
   name: string;
   program: string;
   here: boolean;
+}
+
+export interface SequenceMessage {
+  id: string;
+  sent: number;
+  arrives: number;
+  from: string;
+  to: string;
+  kind: string;
+  outcome: string;
+  message: string;
+  because: number;
 }
 
 export interface SequenceMark {
@@ -623,10 +602,10 @@ export interface SceneMessage {
 
 export interface ComponentViewMessage {
   kind: "component_view";
-  level: "map" | "messages" | "bytes";
+  level: "map" | "messages";
   of: string;
   at: number;
-  view: SequenceView | BytesView | AbsentView;
+  view: SequenceView | AbsentView;
 }
 
 export interface ReadMessage {
@@ -1419,7 +1398,7 @@ export type RequestBody =
   | { do: "why"; of: string; unasked?: boolean }
   | { do: "caused"; of: string }
   | { do: "scene"; name: string; focus?: string; system?: boolean }
-  | { do: "component_view"; level: "map" | "messages" | "bytes"; of?: string; between?: Array<string>; kinds?: Array<string> }
+  | { do: "component_view"; level: "map" | "messages"; of?: string; between?: Array<string>; kinds?: Array<string> }
   | { do: "read"; what: string; of: string; before?: number }
   | { do: "complete"; line: string }
   | { do: "fields"; text: string }

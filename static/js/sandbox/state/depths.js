@@ -15,7 +15,7 @@
 /** @type {Depth} */
 export const MAP = { level: 'map', of: '' };
 
-/** The open depth, and the way back to the map. components/depth.js changes it. */
+/** The open depth. components/depth.js changes it. */
 export class Depths {
   current = MAP;
   /**
@@ -24,22 +24,14 @@ export class Depths {
    * @type {ComponentViewMessage | null}
    */
   componentView = null;
-  /** @type {Depth[]} */
-  trail = [];
   /**
-   * Pending while the browser goes back to an earlier depth.
+   * Pending while the browser goes back to the map.
    *
    * @type {Promise<unknown> | null}
    */
   returning = null;
   /** The reference of the thing that had the focus on the map. */
   openedFrom = '';
-  /**
-   * The first highlighted byte, and the first one after the highlight.
-   *
-   * @type {number[] | null}
-   */
-  highlightedBytes = null;
 
   get isOpen() {
     return this.current.level !== 'map';
@@ -54,10 +46,3 @@ export class Depths {
     return { do: 'component_view', ...this.current };
   }
 }
-
-/**
- * Whether a reference has a view: "components/cp-2/etcd" or "links/cp-1|cp-2".
- *
- * @param {string} reference
- */
-export const hasView = (reference) => /^(components|links)\//.test(reference);

@@ -149,18 +149,6 @@ async def test_invalid_view_is_refused_and_the_previous_view_stays():
         assert (await viewer.receive("component_view"))["of"] == "components/cp-2/etcd"
 
 
-async def test_unknown_message_is_reported_as_absent():
-    record = await sandbox_of("a")
-    async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await send_hello(viewer)
-        for name in ("", "x", "²:a:b:0", "9" * 40, "1:a:b:0"):
-            await viewer.send({"do": "component_view", "level": "bytes", "of": f"message/{name}"})
-            while (response := await viewer.receive("component_view"))["of"] != f"message/{name}":
-                pass
-
-            assert response["view"]["absent"], name
-
-
 async def test_view_requests_are_rate_limited():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:

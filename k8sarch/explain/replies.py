@@ -3,7 +3,7 @@
 They are plain data, because a page gets them as JSON. Instants are microseconds.
 """
 
-from typing import Literal, NotRequired, TypedDict
+from typing import Literal, TypedDict
 
 # Causes
 
@@ -126,13 +126,10 @@ class Consequences(TypedDict):
 
 
 class AbsentView(TypedDict):
-    """A record or a view that cannot be shown. It keeps the choices that lead to others."""
+    """A record or a view that cannot be shown."""
 
     title: str
     absent: str  # the reason
-    of: NotRequired[str]
-    choices: NotRequired[list[str]]
-    selection: NotRequired[str]
 
 
 class DocumentRecord(TypedDict):
@@ -167,52 +164,7 @@ class RevisionsRecord(TypedDict):
     compacted: int  # the revision up to which etcd has forgotten its history
 
 
-class WatchStreamEvent(TypedDict):
-    revision: int
-    type: str
-    key: str
-    at: int | None  # null if the change is no longer kept, like `change`
-    change: int | None
-    seen: bool  # whether it has reached the watcher
-
-
-class WatchRecord(TypedDict):
-    """The events of one watch."""
-
-    title: str
-    of: str  # the watcher
-    choices: list[str]  # all watchers
-    selection: str
-    events: list[WatchStreamEvent]
-    version: int  # the revision that the watcher has reached
-    newest: int  # the revision that the API server has reached
-    server: str
-    more: bool
-    behind: int  # how many of the events have not reached the watcher
-
-
-class RaftLogEntry(TypedDict):
-    index: int
-    term: int
-    what: str
-    by: str
-    state: Literal["applied", "committed", "appended"]
-    change: int | None
-
-
-class RaftRecord(TypedDict):
-    """The log of one etcd member."""
-
-    title: str
-    of: str  # the member
-    choices: list[str]  # all members
-    facts: str
-    entries: list[RaftLogEntry]
-    more: bool
-    offset: int  # the index up to which the log is compacted
-
-
-Record = AbsentView | DocumentRecord | RevisionsRecord | WatchRecord | RaftRecord
+Record = AbsentView | DocumentRecord | RevisionsRecord
 
 # Messages between programs
 

@@ -19,48 +19,23 @@ from k8sarch.cluster.etcd.messages import (
     Txn,
 )
 
-EMPTY = "empty"
 
-
-def describe_entry(command: Command | None) -> dict[str, str]:
-    """Return {what, full, verb, key} for the command of a log entry; None is the empty entry of a new leader.
-    `what` is short enough for a cell, `full` is a sentence, `verb` is create, update, delete, compact,
-    alarm, member or empty."""
+def describe_entry(command: Command | None) -> str:
+    """Describe the command of a log entry in a few words. None is the empty entry of a new leader."""
     if command is None:
-        return {
-            "what": EMPTY,
-            "full": "The empty entry of a new leader: only an entry of its own term commits those before it.",
-            "verb": EMPTY,
-            "key": "",
-        }
+        return "empty"
     request = command.request
     if isinstance(request, Compact):
-        return {
-            "what": "compact",
-            "full": f"Forget what was before revision {request.revision}.",
-            "verb": "compact",
-            "key": "",
-        }
+        return "compact"
     if isinstance(request, Alarm):
-        full = f"{request.action.capitalize()} the alarm NOSPACE."
-        return {"what": f"{request.action} alarm", "full": full, "verb": "alarm", "key": ""}
+        return f"{request.action} alarm"
     if isinstance(request, MemberChange):
-        full = f"Change the members: {request.action}."
-        return {"what": f"member {request.action}", "full": full, "verb": "member", "key": ""}
+        return f"member {request.action}"
     operation = main_operation(request)
     if isinstance(operation, Delete):
-        name = short_name(operation.key)
-        extent = " and what follows" if operation.end else ""
-        full = f"Delete {operation.key}{extent}{describe_condition(request)}."
-        return {"what": f"delete {name}", "full": full, "verb": "delete", "key": operation.key}
+        return f"delete {short_name(operation.key)}"
     verb = "create" if any(compare.value == 0 for compare in request.compares) else "update"
-    writer = writer_of(operation.value) or "etcdctl"
-    return {
-        "what": describe_put(operation.key, operation.value, verb),
-        "full": f"Put {operation.key}{describe_condition(request)}; written by {writer}.",
-        "verb": verb,
-        "key": operation.key,
-    }
+    return describe_put(operation.key, operation.value, verb)
 
 
 def main_operation(request: Txn) -> Any:
@@ -69,14 +44,6 @@ def main_operation(request: Txn) -> Any:
     writes = [operation for operation in operations if not isinstance(operation, Get)] or operations
     objects = [operation for operation in writes if parse_key(operation.key) is not None]
     return (objects or writes)[0]
-
-
-def describe_condition(request: Txn) -> str:
-    """Describe the condition of a transaction."""
-    for compare in request.compares:
-        if compare.target == "mod":
-            return f", if its revision is still {compare.value}" if compare.value else ", if it is not there"
-    return ""
 
 
 def short_name(key: str) -> str:

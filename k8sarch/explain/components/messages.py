@@ -133,7 +133,7 @@ def describe_append(message: etcd.AppendEntries) -> str:
         return f"MsgApp, no entry, {after}"
     first, last = message.entries[0], message.entries[-1]
     if first is last:
-        return f"MsgApp {first.index} {describe_entry(first.command)['what']}, term {first.term}"
+        return f"MsgApp {first.index} {describe_entry(first.command)}, term {first.term}"
     return f"MsgApp {first.index} to {last.index}, {after}"
 
 
@@ -202,7 +202,7 @@ DESCRIBERS: dict[type, Callable[[Any], str]] = {
     etcd.AppendEntries: describe_append,
     etcd.AppendReply: describe_append_reply,
     etcd.InstallSnapshot: lambda message: f"MsgSnap, everything up to {message.snapshot.index}",
-    etcd.Forward: lambda message: f"MsgProp {describe_entry(message.command)['what']}",
+    etcd.Forward: lambda message: f"MsgProp {describe_entry(message.command)}",
     etcd.ReadIndexRequest: lambda message: "MsgReadIndex: up to where may I read?",
     etcd.ReadIndexReply: lambda message: f"MsgReadIndexResp: up to {message.index}",
     etcd.Range: lambda message: f"Range {describe_request(message)}",

@@ -1,5 +1,4 @@
-"""Records for the drawer of the page: a stored object, its revisions, the events of a watch, the log of an
-etcd member.
+"""Records for the drawer of the page: a stored object, and its revisions.
 
 Each record has its own module with `view(cluster, of, before) -> Record`, which only reads and returns a
 limited part. `before` asks for the part before it; 0 for the newest. Every view has `title` and, if there is
@@ -12,13 +11,11 @@ from k8sarch.cluster.cluster import Cluster
 
 from ..components.reference import UnknownPlace
 from ..replies import Record
-from . import document, raft_log, revisions, watch_stream
+from . import document, revisions
 
 RECORDS: dict[str, Callable[..., Record]] = {
     "document": document.view,
     "revisions": revisions.view,
-    "watch": watch_stream.view,
-    "raft": raft_log.view,
 }
 
 

@@ -13,7 +13,7 @@ from ..components.reference import UnknownPlace
 # Processes are not objects of the API, but some have a Lease.
 LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-manager"}
 NO_OBJECT = {
-    "etcd": "etcd is a process, and its members are not API objects. See the tab “Raft log”.",
+    "etcd": "etcd is a process, and its members are not API objects.",
     "api-server": "The API server is a process. It serves objects, but none of them describes it.",
     "runtime": "The container runtime is a process that the API does not know; its kubelet speaks for it.",
     "kube-proxy": "kube-proxy is a process. What it follows are Services and EndpointSlices.",

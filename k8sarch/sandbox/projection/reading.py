@@ -11,8 +11,6 @@ from k8sarch.sandbox.projection.timers import routine_rows
 from k8sarch.sandbox.protocol.messages import ReadMessage, TimersRecord
 from k8sarch.sandbox.protocol.requests import Read, RequestError
 
-API_SERVER_RECORDS = ("document", "revisions")  # records that the API server has
-
 
 class Readable(Protocol):
     """What is read of a sandbox."""
@@ -28,7 +26,7 @@ class Readable(Protocol):
 def answer_read(sandbox: Readable, request: Read) -> ReadMessage:
     """Read a record at the sandbox's instant. Raises RequestError."""
     cluster = sandbox.cluster
-    if sandbox.hides and request.what not in API_SERVER_RECORDS:
+    if sandbox.hides and request.what == "timers":
         view: Record | TimersRecord = {"title": request.of, "absent": HIDDEN_MESSAGE}
     elif request.what == "timers":
         view = {"title": "Timers", "timers": routine_rows(cluster, sandbox.projection)}

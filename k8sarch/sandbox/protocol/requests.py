@@ -459,9 +459,9 @@ class Read(ReadRequest):
 
     right = "watch"
 
-    what: Annotated[str, Field(min_length=1, max_length=40), WORD]  # document, revisions, watch, raft, timers
+    what: Annotated[str, Field(min_length=1, max_length=40), WORD]  # document, revisions or timers
     of: Annotated[Subject, Field(min_length=1)]
-    before: Count = 0  # a revision or an index, to ask for older entries
+    before: Count = 0  # a revision, to ask for older ones
     do: Literal["read"] = "read"
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from k8sarch.cluster import changes_nothing
 from k8sarch.cluster.etcd.mvcc import TEXTS_MAX
-from k8sarch.explain.records import RECORDS
+from k8sarch.explain.components.entry_words import describe_entry
 from k8sarch.explain.scenes import SCENES
 from k8sarch.explain.view import ClusterView
 from k8sarch.sandbox.engine.jobs.trial import Trial
@@ -18,13 +18,14 @@ def sandbox_after(*lines, **spec):
 
 @pytest.mark.parametrize(
     ("command", "entry"),
-    [("put a.b/c/d 1", "put a.b/c/d"), ("del /registry/ --prefix", "delete ")],
+    [("put a.b/c/d 1", "update a.b/c/d"), ("del /registry/ --prefix", "delete ")],
 )
-def test_scenes_and_records_show_writes_of_etcdctl(command, entry):
+def test_scenes_and_messages_show_writes_of_etcdctl(command, entry):
     cluster = sandbox_after(f"etcdctl {command}", "run 1s").cluster
 
     assert all(tables(cluster, "", hides=False) is not None for tables in SCENES.values())
-    assert entry in [row["what"] for row in RECORDS["raft"](cluster, "")["entries"]]
+    log = cluster.world.process("cp-1/etcd").state.log
+    assert entry in [describe_entry(logged.command) for logged in log.entries]
 
 
 def test_deleting_all_objects_empties_the_projection():

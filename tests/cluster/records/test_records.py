@@ -1,5 +1,4 @@
-"""What the drawer opens: the object as it is stored, its revisions field by field, a watcher's stream, a
-log."""
+"""What the drawer opens: the object as it is stored, and its revisions field by field."""
 
 import pytest
 import yaml
@@ -109,30 +108,6 @@ def test_older_revisions_are_asked_for_by_where_the_window_ended():
     assert len(window["revisions"]) == len(older["revisions"]) == 20
 
 
-def test_a_watcher_that_is_cut_off_has_not_been_told_what_came_since(cut_off):
-    cluster, pod = cut_off
-    view = records.read(cluster, "watch", "components/worker-2/kubelet")
-    unseen = [event["key"] for event in view["events"] if not event["seen"]]
-
-    assert view["of"] == "watchers/worker-2/kubelet/pods"
-    assert f"shop/{pod}" in unseen
-    assert view["behind"] == len(unseen)
-    seen = records.read(cluster, "watch", "watchers/worker-1/kubelet/pods")
-    assert seen["behind"] == 0
-    assert all(event["seen"] for event in seen["events"])
-
-
-def test_a_raft_log_tells_index_term_and_what_is_asked_newest_first(cut_off):
-    cluster, _ = cut_off
-    view = records.read(cluster, "raft", "components/cp-2/etcd")
-    indexes = [entry["index"] for entry in view["entries"]]
-
-    assert indexes == sorted(indexes, reverse=True)
-    assert all(entry["what"].startswith(("put ", "delete ", "empty", "reads")) for entry in view["entries"])
-    older = records.read(cluster, "raft", "components/cp-2/etcd", indexes[-1])
-    assert older["entries"][0]["index"] == indexes[-1] - 1
-
-
 @pytest.mark.parametrize(
     ("what", "of"),
     [
@@ -143,7 +118,6 @@ def test_a_raft_log_tells_index_term_and_what_is_asked_newest_first(cut_off):
         ("document", "nonsense"),
         ("document", ""),
         ("revisions", "components/cp-1/../etcd"),
-        ("watch", "watchers/cp-9/kubelet/pods"),
         ("passwords", "pods/shop/x"),
     ],
 )

@@ -120,7 +120,7 @@ async def test_automatic_requests_are_not_recorded(choice_lesson):
     for of in ("machines/worker-1", "machines/worker-2"):  # beside a drawer that keeps itself up
         await socket.send_json_to({"do": "why", "of": of})
         await receive_kind(socket, "because")
-        await socket.send_json_to({"do": "read", "what": "raft", "of": "components/cp-1/etcd"})
+        await socket.send_json_to({"do": "read", "what": "document", "of": "components/cp-1/etcd"})
         await receive_kind(socket, "read")
 
     assert await saved_actions() == [

@@ -1,6 +1,6 @@
 """The rows of the etcd scene."""
 
-from k8sarch.explain.records.raft_log import describe_command
+from k8sarch.explain.components.entry_words import describe_entry
 from k8sarch.explain.scenes import etcd
 from k8sarch.sandbox.engine.jobs.trial import Trial
 
@@ -62,12 +62,12 @@ def test_an_incident_shows_only_what_etcdctl_prints():
     assert "entries" not in lost and "reaches" not in lost["members"]["cp-1"]
 
 
-def test_raft_log_describes_a_change_of_members():
+def test_entry_for_a_change_of_members_is_described():
     remove = "etcdctl member remove $(etcdctl member list | grep cp-3 | cut -d, -f1)"
     lines = (f'shell "{remove}"', "run 2s")
     trial = Trial({}, None, lines, {})
     member = trial.sandbox.cluster.world.process("cp-1/etcd")
 
-    described = [describe_command(entry.command)[0] for entry in member.state.log.entries]
+    described = [describe_entry(entry.command) for entry in member.state.log.entries]
 
-    assert "change the members: remove" in described
+    assert "member remove" in described

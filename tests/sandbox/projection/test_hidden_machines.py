@@ -66,9 +66,7 @@ def sent_after(cause: str) -> tuple[dict[str, Any], list[Any], list[Any]]:
         worker.run_until(sandbox, seconds(second))
         sent.append(without_numbers(frames.take_frame(sandbox, float(second))))
     answers = [worker.explain_state(sandbox, of) for of in REFERENCES]
-    answers += [
-        answer_read(sandbox, Read(what, "components/cp-1/etcd")) for what in ("timers", "watch", "raft")
-    ]
+    answers.append(answer_read(sandbox, Read("timers", "all")))
     answers.append(view_of(sandbox, ComponentView("messages", "components/worker-2/kubelet")))
     focuses = ("", "machines/worker-2")
     answers += [build_scene_tables(sandbox, ShowScene(name, focus)) for name in SCENES for focus in focuses]

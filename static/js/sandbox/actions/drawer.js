@@ -67,17 +67,3 @@ export function closePanel(page) {
   if (hadFocus) focusElement(page.root.querySelector('.stage [data-see][tabindex="0"]'));
   page.redraw();
 }
-
-/**
- * Choose the watcher, the etcd member or the filter that a tab shows.
- *
- * @param {Page} page
- * @param {string} tab
- * @param {string} value
- */
-export function chooseInTab(page, tab, value) {
-  if (tab === 'watch') page.drawer.watcher = value;
-  else if (tab === 'raft') page.drawer.member = value;
-  else page.drawer.eventFilter = value;
-  page.redraw();
-}

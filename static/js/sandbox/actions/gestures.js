@@ -8,7 +8,6 @@
  */
 import { closestToTarget } from '../dom.js';
 import { matchesReference } from '../scenes/kit/references.js';
-import { chooseInTab } from './drawer.js';
 import { closeMenu } from './fault_menu.js';
 import { moveTabStop, trackFocus } from './focus.js';
 import { act } from './index.js';
@@ -25,7 +24,6 @@ export function listenForGestures(page) {
   const { root } = page;
   root.addEventListener('click', (event) => onStageClick(page, event));
   root.addEventListener('dblclick', (event) => onDoubleClick(page, event));
-  root.addEventListener('change', (event) => onFieldChange(page, event));
   root.addEventListener('input', (event) => onFieldInput(page, event));
   root.addEventListener('keydown', (event) => onKeyDown(page, event));
   root.addEventListener('focusin', (event) => trackFocus(root, event));
@@ -86,25 +84,15 @@ function onDoubleClick(page, event) {
 }
 
 /**
- * Show the watcher or the etcd member that was chosen in a drop-down list.
- *
- * @param {Page} page
- * @param {Event} event
- */
-function onFieldChange(page, { target: field }) {
-  if (field instanceof HTMLSelectElement && field.dataset.choose)
-    chooseInTab(page, field.dataset.choose, field.value);
-}
-
-/**
  * Filter the list of events while the user types.
  *
  * @param {Page} page
  * @param {Event} event
  */
 function onFieldInput(page, { target: field }) {
-  if (field instanceof HTMLInputElement && field.matches('[data-filter]'))
-    chooseInTab(page, 'events', field.value);
+  if (!(field instanceof HTMLInputElement && field.matches('[data-filter]'))) return;
+  page.drawer.eventFilter = field.value;
+  page.redraw();
 }
 
 /**

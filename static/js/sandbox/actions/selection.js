@@ -12,7 +12,7 @@ import { closeMenu, openMenu } from './fault_menu.js';
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
 
-const RECORD_TABS = ['yaml', 'revisions', 'watch', 'raft'];
+const RECORD_TABS = ['yaml', 'revisions'];
 
 /** @type {Actions} */
 export const selectionActions = {

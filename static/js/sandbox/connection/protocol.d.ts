@@ -208,9 +208,6 @@ export interface Tables {
 export interface AbsentView {
   title: string;
   absent: string;
-  of?: string;
-  choices?: Array<string>;
-  selection?: string;
 }
 
 export interface Consequences {
@@ -614,7 +611,7 @@ export interface ReadMessage {
   of: string;
   before: number;
   at: number;
-  view: AbsentView | DocumentRecord | RevisionsRecord | WatchRecord | RaftRecord | TimersRecord;
+  view: AbsentView | DocumentRecord | RevisionsRecord | TimersRecord;
 }
 
 export interface DocumentRecord {
@@ -643,47 +640,6 @@ export interface RevisionEntry {
   whole: boolean;
   fields: Array<[string, string | null, string | null]>;
   more: number;
-}
-
-export interface WatchRecord {
-  title: string;
-  of: string;
-  choices: Array<string>;
-  selection: string;
-  events: Array<WatchStreamEvent>;
-  version: number;
-  newest: number;
-  server: string;
-  more: boolean;
-  behind: number;
-}
-
-export interface WatchStreamEvent {
-  revision: number;
-  type: string;
-  key: string;
-  at: number | null;
-  change: number | null;
-  seen: boolean;
-}
-
-export interface RaftRecord {
-  title: string;
-  of: string;
-  choices: Array<string>;
-  facts: string;
-  entries: Array<RaftLogEntry>;
-  more: boolean;
-  offset: number;
-}
-
-export interface RaftLogEntry {
-  index: number;
-  term: number;
-  what: string;
-  by: string;
-  state: "applied" | "committed" | "appended";
-  change: number | null;
 }
 
 export interface CompletionsMessage {

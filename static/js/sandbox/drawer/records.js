@@ -2,7 +2,6 @@
  * Decides which record the drawer shows and when to request it. Loaded with its stylesheet when a record is
  * first opened.
  */
-import { findEtcdLeader } from '../state/projection.js';
 import { draw } from './index.js';
 
 /** @import { ReadMessage } from '../connection/protocol.js' */
@@ -14,32 +13,18 @@ import { draw } from './index.js';
  *
  * @type {Record<string, string>}
  */
-const RECORD_NAMES = { yaml: 'document', revisions: 'revisions', watch: 'watch', raft: 'raft' };
+const RECORD_NAMES = { yaml: 'document', revisions: 'revisions' };
 const REFRESH_INTERVAL = 700, // milliseconds between requests while the cluster changes
   RETRY_AFTER = 2500; // milliseconds after which an unanswered request is repeated
 
 /**
- * The subject of a tab: the chosen watcher or member, or else the selected thing.
+ * The selected thing, or else the one whose causes are shown.
  *
  * @param {Page} page
- * @param {string} tab
  */
-function chooseSubject(page, tab) {
-  const selected = page.selection.reference;
-  const machine =
-    selected?.startsWith('machines/') || selected?.startsWith('nodes/') ? selected.split('/')[1] : '';
-  if (tab === 'watch') {
-    if (page.drawer.watcher) return page.drawer.watcher;
-    if (selected?.startsWith('components/')) return selected;
-    return machine.startsWith('worker') ? `components/${machine}/kubelet` : 'components/worker-1/kubelet';
-  }
-  if (tab === 'raft') {
-    if (page.drawer.member) return page.drawer.member;
-    if (selected?.endsWith('/etcd')) return selected;
-    return `components/${findEtcdLeader(page.projection)?.machine ?? 'cp-1'}/etcd`;
-  }
+function chooseSubject(page) {
   const subject = page.causes.of ?? '';
-  return selected ?? (subject.startsWith('change/') ? '' : subject);
+  return page.selection.reference ?? (subject.startsWith('change/') ? '' : subject);
 }
 
 /**
@@ -52,7 +37,7 @@ function chooseSubject(page, tab) {
 function requestRecord(page, tab, wall) {
   const { record } = page.drawer,
     what = RECORD_NAMES[tab],
-    of = chooseSubject(page, tab);
+    of = chooseSubject(page);
   if (what !== record.what || of !== record.of)
     Object.assign(record, { what, of, before: 0, answer: null, requestedAt: 0, number: -1 });
   if (!of || !page.hasProjection || !page.connection.isOpen) return;
@@ -89,7 +74,7 @@ export function drawRecord(page, tab, wall) {
     lastDrawing.of !== of ||
     !lastDrawing.trees.length
   )
-    lastDrawing = { answer, tab, of, trees: draw(page, tab) };
+    lastDrawing = { answer, tab, of, trees: draw(page) };
   return lastDrawing.trees;
 }
 

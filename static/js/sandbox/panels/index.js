@@ -163,7 +163,7 @@ function drawTimeline(page, { now, target }, { width, height }) {
 }
 
 // Tabs whose code is loaded when first needed.
-const RECORD_TABS = new Set(['table', 'yaml', 'revisions', 'watch', 'raft']);
+const RECORD_TABS = new Set(['table', 'yaml', 'revisions']);
 let recordsModule = /** @type {typeof import('../drawer/records.js') | 'loading' | null} */ (null);
 let renderedRecord = /** @type {Content[] | null} */ (null);
 

@@ -24,8 +24,6 @@ export function draw(page) {
   const recordTabs = [
     ['yaml', 'YAML'],
     ['revisions', t('Revisions')],
-    ['watch', t('Watch stream')],
-    ['raft', t('Raft log')],
   ];
   const moreTabs = [
     ['timers', t('Timers')],

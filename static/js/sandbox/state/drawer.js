@@ -17,9 +17,6 @@ export class Drawer {
     number: -1,
     answer: /** @type {ReadMessage | null} */ (null),
   };
-  /** The chosen watcher and etcd member. */
-  watcher = '';
-  member = '';
   eventFilter = '';
 
   get isOpen() {

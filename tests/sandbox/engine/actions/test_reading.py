@@ -31,8 +31,8 @@ def test_invalid_read_and_switch_requests_are_refused(content):
 
 
 def test_read_request_is_parsed():
-    assert parse_content({"do": "read", "what": "raft", "of": "components/cp-1/etcd", "before": 40}) == Read(
-        "raft", "components/cp-1/etcd", 40
+    assert parse_content({"do": "read", "what": "revisions", "of": "nodes/worker-1", "before": 40}) == Read(
+        "revisions", "nodes/worker-1", 40
     )
 
 
@@ -53,7 +53,6 @@ async def test_read_returns_documents_and_timers_and_refuses_unknown_ones():
         for what, of in (
             ("document", "object/unicorns/x/y"),
             ("secrets", "nodes/worker-1"),
-            ("watch", "watchers/a/b/c"),
         ):
             await viewer.send({"do": "read", "what": what, "of": of})
             assert (await viewer.receive("error"))["message"].endswith(".")

@@ -19,7 +19,7 @@ type HtmxRequestEvent = CustomEvent<{
   xhr: XMLHttpRequest;
 }>;
 
-/** An event of https://htmx.org/extensions/ws/. Our sockets come from sandbox/connection/heartbeat.js. */
+/** An event of https://htmx.org/extensions/ws/. Our sockets come from shared/heartbeat.js. */
 type HtmxSocketEvent<Cause extends Event> = CustomEvent<{
   event: Cause & { target: WebSocket & { heardAt: number } };
   socketWrapper: { send(message: string): void; reconnect(): void };

@@ -10,7 +10,7 @@ def test_render_touches_only_what_has_changed(page: Page, static_address: str) -
     page.goto(f"{static_address}/static/js/")
     changes = page.evaluate(
         """async () => {
-        const { render } = await import('/static/js/sandbox/stage/svg.js');
+        const { render } = await import('/static/js/shared/svg.js');
         const item = (key, x) => ({ tag: 'g', key, attributes: { 'data-x': x }, children: [`item ${key}`] });
         const list = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
         render(list, [item('a', 1), item('b', 1), item('c', 1)]);
@@ -32,8 +32,8 @@ def test_status_of_a_part_can_contain_code(page: Page, static_address: str) -> N
     page.goto(f"{static_address}/static/js/")
     html = page.evaluate(
         """async () => {
-        const { render } = await import('/static/js/sandbox/stage/svg.js');
-        const { tag, withCode } = await import('/static/js/sandbox/stage/tag.js');
+        const { render } = await import('/static/js/shared/svg.js');
+        const { tag, withCode } = await import('/static/js/shared/tag.js');
         const status = document.createElement('div');
         render(status, [tag('p', null, withCode('Use `kubectl <x>`.'))]);
         return status.querySelector('p').innerHTML;

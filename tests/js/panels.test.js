@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
 import { computeDifferences } from '../../static/js/sandbox/compare/numbers.js';
-import { commandsIn } from '../../static/js/sandbox/terminal/syntax.js';
+import { lineOfError } from '../../static/js/sandbox/editor/error_lines.js';
 import * as counter from '../../static/js/sandbox/panels/counter.js';
 import * as faultmenu from '../../static/js/sandbox/panels/faultmenu.js';
-import { lineOfError } from '../../static/js/sandbox/editor/error_lines.js';
 import * as ideas from '../../static/js/sandbox/panels/ideas.js';
 import * as metrics from '../../static/js/sandbox/panels/metrics.js';
-import { tag } from '../../static/js/sandbox/stage/tag.js';
+import { commandsIn } from '../../static/js/sandbox/terminal/syntax.js';
+import { tag } from '../../static/js/shared/tag.js';
 import { keysOf, textsOf } from './support.js';
 
 const withMetrics = (shop) => ({ tables: { metrics: { shop } }, at: 1, number: 1 });

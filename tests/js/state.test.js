@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
-import { formatInstant, setClockStart } from '../../static/js/sandbox/stage/tag.js';
 import { chooseInterval } from '../../static/js/sandbox/state/pacing.js';
 import { Playback } from '../../static/js/sandbox/state/playback.js';
 import {
@@ -14,6 +13,7 @@ import {
 import { applyFrame, readProjection, rowsOf } from '../../static/js/sandbox/state/projection.js';
 import { Terminal } from '../../static/js/sandbox/state/terminal.js';
 import { findCurrentTurningPoint } from '../../static/js/sandbox/state/turning_points.js';
+import { formatInstant, setClockStart } from '../../static/js/shared/tag.js';
 
 describe('projection', () => {
   test('a frame merges fields and removes rows without changing the old projection', () => {

@@ -1,4 +1,4 @@
-/** Recorded projections, and helpers that read the trees of `stage/tag.js`. */
+/** Recorded projections, and helpers that read the trees of `shared/tag.js`. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inset, overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';

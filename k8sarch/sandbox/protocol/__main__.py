@@ -7,7 +7,7 @@ from k8sarch.sandbox.protocol.reference import generate_reference
 from k8sarch.sandbox.protocol.typescript import generate_declarations
 
 GENERATORS = {
-    "static/js/sandbox/connection/protocol.d.ts": generate_declarations,
+    "static/js/shared/protocol.d.ts": generate_declarations,
     "docs/reference/protocol.md": generate_reference,
 }
 

@@ -43,7 +43,7 @@ request in `do`, and the server its message in `kind`:
 - The owner of a sandbox has the right `drive`. An instructor has `travel` in the replay of an exam and in a
   lecture that has ended. Others have `watch` at most.
 - Types are written as in TypeScript, where `?` marks a key that may be missing.
-  `static/js/sandbox/connection/protocol.d.ts` has those that are not on this page, such as the rows.
+  `static/js/shared/protocol.d.ts` has those that are not on this page, such as the rows.
 
 `k8sarch/sandbox/web/consumers.py` carries out the requests. `engine/core/frames.py` makes projections and
 frames, and `engine/delivery/connections.py` sends them. In the page, `static/js/sandbox/actions/` sends and

@@ -2,7 +2,7 @@
 
 A paused or idle cluster sends nothing, and a browser does not tell its page when the network is gone. So a
 socket that has been quiet for BEAT_PERIOD seconds gets BEAT. If the page
-(static/js/sandbox/connection/heartbeat.js) hears nothing for longer, it treats the connection as lost.
+(static/js/shared/heartbeat.js) hears nothing for longer, it treats the connection as lost.
 Heartbeats bypass the consumer and its count of unacknowledged messages.
 """
 

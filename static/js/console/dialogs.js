@@ -2,7 +2,7 @@
  * The dialogs of the console. A button with data-dialog opens the one with that ID, and its other data
  * attributes fill in the fields of the same names.
  */
-import { closestToTarget } from '../sandbox/dom.js';
+import { closestToTarget } from '../shared/dom.js';
 
 document.addEventListener('click', (event) => {
   closestToTarget(event, '[data-close]')?.closest('dialog')?.close();

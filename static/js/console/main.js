@@ -1,6 +1,6 @@
 /** The console of a class: its socket, the selected learner, and the order of the tiles. */
-import { closestToTarget, requireElement } from '../sandbox/dom.js';
-import { t } from '../sandbox/i18n.js';
+import { closestToTarget, requireElement } from '../shared/dom.js';
+import { t } from '../shared/i18n.js';
 import './dialogs.js';
 import { arrange } from './order.js';
 

@@ -3,9 +3,9 @@ import { chooseSceneForPicks, listenForPicks, readPicks } from '../lesson/picks.
 import { Player } from '../lesson/player.js';
 import { listenForScales, paintScale } from '../lesson/prediction.js';
 import { FRAME_DURATION } from '../lesson/tour.js';
-import { closestToTarget, requireElement } from '../sandbox/dom.js';
 import { stage } from '../sandbox/main.js';
-import { prefersReducedMotion } from '../sandbox/stage/motion.js';
+import { closestToTarget, requireElement } from '../shared/dom.js';
+import { prefersReducedMotion } from '../shared/motion.js';
 
 const VERDICT_INTERVAL = 25; // milliseconds for each follower; requests all at once would delay the next slide
 

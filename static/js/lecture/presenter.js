@@ -3,10 +3,10 @@
  * the one that was used last leads, and the others show its step.
  */
 import { lesson } from '../lesson/main.js';
-import { closestToTarget, requireElement } from '../sandbox/dom.js';
-import { t } from '../sandbox/i18n.js';
 import { stage } from '../sandbox/main.js';
-import { inMinutes } from '../sandbox/stage/tag.js';
+import { closestToTarget, requireElement } from '../shared/dom.js';
+import { t } from '../shared/i18n.js';
+import { inMinutes } from '../shared/tag.js';
 
 // In milliseconds.
 const RETRY_DELAY = 2000;

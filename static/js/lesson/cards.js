@@ -2,9 +2,9 @@
  * The cards of the step "Explain". The learner drags one, moves it by the arrow keys, or chooses two to
  * exchange them. The form sends the cards in the order of the page; the first places form the answer.
  */
-import { closestToTarget } from '../sandbox/dom.js';
-import { readStored, store } from '../sandbox/state/storage.js';
-import { t } from '../sandbox/i18n.js';
+import { closestToTarget } from '../shared/dom.js';
+import { t } from '../shared/i18n.js';
+import { readStored, store } from '../shared/storage.js';
 
 const DRAG_THRESHOLD = 5; // px that the pointer moves before a click becomes a drag
 

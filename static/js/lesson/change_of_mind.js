@@ -1,9 +1,9 @@
 /** Offers to change a prediction at a turning point that speaks against it. Nobody has to answer. */
-import { inMinutes } from '../sandbox/stage/tag.js';
-import { t } from '../sandbox/i18n.js';
+import { t } from '../shared/i18n.js';
+import { inMinutes } from '../shared/tag.js';
 
-/** @import { Verdict } from '../sandbox/connection/protocol.js' */
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
+/** @import { Verdict } from '../shared/protocol.js' */
 
 /**
  * Show the first form that the turning point of the step speaks against.

@@ -1,6 +1,6 @@
 /** A question of an exam. It has the controls of a lesson, and saves each change of the answer at once. */
-import { closestToTarget, requireElement } from '../sandbox/dom.js';
-import { t } from '../sandbox/i18n.js';
+import { closestToTarget, requireElement } from '../shared/dom.js';
+import { t } from '../shared/i18n.js';
 import './cards.js';
 import { fillInPick, readPicks } from './picks.js';
 import { Player } from './player.js';

@@ -2,8 +2,8 @@
  * Reports when the learner looks at what a hint asks for: a selected thing, or a part of the page under the
  * pointer or with the focus.
  */
-import { closestToTarget } from '../sandbox/dom.js';
-import { matchesReference } from '../sandbox/scenes/kit/references.js';
+import { closestToTarget } from '../shared/dom.js';
+import { matchesReference } from '../shared/references.js';
 
 /** @import { Stage } from '../sandbox/api.js' */
 

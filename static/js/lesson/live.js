@@ -1,8 +1,8 @@
 /** The picture of a lesson that has a live cluster. Text and cluster follow each other. */
-import { closestToTarget } from '../sandbox/dom.js';
-import { t } from '../sandbox/i18n.js';
 import { drawResultLine } from '../sandbox/panels/result.js';
-import { render } from '../sandbox/stage/svg.js';
+import { closestToTarget } from '../shared/dom.js';
+import { t } from '../shared/i18n.js';
+import { render } from '../shared/svg.js';
 import { offerChange } from './change_of_mind.js';
 import { watchHintTarget } from './hint_target.js';
 import { chooseSceneForPicks, listenForPicks, readPicks } from './picks.js';

@@ -2,9 +2,9 @@
  * The lesson frame: one step of text, its main button, and the picture. The server renders the steps, and their
  * forms also work without this file.
  */
-import { closestToTarget, requireElement } from '../sandbox/dom.js';
-import { t } from '../sandbox/i18n.js';
 import { stage } from '../sandbox/main.js';
+import { closestToTarget, requireElement } from '../shared/dom.js';
+import { t } from '../shared/i18n.js';
 import { restoreCards } from './cards.js';
 import { LivePicture } from './live.js';
 import { findOwnAction, MainButton } from './main_button.js';

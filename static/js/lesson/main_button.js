@@ -1,6 +1,6 @@
 /** The one button that leads through a lesson. Its label says what will happen. */
-import { requireElement } from '../sandbox/dom.js';
-import { render } from '../sandbox/stage/svg.js';
+import { requireElement } from '../shared/dom.js';
+import { render } from '../shared/svg.js';
 
 /**
  * @typedef {object} Action

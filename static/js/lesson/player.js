@@ -1,14 +1,14 @@
 /** Draws the recorded frames of a tour, a slider or a design test (k8sarch/sandbox/engine/jobs/tours.py). */
-import { requireElement } from '../sandbox/dom.js';
 import { drawOverview } from '../sandbox/scenes/cluster/overview.js';
 import { SCENES } from '../sandbox/scenes/index.js';
 import { boxAround, fitScene } from '../sandbox/stage/fit.js';
 import { measureLetters } from '../sandbox/stage/letter_widths.js';
-import { prefersReducedMotion } from '../sandbox/stage/motion.js';
 import { bringIntoView } from '../sandbox/stage/stage.js';
-import { render } from '../sandbox/stage/svg.js';
-import { setLetterWidths, tag } from '../sandbox/stage/tag.js';
 import { withSystemRows } from '../sandbox/state/projection.js';
+import { requireElement } from '../shared/dom.js';
+import { prefersReducedMotion } from '../shared/motion.js';
+import { render } from '../shared/svg.js';
+import { setLetterWidths, tag } from '../shared/tag.js';
 
 /** @import { Input, Scene, Viewer } from '../sandbox/scenes/index.js' */
 /** @typedef {Pick<Input, 'projection' | 'tables' | 'focus' | 'now'> & {scene: string, second?: number}} Frame */

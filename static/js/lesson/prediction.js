@@ -1,6 +1,6 @@
 /** The prediction: the number on its scale, and its mark on the timeline. */
-import { t } from '../sandbox/i18n.js';
 import { listPredictionMarks } from '../sandbox/panels/labels.js';
+import { t } from '../shared/i18n.js';
 
 /**
  * A prediction, as the server sends it: seconds after the event, the number to which it was changed, when the

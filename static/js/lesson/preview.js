@@ -2,7 +2,7 @@
  * For authors: reloads the page when a file of the course is saved, and shows what is wrong with its file.
  * See courses/preview.py.
  */
-import { requireElement } from '../sandbox/dom.js';
+import { requireElement } from '../shared/dom.js';
 
 const POLL_PERIOD = 500; // ms
 

@@ -1,7 +1,7 @@
 /** Plays the run of a slider or of a design test in the picture, with a cursor in its charts. */
-import { requireElement } from '../sandbox/dom.js';
-import { t } from '../sandbox/i18n.js';
-import { prefersReducedMotion } from '../sandbox/stage/motion.js';
+import { requireElement } from '../shared/dom.js';
+import { t } from '../shared/i18n.js';
+import { prefersReducedMotion } from '../shared/motion.js';
 import { Player } from './player.js';
 
 /** @import { Action } from './main_button.js' */

@@ -1,6 +1,6 @@
 /** Sliders: shows the result for the chosen values. The server renders it, and computes it if nobody has yet. */
-import { requireElement } from '../sandbox/dom.js';
-import { t } from '../sandbox/i18n.js';
+import { requireElement } from '../shared/dom.js';
+import { t } from '../shared/i18n.js';
 
 const SETTLE = 150; // milliseconds in which the thumb has to rest, so that passing a value starts no run
 const ASK_AGAIN = 300;

@@ -1,6 +1,6 @@
 /** The terminal in a step. It shows the commands that were given in this step, and takes others. */
-import { requireElement } from '../sandbox/dom.js';
-import { listenForCommands, markCommands } from '../sandbox/terminal/text_commands.js';
+import { requireElement } from '../shared/dom.js';
+import { listenForCommands, markCommands } from '../shared/text_commands.js';
 
 /** @import { Stage } from '../sandbox/api.js' */
 /** @import { Entry } from '../sandbox/state/terminal.js' */

@@ -1,12 +1,12 @@
 /** Lists the steps of a lesson, shows one at a time, and gives it an address. */
-import { requireElement } from '../sandbox/dom.js';
-import { t } from '../sandbox/i18n.js';
-import { render } from '../sandbox/stage/svg.js';
-import { tag } from '../sandbox/stage/tag.js';
+import { requireElement } from '../shared/dom.js';
+import { t } from '../shared/i18n.js';
+import { render } from '../shared/svg.js';
+import { tag } from '../shared/tag.js';
 import { orderTaskSteps } from './task_steps.js';
 
-/** @import { Verdict } from '../sandbox/connection/protocol.js' */
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
+/** @import { Verdict } from '../shared/protocol.js' */
 
 /**
  * @typedef {object} Step

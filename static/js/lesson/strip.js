@@ -2,7 +2,7 @@
  * Keeps the steps up to date. The server renders all of them after each answer, and whenever the page asks.
  * Only those that have changed are replaced, so the others keep their focus and what the learner has entered.
  */
-import { requireElement } from '../sandbox/dom.js';
+import { requireElement } from '../shared/dom.js';
 
 const REFRESH_AFTER = 400; // milliseconds; the server saves the cluster's report first
 const RETRY_AFTER = 3000;

@@ -1,16 +1,16 @@
 /** The task of a lesson in its live cluster: what the main button does, and what the step says about it. */
 import { CircleCheck } from 'lucide';
-import { closestToTarget, requireElement } from '../sandbox/dom.js';
-import { t } from '../sandbox/i18n.js';
 import { inlineIcon } from '../sandbox/scenes/kit/icons.js';
-import { render } from '../sandbox/stage/svg.js';
-import { tag, withCode } from '../sandbox/stage/tag.js';
+import { closestToTarget, requireElement } from '../shared/dom.js';
+import { t } from '../shared/i18n.js';
+import { render } from '../shared/svg.js';
+import { tag, withCode } from '../shared/tag.js';
 import { StepTerminal } from './step_terminal.js';
 import { parseFault } from './task_steps.js';
 
 /** @import { Stage } from '../sandbox/api.js' */
-/** @import { NextCommand, Verdict } from '../sandbox/connection/protocol.js' */
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
+/** @import { NextCommand, Verdict } from '../shared/protocol.js' */
 /** @import { Action } from './main_button.js' */
 /** @import { Step, Steps } from './steps.js' */
 

@@ -1,7 +1,7 @@
 /** The steps of a task in the order of the learner's history. Pure. */
 
-/** @import { NextCommand, Verdict } from '../sandbox/connection/protocol.js' */
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
+/** @import { NextCommand, Verdict } from '../shared/protocol.js' */
 
 /**
  * A part of the task by its index, or a turning point. `at` is the instant that the picture shows with it, in

@@ -1,10 +1,10 @@
 /** The picture of a guided tour, and the questions in its steps. */
-import { closestToTarget, requireElement } from '../sandbox/dom.js';
-import { t } from '../sandbox/i18n.js';
-import { prefersReducedMotion } from '../sandbox/stage/motion.js';
-import { render } from '../sandbox/stage/svg.js';
-import { inMinutes, tag } from '../sandbox/stage/tag.js';
 import { drawCommand } from '../sandbox/terminal/transcript.js';
+import { closestToTarget, requireElement } from '../shared/dom.js';
+import { t } from '../shared/i18n.js';
+import { prefersReducedMotion } from '../shared/motion.js';
+import { render } from '../shared/svg.js';
+import { inMinutes, tag } from '../shared/tag.js';
 import { Player } from './player.js';
 
 /** @import { Lesson, Picture } from './main.js' */

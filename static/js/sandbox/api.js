@@ -6,7 +6,7 @@ import { createInlineTerminal, openEditor, typeCommand } from './actions/termina
 import { setScene } from './state/scene.js';
 import { findCurrentTurningPoint } from './state/turning_points.js';
 
-/** @import { Request } from './connection/protocol.js' */
+/** @import { Request } from '../shared/protocol.js' */
 /** @import { Events } from './state/events.js' */
 /** @import { Page } from './state/page.js' */
 /** @import { Picks } from './state/selection.js' */

@@ -2,6 +2,9 @@
  * Starts the stage of the page, and connects its modules: socket → projection → scene → page, and gestures →
  * socket. Other scripts of the page import `stage` from here.
  */
+import { t } from '../shared/i18n.js';
+import { prefersReducedMotion } from '../shared/motion.js';
+import { setClockStart, setLetterWidths } from '../shared/tag.js';
 import { toggleConsequences } from './actions/causes.js';
 import { followDeepLink, parseDeepLink } from './actions/deep_link.js';
 import { listenForResizing } from './actions/divider.js';
@@ -15,14 +18,11 @@ import { drawDepth, followHistory, receiveView } from './components/depth.js';
 import { sendDetailLevel } from './connection/detail_level.js';
 import { receive } from './connection/receive.js';
 import { connect as connectSocket } from './connection/socket.js';
-import { t } from './i18n.js';
 import { drawPanels } from './panels/index.js';
 import { showToast } from './panels/notices.js';
 import { measureLetters } from './stage/letter_widths.js';
 import { animateMessages } from './stage/messages.js';
-import { prefersReducedMotion } from './stage/motion.js';
 import { clearStage, drawStage } from './stage/stage.js';
-import { setClockStart, setLetterWidths } from './stage/tag.js';
 import { chooseInterval } from './state/pacing.js';
 import { Page } from './state/page.js';
 import { instantAt } from './state/playhead.js';

@@ -3,10 +3,10 @@
  * htmx updates its parts. The bar can be read and answered without this file.
  */
 import { areLettersOn } from '../sandbox/actions/keymap.js';
-import { openSocket } from '../sandbox/connection/heartbeat.js';
 import { stage } from '../sandbox/main.js';
-import { readStored, store } from '../sandbox/state/storage.js';
-import { t } from '../sandbox/i18n.js';
+import { openSocket } from '../shared/heartbeat.js';
+import { t } from '../shared/i18n.js';
+import { readStored, store } from '../shared/storage.js';
 
 htmx.createWebSocket = openSocket;
 

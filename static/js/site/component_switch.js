@@ -1,9 +1,9 @@
 /** The experiment on the reference page of a component: stop the component, run a command, start it again. */
-import { requireElement } from '../sandbox/dom.js';
-import { t } from '../sandbox/i18n.js';
 import { stage } from '../sandbox/main.js';
+import { requireElement } from '../shared/dom.js';
+import { t } from '../shared/i18n.js';
 
-/** @import { Request } from '../sandbox/connection/protocol.js' */
+/** @import { Request } from '../shared/protocol.js' */
 
 const experiment = requireElement('[data-component]');
 const componentSwitch = requireElement('[role="switch"]', experiment);

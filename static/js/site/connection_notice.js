@@ -3,8 +3,8 @@
  * the class needs another layout.
  */
 
-import { openSocket } from '../sandbox/connection/heartbeat.js';
-import { t } from '../sandbox/i18n.js';
+import { openSocket } from '../shared/heartbeat.js';
+import { t } from '../shared/i18n.js';
 
 htmx.createWebSocket = openSocket;
 

@@ -1,5 +1,5 @@
 /** Scales the projector's content so that it fits the screen. */
-import { requireElement } from '../sandbox/dom.js';
+import { requireElement } from '../shared/dom.js';
 
 const QUESTION_SIZES = { max: 76, min: 32, step: 4 }; // px at 1440 x 900
 const SCALES = { max: 1, min: 0.5, step: 0.05 };

@@ -1,7 +1,7 @@
 /** A practice task: shows the answer to "Check my work" or to a request for a hint, or that none came. */
-import { focusElement, requireElement } from '../sandbox/dom.js';
 import { stage } from '../sandbox/main.js';
-import { listenForCommands, markCommands } from '../sandbox/terminal/text_commands.js';
+import { focusElement, requireElement } from '../shared/dom.js';
+import { listenForCommands, markCommands } from '../shared/text_commands.js';
 
 const task = requireElement('#task');
 const unreachable = requireElement('[data-unreachable]');

@@ -37,7 +37,7 @@ BACK_OFF = 10.0
 SETTLE = 3.0  # between two failures, after everybody is back
 SETTLES_WITHIN = 180.0  # otherwise the run ends
 CLICK_EACH = 15.0
-# as a page does it: static/js/sandbox/connection/heartbeat.js and socket.js
+# as a page does it: static/js/shared/heartbeat.js and socket.js
 SILENCE_MAX, FIRST_WAIT, LONGEST_WAIT = 8.0, 0.5, 10.0
 SERVER_FAILURES = ("kill", "freeze", "terminate")
 FAILURES = (*SERVER_FAILURES, "restart PostgreSQL", "kill", "terminate", "restart Valkey", "kill")  # in turn

@@ -1,6 +1,6 @@
 /** Actions that switch, delete and compare branches. */
+import { t } from '../../shared/i18n.js';
 import { closeMessages } from '../components/depth.js';
-import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
 import { send } from './send.js';
 

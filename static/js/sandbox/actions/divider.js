@@ -1,5 +1,5 @@
 /** The divider of the workbench. It follows the pointer and the arrow keys, and the browser remembers its place. */
-import { readStored, store } from '../state/storage.js';
+import { readStored, store } from '../../shared/storage.js';
 
 /** @import { Page } from '../state/page.js' */
 

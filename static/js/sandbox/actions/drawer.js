@@ -1,6 +1,6 @@
 /** Actions of the panel and its tabs. */
-import { focusElement } from '../dom.js';
-import { t } from '../i18n.js';
+import { focusElement } from '../../shared/dom.js';
+import { t } from '../../shared/i18n.js';
 import { drawFrame } from '../panels/frame.js';
 import { showToast } from '../panels/notices.js';
 

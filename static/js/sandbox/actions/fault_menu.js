@@ -1,7 +1,7 @@
 /** Opens, places and closes the fault menu of a machine. */
-import { focusElement } from '../dom.js';
+import { focusElement } from '../../shared/dom.js';
+import { render } from '../../shared/svg.js';
 import * as faultmenu from '../panels/faultmenu.js';
-import { render } from '../stage/svg.js';
 import { rowOf } from '../state/projection.js';
 
 /** @import { Page } from '../state/page.js' */

@@ -2,7 +2,7 @@
  * Keeps the keyboard focus on the stage. Tab reaches only one thing in the picture, the tab stop. From there,
  * other keys move to the *items*: the things (data-see) and the other elements that have data-walk.
  */
-import { closestToTarget, focusElement } from '../dom.js';
+import { closestToTarget, focusElement } from '../../shared/dom.js';
 
 const ITEMS = '[data-see], [data-walk]';
 const TAB_STOP = '[data-see][tabindex="0"]';

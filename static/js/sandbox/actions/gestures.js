@@ -6,8 +6,8 @@
  * - data-see marks a thing that can be selected, by its reference ("pods/shop/web-x").
  * - data-shape marks a word of the text that names such things. Its reference may contain *.
  */
-import { closestToTarget } from '../dom.js';
-import { matchesReference } from '../scenes/kit/references.js';
+import { closestToTarget } from '../../shared/dom.js';
+import { matchesReference } from '../../shared/references.js';
 import { closeMenu } from './fault_menu.js';
 import { moveTabStop, trackFocus } from './focus.js';
 import { act } from './index.js';

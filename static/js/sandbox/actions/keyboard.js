@@ -1,5 +1,5 @@
 /** Turns keys into actions, and moves the focus within the picture and the fault menu. */
-import { focusElement } from '../dom.js';
+import { focusElement } from '../../shared/dom.js';
 import { closeMenu } from './fault_menu.js';
 import { findNearestItem, findSiblingItem } from './focus.js';
 import { act } from './index.js';

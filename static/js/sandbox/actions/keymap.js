@@ -1,5 +1,5 @@
 /** Keyboard shortcuts, and the setting that switches single-character shortcuts off. */
-import { readStored, store } from '../state/storage.js';
+import { readStored, store } from '../../shared/storage.js';
 
 const LETTERS_STORAGE_KEY = 'k8sarch-letters';
 

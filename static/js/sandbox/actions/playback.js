@@ -1,11 +1,11 @@
 /** Actions that control the clock and move in time. */
-import { formatNumber, t } from '../i18n.js';
+import { formatNumber, t } from '../../shared/i18n.js';
+import { prefersReducedMotion } from '../../shared/motion.js';
 import { showToast } from '../panels/notices.js';
-import { prefersReducedMotion } from '../stage/motion.js';
 import { findCurrentTurningPoint, listTurningPoints } from '../state/turning_points.js';
 import { send, trySend } from './send.js';
 
-/** @import { Request } from '../connection/protocol.js' */
+/** @import { Request } from '../../shared/protocol.js' */
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
 

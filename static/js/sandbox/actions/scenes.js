@@ -1,6 +1,6 @@
 /** Chooses the scene that the stage shows. */
+import { t } from '../../shared/i18n.js';
 import { closeMessages } from '../components/depth.js';
-import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
 import { SCENES } from '../scenes/index.js';
 import { setScene } from '../state/scene.js';

@@ -2,7 +2,7 @@
  * Moves in time when the user drags on the timeline or presses keys. The timeline follows the pointer at
  * once; the server is asked at most ten times per second, always for the newest position.
  */
-import { closestToTarget } from '../dom.js';
+import { closestToTarget } from '../../shared/dom.js';
 import { instantAt, instantForKey, positionOf } from '../panels/axis.js';
 import * as playhead from '../state/playhead.js';
 import { goTo } from './playback.js';

@@ -1,9 +1,9 @@
 /** Actions that select, highlight and open the things on the stage. */
+import { t } from '../../shared/i18n.js';
+import { matchesReference } from '../../shared/references.js';
 import { closeMessages, openMessages, toggleKind, toggleLine } from '../components/depth.js';
-import { t } from '../i18n.js';
 import { placeCard } from '../panels/frame.js';
 import { showToast } from '../panels/notices.js';
-import { matchesReference } from '../scenes/kit/references.js';
 import { showOnly } from './branches.js';
 import { requestCauses, toggleConsequences } from './causes.js';
 import { openTab } from './drawer.js';

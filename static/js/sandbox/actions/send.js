@@ -1,7 +1,7 @@
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
 import { showToast } from '../panels/notices.js';
 
-/** @import { Request } from '../connection/protocol.js' */
+/** @import { Request } from '../../shared/protocol.js' */
 /** @import { Page } from '../state/page.js' */
 
 /**

@@ -1,5 +1,5 @@
 /** Actions of the terminal and of the editor. Their code is in terminal/ and editor/, and loads on first use. */
-import { loadStylesheet } from '../stylesheets.js';
+import { loadStylesheet } from '../../shared/stylesheets.js';
 import { openTab } from './drawer.js';
 
 /** @import { Page } from '../state/page.js' */

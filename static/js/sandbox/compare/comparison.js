@@ -2,7 +2,7 @@
  * Shows and hides the comparison of two branches. Loads the drawing code and its stylesheet when first
  * needed.
  */
-import { loadStylesheet } from '../stylesheets.js';
+import { loadStylesheet } from '../../shared/stylesheets.js';
 
 /** @import { Page } from '../state/page.js' */
 

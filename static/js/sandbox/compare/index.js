@@ -1,16 +1,16 @@
 /** Compares two branches: two small stages, a table of differences, a summary, and a shared time axis. */
+import { t } from '../../shared/i18n.js';
+import { render } from '../../shared/svg.js';
+import { inSeconds, tag } from '../../shared/tag.js';
 import { draw as drawCluster } from '../scenes/cluster/index.js';
 import { fitScene } from '../stage/fit.js';
 import { rowOf } from '../state/projection.js';
-import { render } from '../stage/svg.js';
-import { inSeconds, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
 import * as axis from './axis.js';
 import { computeDifferences } from './numbers.js';
 import { findFork, summarise } from './sentences.js';
 
+/** @import { Tree } from '../../shared/tag.js' */
 /** @import { Size } from '../stage/stage.js' */
-/** @import { Tree } from '../stage/tag.js' */
 /** @import { Page } from '../state/page.js' */
 /** @import { Half } from './numbers.js' */
 /** @import { Fork } from './sentences.js' */

@@ -1,10 +1,10 @@
 /** Computes the table of differences between two branches at one instant, from recorded facts. Pure. */
+import { t } from '../../shared/i18n.js';
+import { inSeconds } from '../../shared/tag.js';
 import { getTracks } from '../state/branches.js';
 import { rowOf } from '../state/projection.js';
-import { inSeconds } from '../stage/tag.js';
-import { t } from '../i18n.js';
 
-/** @import { BandRow, Branch, TallyRow } from '../connection/protocol.js' */
+/** @import { BandRow, Branch, TallyRow } from '../../shared/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
 /**

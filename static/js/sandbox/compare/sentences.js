@@ -1,11 +1,11 @@
 /**
  * Summarises the differences between two branches. The sentences state recorded facts, never causes. Pure.
  */
-import { inSeconds } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { inSeconds } from '../../shared/tag.js';
 import { getSegments, measureShortage } from './numbers.js';
 
-/** @import { BandRow } from '../connection/protocol.js' */
+/** @import { BandRow } from '../../shared/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 /** @import { Half } from './numbers.js' */
 

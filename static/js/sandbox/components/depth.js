@@ -5,14 +5,14 @@
  *
  * The open view is an entry in the browser's history, so Back returns to the map.
  */
-import { render } from '../stage/svg.js';
-import { tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { loadStylesheet } from '../../shared/stylesheets.js';
+import { render } from '../../shared/svg.js';
+import { tag } from '../../shared/tag.js';
 import { MAP } from '../state/depths.js';
-import { loadStylesheet } from '../stylesheets.js';
 import { crumbsOf } from './crumbs.js';
 
-/** @import { ComponentViewMessage } from '../connection/protocol.js' */
+/** @import { ComponentViewMessage } from '../../shared/protocol.js' */
 /** @import { Depth } from '../state/depths.js' */
 /** @import { Page } from '../state/page.js' */
 

@@ -1,11 +1,11 @@
 /** Draws the view of messages: its header, and the sequence of messages.js. */
-import { focusElement } from '../dom.js';
-import { tag } from '../stage/tag.js';
+import { focusElement } from '../../shared/dom.js';
+import { tag } from '../../shared/tag.js';
 import { crumbsOf } from './crumbs.js';
 import * as messages from './messages.js';
 import { drawHeader } from './parts.js';
 
-/** @import { ComponentViewMessage } from '../connection/protocol.js' */
+/** @import { ComponentViewMessage } from '../../shared/protocol.js' */
 /** @import { Page } from '../state/page.js' */
 
 /**

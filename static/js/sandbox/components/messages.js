@@ -1,10 +1,10 @@
 /** A sequence diagram of the messages between selected components. Pure. */
+import { formatDecimal, t } from '../../shared/i18n.js';
+import { tag } from '../../shared/tag.js';
 import { messageGlyph } from '../stage/glyphs.js';
-import { tag } from '../stage/tag.js';
-import { formatDecimal, t } from '../i18n.js';
 import { drawSequence, formatAddress } from './sequence.js';
 
-/** @import { SequenceView } from '../connection/protocol.js' */
+/** @import { SequenceView } from '../../shared/protocol.js' */
 
 const LIFELINES_MAX = 8;
 

@@ -1,8 +1,8 @@
 /** The header of the view of messages, and the colours of Raft terms. Pure. */
-import { tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { tag } from '../../shared/tag.js';
 
-/** @import { AbsentView, SequenceView } from '../connection/protocol.js' */
+/** @import { AbsentView, SequenceView } from '../../shared/protocol.js' */
 
 /**
  * CSS class for the colour of a Raft term.

@@ -1,8 +1,8 @@
 /** Requests that the server answers with a message of their own kind, as promises. */
 
+/** @import { Request } from '../../shared/protocol.js' */
 /** @import { EventDetails } from '../state/events.js' */
 /** @import { Page } from '../state/page.js' */
-/** @import { Request } from './protocol.js' */
 
 /** @typedef {'completions' | 'fields' | 'problems'} ReplyKind */
 

@@ -1,13 +1,13 @@
 /**
  * Replaces socket.js on the page of a moment, which has no running cluster. It answers from JSON in the page.
  */
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
 import { listRows } from '../state/projection.js';
 import { Recording } from './recording.js';
 import { CONNECTED } from './socket.js';
 
+/** @import { BecauseMessage, CausedMessage, ChainLink, ProjectionMessage, SceneMessage, ServerMessage } from '../../shared/protocol.js' */
 /** @import { SceneTables } from '../scenes/index.js' */
-/** @import { BecauseMessage, CausedMessage, ChainLink, ProjectionMessage, SceneMessage, ServerMessage } from './protocol.js' */
 /** @import { Connect } from './socket.js' */
 
 /**

@@ -1,13 +1,13 @@
 /** Applies messages from the server to the state of the page. Nothing is drawn here. */
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
 import { applyFrame, latestEvents, readProjection } from '../state/projection.js';
 import { listTurningPoints } from '../state/turning_points.js';
 import { suggestPodName } from '../terminal/hints.js';
 
+/** @import * as protocol from '../../shared/protocol.js' */
 /** @import { Page } from '../state/page.js' */
 /** @import { Output } from '../state/terminal.js' */
 /** @import { TurningPoint } from '../state/turning_points.js' */
-/** @import * as protocol from './protocol.js' */
 
 /**
  * What a message causes besides a change of state. main.js provides these, so that this module imports no code

@@ -1,7 +1,7 @@
 /** Plays the turning points around an embedded moment (k8sarch/sandbox/engine/jobs/moments.py). */
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
 
-/** @import { Request, ServerMessage } from './protocol.js' */
+/** @import { Request, ServerMessage } from '../../shared/protocol.js' */
 /** @import { SavedMoment } from './moment_source.js' */
 /** @typedef {Pick<SavedMoment, 'projection' | 'scenes'>} Frame */
 

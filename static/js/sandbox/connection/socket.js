@@ -4,11 +4,11 @@
  * Close codes from 4400 are refusals by the server (4404 not found or no access, 4429 too many viewers). They
  * are shown, and the page does not reconnect.
  */
-import { t } from '../i18n.js';
-import { openSocket } from './heartbeat.js';
+import { openSocket } from '../../shared/heartbeat.js';
+import { t } from '../../shared/i18n.js';
 
+/** @import { Request, ServerMessage } from '../../shared/protocol.js' */
 /** @import { Connection } from '../state/connection.js' */
-/** @import { Request, ServerMessage } from './protocol.js' */
 
 /** @typedef {Pick<Connection, 'isOpen' | 'lostAt' | 'retryAt' | 'finalError' | 'lastError'>} Status */
 

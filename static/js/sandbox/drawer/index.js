@@ -1,11 +1,11 @@
 /** The record tabs of the drawer (YAML and revisions). Pure. */
-import { formatInstant, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { formatInstant, tag } from '../../shared/tag.js';
 import * as revisions from './revisions.js';
 import * as yaml from './yaml.js';
 
-/** @import { ReadMessage } from '../connection/protocol.js' */
-/** @import { Children, Content } from '../stage/tag.js' */
+/** @import { ReadMessage } from '../../shared/protocol.js' */
+/** @import { Children, Content } from '../../shared/tag.js' */
 /** @import { Page } from '../state/page.js' */
 
 /**

@@ -1,6 +1,6 @@
 /** Links from a record to the timeline and to its causes. Pure. */
-import { formatInstant, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { formatInstant, tag } from '../../shared/tag.js';
 
 /**
  * Readable names of Kubernetes users.

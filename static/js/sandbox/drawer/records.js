@@ -4,8 +4,8 @@
  */
 import { draw } from './index.js';
 
-/** @import { ReadMessage } from '../connection/protocol.js' */
-/** @import { Content } from '../stage/tag.js' */
+/** @import { ReadMessage } from '../../shared/protocol.js' */
+/** @import { Content } from '../../shared/tag.js' */
 /** @import { Page } from '../state/page.js' */
 
 /**

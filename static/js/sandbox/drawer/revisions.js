@@ -1,9 +1,9 @@
 /** The stored revisions of an object, newest first: author, time, and changed fields as a diff. Pure. */
-import { tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { tag } from '../../shared/tag.js';
 import { instantButton, whyButton, formatWriter } from './links.js';
 
-/** @import { RevisionEntry, RevisionsRecord } from '../connection/protocol.js' */
+/** @import { RevisionEntry, RevisionsRecord } from '../../shared/protocol.js' */
 
 /** @param {RevisionsRecord} view */
 export function draw(view) {

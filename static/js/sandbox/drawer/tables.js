@@ -1,12 +1,12 @@
 /** The stage as tables, for screen readers and for people who prefer text. Pure. */
+import { t } from '../../shared/i18n.js';
+import { formatInstant, inSeconds, tag } from '../../shared/tag.js';
 import { listTimers } from '../panels/timers.js';
-import { latestEvents, rowsOf } from '../state/projection.js';
 import { componentState, podState, machineState } from '../stage/states.js';
-import { formatInstant, inSeconds, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { latestEvents, rowsOf } from '../state/projection.js';
 
-/** @import { MachineRow } from '../connection/protocol.js' */
-/** @import { Content, Tree } from '../stage/tag.js' */
+/** @import { MachineRow } from '../../shared/protocol.js' */
+/** @import { Content, Tree } from '../../shared/tag.js' */
 /** @import { Projection } from '../state/projection.js' */
 
 /** @typedef {[key: string, cells: Content[]]} TableRow */

@@ -1,8 +1,8 @@
 /** An object as YAML, highlighted by weight and brightness rather than by colour alone. Pure. */
-import { tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { tag } from '../../shared/tag.js';
 
-/** @import { DocumentRecord } from '../connection/protocol.js' */
+/** @import { DocumentRecord } from '../../shared/protocol.js' */
 
 const LINE = /^(\s*(?:- )*)([^\s:#"][^:]*|"(?:[^"\\]|\\.)*")(:)(?: (.*))?$/;
 

@@ -6,16 +6,16 @@ import { forceLinting, linter, lintGutter } from '@codemirror/lint';
 import { searchKeymap } from '@codemirror/search';
 import { Compartment } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
-import { t } from '../i18n.js';
-import { render } from '../stage/svg.js';
-import { classes, tag } from '../stage/tag.js';
-import { readStored, store } from '../state/storage.js';
+import { t } from '../../shared/i18n.js';
+import { readStored, store } from '../../shared/storage.js';
+import { render } from '../../shared/svg.js';
+import { classes, tag } from '../../shared/tag.js';
 import { lineOfError } from './error_lines.js';
 import { createCompletion, requestProblems } from './schema.js';
 import { theme } from './theme.js';
 
 /** @import { Transaction } from '@codemirror/state' */
-/** @import { Tree } from '../stage/tag.js' */
+/** @import { Tree } from '../../shared/tag.js' */
 /** @import { Page } from '../state/page.js' */
 
 /**

@@ -1,8 +1,8 @@
 /** The Editor tab: a manifest that the browser keeps, and that a button applies. */
+import { t } from '../../shared/i18n.js';
+import { readStored, store } from '../../shared/storage.js';
 import { applyManifest } from '../actions/commands.js';
-import { t } from '../i18n.js';
 import { findOwnService } from '../state/projection.js';
-import { readStored, store } from '../state/storage.js';
 import { Editor } from './index.js';
 
 /** @import { Page } from '../state/page.js' */

@@ -1,11 +1,11 @@
 /** Completion and errors for manifests. The server has the schemas, also those of custom resources. */
 import { autocompletion } from '@codemirror/autocomplete';
+import { t } from '../../shared/i18n.js';
 import { ask } from '../connection/ask.js';
-import { t } from '../i18n.js';
 import { lineOfError } from './error_lines.js';
 
 /** @import { CompletionContext } from '@codemirror/autocomplete' */
-/** @import { ManifestField } from '../connection/protocol.js' */
+/** @import { ManifestField } from '../../shared/protocol.js' */
 /** @import { Page } from '../state/page.js' */
 
 const WORD = /[\w./-]*$/;

@@ -3,13 +3,13 @@
  * a sentence asks for its own causes, clicking a time moves the timeline there. evidence.js draws evidence and
  * consequences. Pure.
  */
+import { t } from '../../shared/i18n.js';
+import { formatInstant, isBeforeClockStart, tag } from '../../shared/tag.js';
 import { linkGlyph } from '../stage/glyphs.js';
-import { formatInstant, isBeforeClockStart, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
 
-/** @import { BecauseMessage, ChainLink } from '../connection/protocol.js' */
+/** @import { BecauseMessage, ChainLink } from '../../shared/protocol.js' */
+/** @import { Tree } from '../../shared/tag.js' */
 /** @import { Causes } from '../state/causes.js' */
-/** @import { Tree } from '../stage/tag.js' */
 
 /**
  * @typedef {object} Options

@@ -1,9 +1,9 @@
 /** The line above the picture: the time since the last command, and the visitors who got an error. Pure. */
+import { t } from '../../shared/i18n.js';
+import { inMinutes, tag } from '../../shared/tag.js';
 import { rowOf } from '../state/projection.js';
-import { inMinutes, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
 
-/** @import { MetricsRow } from '../connection/protocol.js' */
+/** @import { MetricsRow } from '../../shared/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
 const EXACT_BELOW = 3e6; // microseconds

@@ -1,7 +1,7 @@
 /** What the modal dialogs of the stage share. Loaded with the first of them. */
-import { closestToTarget } from '../dom.js';
-import { tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { closestToTarget } from '../../shared/dom.js';
+import { t } from '../../shared/i18n.js';
+import { tag } from '../../shared/tag.js';
 
 /**
  * The dialog with the class `name`. It is created at the first call, and then passed to `setUp`.

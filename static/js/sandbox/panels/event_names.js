@@ -1,5 +1,5 @@
 /** The name and the tone of each kind of turning point (projection/turning_points.py), for the timeline. */
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
 
 /** @type {Record<string, {name: string, tone: string}>} */
 export const EVENTS = {

@@ -1,9 +1,9 @@
 /** The list of events in the drawer: time, number, sentence. Pure. */
+import { t } from '../../shared/i18n.js';
+import { formatInstant, tag } from '../../shared/tag.js';
 import { latestEvents } from '../state/projection.js';
-import { formatInstant, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
 
-/** @import { EventRow } from '../connection/protocol.js' */
+/** @import { EventRow } from '../../shared/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
 const SHOWN_MAX = 60;

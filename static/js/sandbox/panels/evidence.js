@@ -2,13 +2,13 @@
  * Evidence behind the links of a chain, and the tree of consequences.
  * Loaded with its stylesheet when an answer first arrives. Pure.
  */
+import { t } from '../../shared/i18n.js';
+import { formatInstant, tag } from '../../shared/tag.js';
 import { linkGlyph } from '../stage/glyphs.js';
-import { formatInstant, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
 import { instantButton } from './causes.js';
 
-/** @import { CausedMessage, ChangeSummary, ConsequenceNode, EvidenceTable } from '../connection/protocol.js' */
-/** @import { Tree } from '../stage/tag.js' */
+/** @import { CausedMessage, ChangeSummary, ConsequenceNode, EvidenceTable } from '../../shared/protocol.js' */
+/** @import { Tree } from '../../shared/tag.js' */
 
 /**
  * Labels of the buttons that open a table.

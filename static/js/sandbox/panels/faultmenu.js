@@ -2,12 +2,12 @@
  * The fault menu of a machine: available faults with their immediate effect, and the end of active ones.
  * Pure.
  */
-import { rowsOf } from '../state/projection.js';
+import { t } from '../../shared/i18n.js';
+import { tag } from '../../shared/tag.js';
 import { COMPONENTS } from '../scenes/kit/icons.js';
-import { tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { rowsOf } from '../state/projection.js';
 
-/** @import { ComponentRow, Fault, MachineRow } from '../connection/protocol.js' */
+/** @import { ComponentRow, Fault, MachineRow } from '../../shared/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
 /**

@@ -1,7 +1,7 @@
 /** Tells the styles of the frame what is open, and draws the tabs of a narrow workbench. */
-import { t } from '../i18n.js';
-import { render } from '../stage/svg.js';
-import { tag } from '../stage/tag.js';
+import { t } from '../../shared/i18n.js';
+import { render } from '../../shared/svg.js';
+import { tag } from '../../shared/tag.js';
 
 /** @import { Page } from '../state/page.js' */
 

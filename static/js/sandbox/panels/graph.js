@@ -2,9 +2,9 @@
  * A dialog with the owners of an object, drawn by the server. Clicking a box selects it on the stage. Loaded
  * when first needed.
  */
-import { render } from '../stage/svg.js';
-import { tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { render } from '../../shared/svg.js';
+import { tag } from '../../shared/tag.js';
 import { dialogHeader, getOrCreateDialog } from './dialog.js';
 
 const sheet = document.createElement('link');

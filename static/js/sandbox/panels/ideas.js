@@ -1,7 +1,7 @@
 /** The suggestions below the picture of a sandbox. actions/ideas.js carries them out. Pure. */
+import { t } from '../../shared/i18n.js';
+import { tag } from '../../shared/tag.js';
 import { findEtcdLeader, hasShop, listUnvisitedServices } from '../state/projection.js';
-import { tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
 
 /** @import { Projection } from '../state/projection.js' */
 

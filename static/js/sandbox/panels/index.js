@@ -1,28 +1,28 @@
 /** Draws everything around the stage: metrics, causes, timers, drawer, dock and connection status. */
-import { findLastChange, listUnvisitedServices } from '../state/projection.js';
-import { render } from '../stage/svg.js';
-import { tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
-import * as ideas from './ideas.js';
-import * as metrics from './metrics.js';
-import * as counter from './counter.js';
-import * as because from './causes.js';
+import { t } from '../../shared/i18n.js';
+import { loadStylesheet } from '../../shared/stylesheets.js';
+import { render } from '../../shared/svg.js';
+import { tag } from '../../shared/tag.js';
 import { requestCauses } from '../actions/causes.js';
 import { manifestTab, terminals } from '../actions/terminal.js';
-import { loadStylesheet } from '../stylesheets.js';
-import * as timers from './timers.js';
+import { findLastChange, listUnvisitedServices } from '../state/projection.js';
+import * as because from './causes.js';
+import * as counter from './counter.js';
 import * as events from './events.js';
-import * as tabs from './tabs.js';
-import * as timeline from './timeline.js';
-import * as transport from './transport.js';
 import * as faultmenu from './faultmenu.js';
-import * as narration from './narration.js';
 import { drawFrame } from './frame.js';
+import * as ideas from './ideas.js';
+import * as metrics from './metrics.js';
+import * as narration from './narration.js';
 import { announce } from './notices.js';
 import { describeStatus, drawConnection } from './status.js';
+import * as tabs from './tabs.js';
+import * as timeline from './timeline.js';
+import * as timers from './timers.js';
+import * as transport from './transport.js';
 
+/** @import { Content } from '../../shared/tag.js' */
 /** @import { Size } from '../stage/stage.js' */
-/** @import { Content } from '../stage/tag.js' */
 /** @import { Page } from '../state/page.js' */
 
 const CAUSES_REFRESH_INTERVAL = 1000;

@@ -1,8 +1,8 @@
 /** The dialog with all keyboard shortcuts. Loaded when first needed. */
+import { t } from '../../shared/i18n.js';
+import { render } from '../../shared/svg.js';
+import { tag } from '../../shared/tag.js';
 import { areLettersOn, setLetters } from '../actions/keymap.js';
-import { render } from '../stage/svg.js';
-import { tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
 import { dialogHeader, getOrCreateDialog } from './dialog.js';
 
 /**

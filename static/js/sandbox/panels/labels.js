@@ -1,6 +1,6 @@
 /** Places labels above and below a line without overlaps. Pure. */
-import { inMinutes, tag, textWidth, truncate } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { inMinutes, tag, textWidth, truncate } from '../../shared/tag.js';
 
 /** @import { PredictionMark } from '../state/timeline.js' */
 

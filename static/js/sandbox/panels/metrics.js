@@ -1,10 +1,10 @@
 /** The figures of the application, and a third one while something is wrong. Pure. */
+import { t } from '../../shared/i18n.js';
+import { inSeconds, tag } from '../../shared/tag.js';
 import { rowOf } from '../state/projection.js';
-import { inSeconds, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
 
-/** @import { MetricsRow } from '../connection/protocol.js' */
-/** @import { Tree } from '../stage/tag.js' */
+/** @import { MetricsRow } from '../../shared/protocol.js' */
+/** @import { Tree } from '../../shared/tag.js' */
 /** @import { Projection } from '../state/projection.js' */
 
 const SLOW_LATENCY = 100e3; // microseconds; the usual latency is 12 ms

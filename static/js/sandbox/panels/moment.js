@@ -2,13 +2,13 @@
  * The dialog with the link to a moment. It copies the link if the browser allows it. Loaded when first
  * needed.
  */
-import { closestToTarget } from '../dom.js';
-import { render } from '../stage/svg.js';
-import { inSeconds, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { closestToTarget } from '../../shared/dom.js';
+import { t } from '../../shared/i18n.js';
+import { render } from '../../shared/svg.js';
+import { inSeconds, tag } from '../../shared/tag.js';
 import { dialogHeader, getOrCreateDialog } from './dialog.js';
 
-/** @import { MomentMessage } from '../connection/protocol.js' */
+/** @import { MomentMessage } from '../../shared/protocol.js' */
 
 /** @typedef {{name: string, done: boolean}} CopyResult Which field was to be copied, and whether it was. */
 

@@ -2,11 +2,11 @@
  * Announces events to screen readers: at most one sentence every few seconds, the most important first, with
  * the number of the others. Pure.
  */
+import { t } from '../../shared/i18n.js';
+import { formatInstant } from '../../shared/tag.js';
 import { latestEvents } from '../state/projection.js';
-import { formatInstant } from '../stage/tag.js';
-import { t } from '../i18n.js';
 
-/** @import { EventRow } from '../connection/protocol.js' */
+/** @import { EventRow } from '../../shared/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
 const ANNOUNCEMENT_INTERVAL = 4000; // milliseconds between two announcements

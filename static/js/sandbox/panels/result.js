@@ -2,13 +2,13 @@
  * The result of a run as one line, from the command to the end: the predicted time and the true one, and what
  * the cluster waited for. Pure.
  */
-import { inMinutes, tag } from '../stage/tag.js';
-import { formatNumber, t } from '../i18n.js';
+import { formatNumber, t } from '../../shared/i18n.js';
+import { inMinutes, tag } from '../../shared/tag.js';
 import { positionOf } from './axis.js';
 import { placeLabels, listPredictionMarks } from './labels.js';
 import { collectHistory, drawVisitorMarks } from './tracks.js';
 
-/** @import { Tree } from '../stage/tag.js' */
+/** @import { Tree } from '../../shared/tag.js' */
 /** @import { Projection } from '../state/projection.js' */
 /** @import { Run } from './tracks.js' */
 

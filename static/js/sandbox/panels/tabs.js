@@ -1,12 +1,12 @@
 /** The row of tabs above the panel: the terminals on one side, everything else on the other. Pure. */
 import { Ellipsis, Plus, X } from 'lucide';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { tag } from '../../shared/tag.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
-import { tag } from '../stage/tag.js';
 import { TABS_MAX } from '../state/terminal.js';
 
 /** @import { IconNode } from 'lucide' */
-/** @import { Tree } from '../stage/tag.js' */
+/** @import { Tree } from '../../shared/tag.js' */
 /** @import { Page } from '../state/page.js' */
 
 /** @param {Page} page */

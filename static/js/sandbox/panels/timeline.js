@@ -2,8 +2,8 @@
  * The timeline: the turning points since the last command, the visitors who got an error, and the prediction.
  * scrub.js handles dragging and keys. Pure.
  */
-import { classes, formatInstant, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { classes, formatInstant, tag } from '../../shared/tag.js';
 import { isAt } from '../state/turning_points.js';
 import { computeSpan, positionOf } from './axis.js';
 import { formatDuration } from './counter.js';
@@ -11,7 +11,7 @@ import { EVENTS } from './event_names.js';
 import { placeLabels } from './labels.js';
 import { collectHistory, drawVisitorMarks } from './tracks.js';
 
-/** @import { Branch } from '../connection/protocol.js' */
+/** @import { Branch } from '../../shared/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 /** @import { PredictionMark } from '../state/timeline.js' */
 /** @import { Axis } from './axis.js' */

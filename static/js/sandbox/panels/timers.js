@@ -1,9 +1,9 @@
 /** Running timers: a bar with the owner, the time left, and a sentence that starts with "Then". Pure. */
+import { t } from '../../shared/i18n.js';
+import { inSeconds, tag } from '../../shared/tag.js';
 import { rowsOf } from '../state/projection.js';
-import { inSeconds, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
 
-/** @import { TimerRow } from '../connection/protocol.js' */
+/** @import { TimerRow } from '../../shared/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
 /** @typedef {TimerRow & Required<Pick<TimerRow, 'text' | 'armed' | 'due'>>} Timer */

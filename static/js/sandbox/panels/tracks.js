@@ -2,12 +2,12 @@
  * What the timeline knows of the past, and of the recorded future: commands, turning points and visitors.
  * Pure.
  */
+import { tag } from '../../shared/tag.js';
 import { getTracks } from '../state/branches.js';
 import { listTurningPoints } from '../state/turning_points.js';
-import { tag } from '../stage/tag.js';
 import { positionOf } from './axis.js';
 
-/** @import { Branch } from '../connection/protocol.js' */
+/** @import { Branch } from '../../shared/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 /** @import { TurningPoint } from '../state/turning_points.js' */
 /** @import { Axis } from './axis.js' */

@@ -1,12 +1,12 @@
 /** The controls of the dock, before and after the timeline. Pure. */
 import { ChevronUp, Maximize2, Pause, Play, SkipForward, SquareTerminal } from 'lucide';
+import { formatNumber, t } from '../../shared/i18n.js';
+import { formatInstant, tag } from '../../shared/tag.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
-import { formatInstant, tag } from '../stage/tag.js';
 import { countsWholeSeconds } from '../state/playhead.js';
-import { formatNumber, t } from '../i18n.js';
 
 /** @import { IconNode } from 'lucide' */
-/** @import { Attributes, Tree } from '../stage/tag.js' */
+/** @import { Attributes, Tree } from '../../shared/tag.js' */
 /** @import { Page } from '../state/page.js' */
 
 export const SPEEDS = [0.1, 0.5, 1, 10, 60, 300, 1000];

@@ -1,10 +1,10 @@
 /** Moves in the scene: drag the subject to a target, click or press Enter on a target, or press a number. */
+import { closestToTarget } from '../../shared/dom.js';
 import { areLettersOn } from '../actions/keymap.js';
 import { highlight } from '../actions/selection.js';
-import { closestToTarget } from '../dom.js';
 
-/** @import { RoleTurn } from '../connection/protocol.js' */
-/** @import { PageElement } from '../dom.js' */
+/** @import { PageElement } from '../../shared/dom.js' */
+/** @import { RoleTurn } from '../../shared/protocol.js' */
 /** @import { Page } from '../state/page.js' */
 
 // The main button of a lesson starts a round, and keeps the focus.

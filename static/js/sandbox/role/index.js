@@ -2,14 +2,14 @@
  * Lets the learner do the work of a component. Loaded when a scene has the rows of
  * k8sarch/explain/scenes/role.py.
  */
+import { closestToTarget } from '../../shared/dom.js';
+import { loadStylesheet } from '../../shared/stylesheets.js';
+import { render } from '../../shared/svg.js';
 import { send } from '../actions/send.js';
-import { closestToTarget } from '../dom.js';
-import { render } from '../stage/svg.js';
-import { loadStylesheet } from '../stylesheets.js';
 import { listenInScene } from './gestures.js';
 import { drawPanel } from './panel.js';
 
-/** @import { MoveRow, RoleRow } from '../connection/protocol.js' */
+/** @import { MoveRow, RoleRow } from '../../shared/protocol.js' */
 /** @import { Page } from '../state/page.js' */
 
 const REPEAT_AFTER = 2000; // milliseconds; until then, a second move in the same turn is a slip

@@ -1,12 +1,12 @@
 /** The turn with its possible moves, and what has become of the last move. */
 import { CircleCheck, CircleX, Info, Undo2 } from 'lucide';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { tag, withCode } from '../../shared/tag.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
-import { tag, withCode } from '../stage/tag.js';
 
 /** @import { IconNode } from 'lucide' */
-/** @import { MoveRow, RoleItem, RoleOption, RoleRow } from '../connection/protocol.js' */
-/** @import { Attributes, Children, Tree } from '../stage/tag.js' */
+/** @import { MoveRow, RoleItem, RoleOption, RoleRow } from '../../shared/protocol.js' */
+/** @import { Attributes, Children, Tree } from '../../shared/tag.js' */
 
 /** @type {Record<string, {icon: IconNode, tone: string, word: string}>} */
 const GRADES = {

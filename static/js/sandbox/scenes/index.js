@@ -3,11 +3,11 @@
  * is loaded when it is first shown.
  */
 import { Database, LayoutGrid, Route, Server, Signpost, Workflow } from 'lucide';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
 
 /** @import { IconNode } from 'lucide' */
-/** @import * as protocol from '../connection/protocol.js' */
-/** @import { Tree } from '../stage/tag.js' */
+/** @import * as protocol from '../../shared/protocol.js' */
+/** @import { Tree } from '../../shared/tag.js' */
 /** @import { Projection } from '../state/projection.js' */
 /** @import { Box, Point } from './kit/boxes.js' */
 

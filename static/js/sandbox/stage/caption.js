@@ -2,9 +2,9 @@
  * The caption of the turning point at which the clock is paused. It is placed in free space near its subject,
  * and points at it. If there is no such space, it is a subtitle in a row below the picture.
  */
+import { render } from '../../shared/svg.js';
+import { tag } from '../../shared/tag.js';
 import { findFreeRoom, findPointer, findSubject } from './free_room.js';
-import { render } from './svg.js';
-import { tag } from './tag.js';
 
 /** @import { Drawing } from '../scenes/index.js' */
 /** @import { Box } from '../scenes/kit/boxes.js' */

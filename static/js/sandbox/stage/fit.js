@@ -1,7 +1,7 @@
 /** Fits a scene into its space. Pure. */
+import { matchesReference } from '../../shared/references.js';
+import { tag } from '../../shared/tag.js';
 import { bottomOf, computeBoundingBox } from '../scenes/kit/boxes.js';
-import { matchesReference } from '../scenes/kit/references.js';
-import { tag } from './tag.js';
 
 /** @import { Drawing, Input, Scene } from '../scenes/index.js' */
 /** @import { Box, Point } from '../scenes/kit/boxes.js' */

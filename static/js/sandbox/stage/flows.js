@@ -2,8 +2,8 @@
  * Animates the dots on the arrows of the live picture. They are HTML elements above it, which the browser
  * moves without painting. Motion inside the SVG would have it painted again for each frame.
  */
+import { isDeepEqual } from '../../shared/svg.js';
 import { listDots } from './dots.js';
-import { isDeepEqual } from './svg.js';
 
 /** @import { Flow } from '../scenes/index.js' */
 

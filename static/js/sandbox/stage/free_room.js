@@ -1,6 +1,6 @@
 /** Finds free space for a caption in a drawing. Pure. */
+import { matchesReference } from '../../shared/references.js';
 import { bottomOf, centreOf, clamp, inset, overlaps, rightOf } from '../scenes/kit/boxes.js';
-import { matchesReference } from '../scenes/kit/references.js';
 
 /** @import { Drawing } from '../scenes/index.js' */
 /** @import { Box } from '../scenes/kit/boxes.js' */

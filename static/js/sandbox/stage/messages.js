@@ -2,13 +2,13 @@
  * Animates the messages of a frame along the routes of the scene, above the picture like the dots of flows.js.
  * They are not part of the projection. With reduced motion, only the numbered arrows of the scene show them.
  */
+import { prefersReducedMotion } from '../../shared/motion.js';
+import { truncate } from '../../shared/tag.js';
 import { pointAlong } from '../scenes/kit/boxes.js';
 import { COMPONENTS } from '../scenes/kit/icons.js';
 import { anyMachine, routeBetween } from '../scenes/kit/routes.js';
-import { prefersReducedMotion } from './motion.js';
-import { truncate } from './tag.js';
 
-/** @import { FrameMessage } from '../connection/protocol.js' */
+/** @import { FrameMessage } from '../../shared/protocol.js' */
 /** @import { Point } from '../scenes/kit/boxes.js' */
 /** @import { Page } from '../state/page.js' */
 

@@ -1,6 +1,9 @@
 /** Draws the open scene with its menu, its caption and its text form. */
 import { ChevronDown } from 'lucide';
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { prefersReducedMotion } from '../../shared/motion.js';
+import { render } from '../../shared/svg.js';
+import { tag } from '../../shared/tag.js';
 import { SCENES } from '../scenes/index.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
 import { findLearnerProgram } from '../scenes/kit/roles.js';
@@ -9,11 +12,8 @@ import { findCurrentTurningPoint, listSubjects } from '../state/turning_points.j
 import { placeCaption, showCaption } from './caption.js';
 import { boxAround, findEdgeBetweenLines, fitScene } from './fit.js';
 import { animateFlows } from './flows.js';
-import { prefersReducedMotion } from './motion.js';
-import { render } from './svg.js';
-import { tag } from './tag.js';
 
-/** @import { MachineRow } from '../connection/protocol.js' */
+/** @import { MachineRow } from '../../shared/protocol.js' */
 /** @import { Scene, Viewer } from '../scenes/index.js' */
 /** @import { Box } from '../scenes/kit/boxes.js' */
 /** @import { Page } from '../state/page.js' */

@@ -2,11 +2,11 @@
  * The states of machines, components, nodes and pods as text, both real and as the cluster believes them.
  * Uses the words of Kubernetes where they exist. Pure.
  */
+import { t } from '../../shared/i18n.js';
+import { formatInstant, inSeconds } from '../../shared/tag.js';
 import { rowOf, rowsOf } from '../state/projection.js';
-import { formatInstant, inSeconds } from './tag.js';
-import { t } from '../i18n.js';
 
-/** @import { ComponentRow, MachineRow, NodeRow, PodRow } from '../connection/protocol.js' */
+/** @import { ComponentRow, MachineRow, NodeRow, PodRow } from '../../shared/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
 const DEFAULT_GRACE_PERIOD = 30e6; // default terminationGracePeriodSeconds of a pod

@@ -1,6 +1,6 @@
 import { applyFrame, readProjection } from './projection.js';
 
-/** @import { BandRow, BesideMessage, Branch, BranchPatch, VisitorsBand } from '../connection/protocol.js' */
+/** @import { BandRow, BesideMessage, Branch, BranchPatch, VisitorsBand } from '../../shared/protocol.js' */
 /** @import { Projection } from './projection.js' */
 
 /** @typedef {Record<string, BandRow | undefined> & {visitors?: VisitorsBand}} Tracks */

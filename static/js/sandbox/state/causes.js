@@ -1,4 +1,4 @@
-/** @import { BecauseMessage, CausedMessage } from '../connection/protocol.js' */
+/** @import { BecauseMessage, CausedMessage } from '../../shared/protocol.js' */
 
 /** The state of the Because panel. */
 export class Causes {

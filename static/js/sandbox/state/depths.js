@@ -1,4 +1,4 @@
-/** @import { ComponentViewMessage, Request } from '../connection/protocol.js' */
+/** @import { ComponentViewMessage, Request } from '../../shared/protocol.js' */
 
 /**
  * A level of detail, and what it shows. `of` is a reference, and empty on the map. `between` and

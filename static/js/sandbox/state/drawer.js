@@ -1,4 +1,4 @@
-/** @import { ReadMessage } from '../connection/protocol.js' */
+/** @import { ReadMessage } from '../../shared/protocol.js' */
 
 /** The state of the panel with the terminal, the causes and the events. */
 export class Drawer {

@@ -1,6 +1,6 @@
 /** What a stage tells its listeners. */
 
-/** @import * as protocol from '../connection/protocol.js' */
+/** @import * as protocol from '../../shared/protocol.js' */
 /** @import { Depth } from './depths.js' */
 /** @import { Entry } from './terminal.js' */
 /** @import { TurningPoint } from './turning_points.js' */

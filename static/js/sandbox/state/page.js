@@ -12,9 +12,9 @@ import { Selection } from './selection.js';
 import { Terminal } from './terminal.js';
 import { Timeline } from './timeline.js';
 
-/** @import { Cause } from './pacing.js' */
-/** @import { Fault, MachineRow, Request, TimerRow } from '../connection/protocol.js' */
+/** @import { Fault, MachineRow, Request, TimerRow } from '../../shared/protocol.js' */
 /** @import { Drawing } from '../scenes/index.js' */
+/** @import { Cause } from './pacing.js' */
 /** @import { Projection } from './projection.js' */
 
 export class Page {

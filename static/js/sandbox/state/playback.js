@@ -1,6 +1,6 @@
 import { startPlayhead, updatePlayhead } from './playhead.js';
 
-/** @import { ClockState, FrameMessage, ProjectionMessage } from '../connection/protocol.js' */
+/** @import { ClockState, FrameMessage, ProjectionMessage } from '../../shared/protocol.js' */
 
 /** The state of the cluster's clock. Instants are microseconds. */
 export class Playback {

@@ -3,7 +3,7 @@
  * frame returns a new one, which shares the unchanged tables.
  */
 
-/** @import { Patch, Tables } from '../connection/protocol.js' */
+/** @import { Patch, Tables } from '../../shared/protocol.js' */
 
 /**
  * @typedef {object} Projection

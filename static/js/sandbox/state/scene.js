@@ -1,4 +1,4 @@
-/** @import { Request, SceneMessage } from '../connection/protocol.js' */
+/** @import { Request, SceneMessage } from '../../shared/protocol.js' */
 /** @import { SceneTables } from '../scenes/index.js' */
 /** @import { Page } from './page.js' */
 /** @import { TablesByName } from './projection.js' */

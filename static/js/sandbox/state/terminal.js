@@ -1,6 +1,6 @@
-import { readStored, store } from './storage.js';
+import { readStored, store } from '../../shared/storage.js';
 
-/** @import { PrintedMessage } from '../connection/protocol.js' */
+/** @import { PrintedMessage } from '../../shared/protocol.js' */
 
 /**
  * A command and its output.

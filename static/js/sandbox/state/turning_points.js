@@ -1,7 +1,7 @@
 /** The turning points of a projection, and the one at which the clock stands. Pure. */
 import { rowsOf } from './projection.js';
 
-/** @import { TurningPointRow } from '../connection/protocol.js' */
+/** @import { TurningPointRow } from '../../shared/protocol.js' */
 /** @import { Page } from './page.js' */
 /** @import { Projection } from './projection.js' */
 

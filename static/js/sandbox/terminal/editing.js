@@ -1,7 +1,7 @@
 /**
  * `vi FILE` and `kubectl edit`. The editor runs in the page, and reads and writes with ordinary commands.
  */
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
 import { describeEdit } from './edits.js';
 import { hereDocument } from './syntax.js';
 

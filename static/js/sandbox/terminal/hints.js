@@ -1,5 +1,5 @@
 /** Advice that the page adds below the output of a command. Pure. */
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
 import { rowsOf } from '../state/projection.js';
 
 /** @import { Projection } from '../state/projection.js' */

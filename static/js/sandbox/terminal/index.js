@@ -1,6 +1,6 @@
 /** The terminals of the panel, one for each tab. This module, xterm.js and the editor each load on first use. */
-import { t } from '../i18n.js';
-import { render } from '../stage/svg.js';
+import { t } from '../../shared/i18n.js';
+import { render } from '../../shared/svg.js';
 import { isFullScreen } from './output.js';
 import { Session } from './session.js';
 import { TouchInput } from './touch_input.js';

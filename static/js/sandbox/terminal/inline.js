@@ -1,7 +1,7 @@
 /** A small terminal for the text of a lesson: some commands with their output, and a prompt below them. */
-import { t } from '../i18n.js';
-import { render } from '../stage/svg.js';
-import { tag } from '../stage/tag.js';
+import { t } from '../../shared/i18n.js';
+import { render } from '../../shared/svg.js';
+import { tag } from '../../shared/tag.js';
 import { Session } from './session.js';
 import { TouchInput } from './touch_input.js';
 import * as transcript from './transcript.js';

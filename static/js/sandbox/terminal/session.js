@@ -3,11 +3,11 @@
  * the history, pasted commands that wait for their turn, a shell in a container or on a machine, and the
  * editor.
  */
-import { approach, mayContinue } from '../actions/playback.js';
+import { t } from '../../shared/i18n.js';
+import { readStored, store } from '../../shared/storage.js';
 import { runCommand } from '../actions/commands.js';
+import { approach, mayContinue } from '../actions/playback.js';
 import { ask } from '../connection/ask.js';
-import { t } from '../i18n.js';
-import { readStored, store } from '../state/storage.js';
 import { PROMPT } from '../state/terminal.js';
 import { editFile, editObject } from './editing.js';
 import { commandsIn, lastWord, quoted } from './syntax.js';

@@ -2,14 +2,14 @@
  * The command line on phones and tablets: a text field, because their keyboards do not work well with a
  * terminal, and buttons for the keys that they lack.
  */
-import { t } from '../i18n.js';
-import { render } from '../stage/svg.js';
-import { tag } from '../stage/tag.js';
+import { t } from '../../shared/i18n.js';
+import { render } from '../../shared/svg.js';
+import { tag } from '../../shared/tag.js';
 import { LineEditor } from './line_editor.js';
 import { history } from './session.js';
 import { completionOf, lastWord } from './syntax.js';
 
-/** @import { Tree } from '../stage/tag.js' */
+/** @import { Tree } from '../../shared/tag.js' */
 /** @import { Session } from './session.js' */
 
 export class TouchInput {

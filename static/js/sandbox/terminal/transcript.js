@@ -1,10 +1,10 @@
 /** Commands and their output as HTML. Screen readers read it, and touch screens show it. Pure. */
-import { t } from '../i18n.js';
+import { t } from '../../shared/i18n.js';
+import { tag } from '../../shared/tag.js';
 import { PROMPT } from '../state/terminal.js';
-import { tag } from '../stage/tag.js';
 import { outputOf, withoutEscapes } from './output.js';
 
-/** @import { Tree } from '../stage/tag.js' */
+/** @import { Tree } from '../../shared/tag.js' */
 /** @import { Entry } from '../state/terminal.js' */
 
 // A table keeps its columns aligned, and scrolls. The fields of `describe` and a table that ends

@@ -1,7 +1,7 @@
 /** The API server in detail: the stages of one request, the Role that allows it, and earlier requests. */
 import { ArrowLeft, Check, DoorOpen, Link, ScrollText, SquareTerminal, UserRound, X } from 'lucide';
-import { t } from '../../i18n.js';
-import { formatInstant } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { formatInstant } from '../../../shared/tag.js';
 import { bottomOf, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, widthOf, wrapText } from '../kit/canvas.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
@@ -9,7 +9,7 @@ import { drawArrow, drawCard, drawChip, drawHeading, drawTile, LOST_MESSAGE } fr
 import { drawLevels } from './priority_levels.js';
 import { describeOutcome, shortenUser, buildStages } from './request_stages.js';
 
-/** @import { AccessRow, RecentRequestRow, ShownRequestRow } from '../../connection/protocol.js' */
+/** @import { AccessRow, RecentRequestRow, ShownRequestRow } from '../../../shared/protocol.js' */
 /** @import { Drawing, Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Stage } from './request_stages.js' */

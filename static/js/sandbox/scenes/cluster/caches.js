@@ -1,13 +1,13 @@
 /** The stored pods, and the copies that components keep. */
 import { ArrowLeft } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { rowsOf } from '../../state/projection.js';
 import { bottomOf, curve, grid, inset, port } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 
-/** @import { CacheTables } from '../../connection/protocol.js' */
+/** @import { CacheTables } from '../../../shared/protocol.js' */
 /** @import { Input } from '../index.js' */
 /** @import { OpenBox } from '../kit/boxes.js' */
 

@@ -1,7 +1,7 @@
 /** The control plane, drawn as one machine: every other component talks only to the API server. */
 import { Maximize2, Power } from 'lucide';
-import { t } from '../../i18n.js';
-import { joinLabel, tag } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { joinLabel, tag } from '../../../shared/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, clamp, curve, grid, pointAlong, port, rightOf } from '../kit/boxes.js';
 import { TONED } from '../kit/canvas.js';

@@ -2,7 +2,7 @@
  * The Cluster scene: the control plane above, the workers below, and the visitors at the bottom. Numbered
  * arrows show what each part has done because of the learner's last command.
  */
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { bottomOf, clamp } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { drawPodGrid, POD_HEIGHT, POD_HEIGHT_SMALL, POD_WIDTH, podsOn } from '../kit/pods.js';

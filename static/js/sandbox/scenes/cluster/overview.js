@@ -3,8 +3,8 @@
  * each component is for, and draws only the workers and components that a tour has introduced.
  */
 import { Box as Cube, CircleOff, Clock, LoaderCircle, Route, Server, Users, ZapOff } from 'lucide';
-import { t } from '../../i18n.js';
-import { classes } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { classes } from '../../../shared/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
@@ -14,7 +14,7 @@ import { podsOn } from '../kit/pods.js';
 import { drawArrow, drawCard, drawTile } from '../kit/shapes.js';
 import { drawKubectl } from './steps.js';
 
-/** @import { PodRow } from '../../connection/protocol.js' */
+/** @import { PodRow } from '../../../shared/protocol.js' */
 /** @import { Drawing, Input } from '../index.js' */
 /** @import { Box, Point } from '../kit/boxes.js' */
 

@@ -1,10 +1,10 @@
 /** The priority levels of an API server under load: their seats, and who waits or is rejected. */
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { bottomOf, grid } from '../kit/boxes.js';
 import { drawCard, drawHeading } from '../kit/shapes.js';
 import { shortenUser } from './request_stages.js';
 
-/** @import { PriorityLevelRow } from '../../connection/protocol.js' */
+/** @import { PriorityLevelRow } from '../../../shared/protocol.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 
 /** @type {(level: PriorityLevelRow) => string} */

@@ -1,7 +1,7 @@
 /** The control plane with each of its machines, the load balancer in front of them, and who holds each Lease. */
 import { describeStatus } from '../../stage/states.js';
 import { KeyRound, Minimize2, Scale } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { machineState } from '../../stage/states.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, countColumns, curve, grid, port, rightOf } from '../kit/boxes.js';
@@ -12,7 +12,7 @@ import { drawArrow, drawChip, drawTile, IDLE_LINE, LOST_MESSAGE } from '../kit/s
 import { measurePodsHeight, otherPodsOn } from './static_pods.js';
 import { drawKubectl, isLatest } from './steps.js';
 
-/** @import { ComponentRow } from '../../connection/protocol.js' */
+/** @import { ComponentRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */

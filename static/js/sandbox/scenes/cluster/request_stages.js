@@ -1,9 +1,9 @@
 /** What each stage of the API server did with a request. */
 import { Database, FileCheck, Fingerprint, KeyRound, ShieldCheck } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 
 /** @import { IconNode } from 'lucide' */
-/** @import { AccessRow, RecentRequestRow, ShownRequestRow } from '../../connection/protocol.js' */
+/** @import { AccessRow, RecentRequestRow, ShownRequestRow } from '../../../shared/protocol.js' */
 
 /** @typedef {'passed' | 'refused' | 'waiting' | 'skipped' | 'unreached'} State */
 /** @typedef {{name: string, icon: IconNode, question: string, state: State, lines: string[]}} Stage */

@@ -1,7 +1,7 @@
 /** The machines of the control plane as nodes: their static pods, the programs that run them, and other pods. */
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
+import { classes } from '../../../shared/tag.js';
 import { machineState } from '../../stage/states.js';
-import { classes } from '../../stage/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { bottomOf, clamp, countColumns, grid } from '../kit/boxes.js';
 import { widthOf, wrapText } from '../kit/canvas.js';

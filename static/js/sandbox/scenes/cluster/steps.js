@@ -1,10 +1,10 @@
 /** The steps that follow a command in the Cluster scene, and the kubectl that sends it. */
 import { SquareTerminal } from 'lucide';
-import { t } from '../../i18n.js';
-import { tag } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { tag } from '../../../shared/tag.js';
 import { icon } from '../kit/icons.js';
 
-/** @import { StepRow } from '../../connection/protocol.js' */
+/** @import { StepRow } from '../../../shared/protocol.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 

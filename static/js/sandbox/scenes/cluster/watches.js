@@ -6,7 +6,7 @@ import { drawArrow, IDLE_LINE, LOST_MESSAGE } from '../kit/shapes.js';
 import { hasApiServer } from './control_plane.js';
 import { isSilent } from './workers.js';
 
-/** @import { StepRow } from '../../connection/protocol.js' */
+/** @import { StepRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */

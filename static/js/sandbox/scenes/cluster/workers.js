@@ -1,8 +1,8 @@
 /** The workers: their components and pods, and the Node status of any that is unhealthy. */
 import { Ban, Eye } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
+import { inMinutes } from '../../../shared/tag.js';
 import { describeBeliefAndTaints, componentState, machineState } from '../../stage/states.js';
-import { inMinutes } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { computeBoundingBox, bottomOf, clamp, countColumns, grid, inset } from '../kit/boxes.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
@@ -18,7 +18,7 @@ import { drawPodGrid, measureMinGridHeight, POD_HEIGHT, POD_HEIGHT_SMALL, podsOn
 import { drawMeter, CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
 import { isLatest } from './steps.js';
 
-/** @import { NodeRow } from '../../connection/protocol.js' */
+/** @import { NodeRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */

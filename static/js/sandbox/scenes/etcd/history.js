@@ -1,12 +1,12 @@
 /** The revisions and their watchers. Shown for a single member, which has no elections to draw. */
-import { t } from '../../i18n.js';
-import { classes, joinLabel, tag } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { bottomOf, clamp, port } from '../kit/boxes.js';
 import { drawComponent } from '../kit/machines.js';
 import { drawArrow, drawCard } from '../kit/shapes.js';
 import { listShortNames, translateVerb } from './model.js';
 
-/** @import { RevisionRow } from '../../connection/protocol.js' */
+/** @import { RevisionRow } from '../../../shared/protocol.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Model } from './model.js' */

@@ -1,12 +1,12 @@
 /** Beneath the ring: the log of each member, or its database file where the logs are not known. */
-import { t } from '../../i18n.js';
-import { classes, joinLabel, tag } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { bottomOf } from '../kit/boxes.js';
 import { SOFT, widthOf } from '../kit/canvas.js';
 import { drawCard } from '../kit/shapes.js';
 import { formatBytes, listShortNames, translateVerb } from './model.js';
 
-/** @import { LogEntryRow, LogWriteRow } from '../../connection/protocol.js' */
+/** @import { LogEntryRow, LogWriteRow } from '../../../shared/protocol.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, Parts } from '../kit/canvas.js' */
 /** @import { Member, Model } from './model.js' */

@@ -1,7 +1,7 @@
 /** One member of etcd on its machine: its role, its term, its election timer and its votes. */
 import { CircleHelp, CircleOff, Crown, Database, Snowflake } from 'lucide';
-import { t } from '../../i18n.js';
-import { classes, inSeconds, joinLabel, tag } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { classes, inSeconds, joinLabel, tag } from '../../../shared/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { bottomOf, clamp, port } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';

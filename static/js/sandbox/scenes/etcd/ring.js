@@ -1,5 +1,5 @@
 /** The members in a ring, their zones, and what they send each other. */
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import {
   computeBoundingBox,
   bottomOf,

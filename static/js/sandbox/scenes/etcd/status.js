@@ -1,14 +1,14 @@
 /** The cards beside the ring: the majority and whether writes succeed, the database, and a saved snapshot. */
 import { Ban, Check, CircleCheck, Database, FileArchive, Hourglass, Siren, X } from 'lucide';
-import { t } from '../../i18n.js';
-import { inSeconds, joinLabel, tag } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { inSeconds, joinLabel, tag } from '../../../shared/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { SOFT } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawMeter, drawCard } from '../kit/shapes.js';
 import { formatBytes, listShortNames } from './model.js';
 
-/** @import { ObjectSummary } from '../../connection/protocol.js' */
+/** @import { ObjectSummary } from '../../../shared/protocol.js' */
 /** @import { OpenBox } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Model } from './model.js' */

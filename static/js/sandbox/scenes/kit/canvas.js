@@ -4,11 +4,11 @@
  * Every shape has a key. A shape with the same key in the next drawing, even in another scene, is the same
  * element: if it has moved, it is animated to its new position. Styles are in css/scenes/shapes.css.
  */
-import { classes, joinLabel, pickLabel, tag, textWidth } from '../../stage/tag.js';
+import { matchesReference } from '../../../shared/references.js';
+import { classes, joinLabel, pickLabel, tag, textWidth } from '../../../shared/tag.js';
 import { computeBoundingBox, edgesOf, overlaps } from './boxes.js';
-import { matchesReference } from './references.js';
 
-/** @import { Attributes, Content, Tree } from '../../stage/tag.js' */
+/** @import { Attributes, Content, Tree } from '../../../shared/tag.js' */
 /** @import { Drawing, Flow, Input } from '../index.js' */
 /** @import { Box, Point } from './boxes.js' */
 
@@ -36,7 +36,7 @@ import { matchesReference } from './references.js';
  * @property {string} [act] Makes it a button with this action, such as "scene:node:pods/shop/web-x".
  * @property {string} [label] For screen readers. Required for selectable shapes and buttons.
  * @property {boolean} [dimmed] Whether it is outside the focus of the scene.
- * @property {string} [motion] How it appears; see stage/motion.js.
+ * @property {string} [motion] How it appears; see shared/motion.js.
  * @property {number} [radius]
  * @property {Attributes} [attributes]
  */

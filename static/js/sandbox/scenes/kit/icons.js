@@ -1,6 +1,6 @@
 /** Lucide icons as trees, and the name and icon of each component. Its colour is the tone of the same name. */
 import { Container, Database, DoorOpen, HeartPulse, RefreshCw, Signpost, Split } from 'lucide';
-import { classes, tag } from '../../stage/tag.js';
+import { classes, tag } from '../../../shared/tag.js';
 
 /** @import { IconNode } from 'lucide' */
 

@@ -1,16 +1,16 @@
 /** Machines and the components that run on them. */
 import { CircleOff, Crown, Power, Server, Snowflake, Unplug, ZapOff } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
+import { byName } from '../../../shared/references.js';
+import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { describeStoppedComponent, componentState, machineState } from '../../stage/states.js';
-import { classes, joinLabel, tag } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { rightOf } from './boxes.js';
 import { widthOf } from './canvas.js';
 import { COMPONENTS, icon } from './icons.js';
-import { byName } from './references.js';
 import { drawCard, drawTile } from './shapes.js';
 
-/** @import { MachineRow } from '../../connection/protocol.js' */
+/** @import { MachineRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Box } from './boxes.js' */
 /** @import { Canvas, ShapeOptions, TextColor, TextStyle, Wordings } from './canvas.js' */

@@ -10,16 +10,16 @@ import {
   LoaderCircle,
   TriangleAlert,
 } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
+import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { podState } from '../../stage/states.js';
-import { classes, joinLabel, tag } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { grid } from './boxes.js';
 import { widthOf } from './canvas.js';
 import { icon } from './icons.js';
 
 /** @import { IconNode } from 'lucide' */
-/** @import { PodRow } from '../../connection/protocol.js' */
+/** @import { PodRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Box } from './boxes.js' */
 /** @import { Canvas, ShapeOptions, TextColor, TextStyle, Wordings } from './canvas.js' */

@@ -1,6 +1,6 @@
 /** The general shapes of all scenes: cards, tiles, chips, bars, arrows and numbers. */
 import { X } from 'lucide';
-import { classes, tag } from '../../stage/tag.js';
+import { classes, tag } from '../../../shared/tag.js';
 import { clamp, pathOf, pointAlong } from './boxes.js';
 import { widthOf } from './canvas.js';
 import { icon } from './icons.js';

@@ -1,13 +1,13 @@
 /** Draws the NetworkPolicy that denied a request, and the Service that the request did not reach. */
 import { ShieldBan, Waypoints } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { bottomOf, grid } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { drawPod, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawCard, drawTile } from '../kit/shapes.js';
 import { nameOf } from './hops.js';
 
-/** @import { PathRow, UnreachedService } from '../../connection/protocol.js' */
+/** @import { PathRow, UnreachedService } from '../../../shared/protocol.js' */
 /** @import { OpenBox } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 

@@ -1,7 +1,7 @@
 /** Describes the hops of a request. */
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 
-/** @import { PathRow } from '../../connection/protocol.js' */
+/** @import { PathRow } from '../../../shared/protocol.js' */
 
 /** @typedef {{kind: string, title: string, detail: string[], tone: string}} Hop */
 

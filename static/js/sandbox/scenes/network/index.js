@@ -4,8 +4,8 @@
  * is drawn where it drops the packet: at the sender for egress, at the receiver for ingress.
  */
 import { Network } from 'lucide';
-import { t } from '../../i18n.js';
-import { formatInstant } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { formatInstant } from '../../../shared/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { bottomOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, TONED } from '../kit/canvas.js';
@@ -28,7 +28,7 @@ import {
 } from './parts.js';
 import { drawRoutes } from './routes.js';
 
-/** @import { PathRow } from '../../connection/protocol.js' */
+/** @import { PathRow } from '../../../shared/protocol.js' */
 /** @import { Drawing, Input } from '../index.js' */
 /** @import { Box, OpenBox } from '../kit/boxes.js' */
 /** @import { ArrowOptions } from '../kit/shapes.js' */

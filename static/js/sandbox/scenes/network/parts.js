@@ -1,7 +1,7 @@
 /** The cards of the Network scene. */
 import { Cable, Check, Globe, List, X } from 'lucide';
-import { t } from '../../i18n.js';
-import { tag } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { tag } from '../../../shared/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, grid } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
@@ -11,7 +11,7 @@ import { drawPod, POD_HEIGHT_SMALL, POD_HEIGHT_WITH_STATE } from '../kit/pods.js
 import { drawCard, drawChip, drawMarker } from '../kit/shapes.js';
 import { nameOf } from './hops.js';
 
-/** @import { PathRow } from '../../connection/protocol.js' */
+/** @import { PathRow } from '../../../shared/protocol.js' */
 /** @import { Box, OpenBox } from '../kit/boxes.js' */
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
 /** @import { Hop } from './hops.js' */

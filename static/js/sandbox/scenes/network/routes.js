@@ -1,14 +1,14 @@
 /** Two workers, their pods and their routing tables. */
 import { ArrowLeft, Cable, CircleOff } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
+import { byName } from '../../../shared/references.js';
 import { rowOf } from '../../state/projection.js';
 import { bottomOf, grid, port } from '../kit/boxes.js';
 import { drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { drawPod, POD_HEIGHT_WITH_STATE, podsOn } from '../kit/pods.js';
-import { byName } from '../kit/references.js';
 import { drawArrow, drawCard, drawChip, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
 
-/** @import { RoutesRow } from '../../connection/protocol.js' */
+/** @import { RoutesRow } from '../../../shared/protocol.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, ShapeOptions } from '../kit/canvas.js' */
 

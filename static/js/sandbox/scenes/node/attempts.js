@@ -1,5 +1,5 @@
 /** Starts of a container and pulls of its image, one in each row, with the growing pauses between them. */
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { clamp } from '../kit/boxes.js';
 import { SOFT, TONED, wrapText } from '../kit/canvas.js';
 import { drawBlock, formatDuration, drawResultBadge, withTone } from './marks.js';

@@ -1,6 +1,6 @@
 /** The Node scene: one node, with its programs and one of its pods in detail. */
 import { Cpu } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, SOFT, TONED, widthOf } from '../kit/canvas.js';
 import { drawComponent, drawMachine } from '../kit/machines.js';

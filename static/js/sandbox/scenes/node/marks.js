@@ -1,11 +1,11 @@
 /** Small parts for the `content` of a shape, and the formatting of amounts. */
 import { Check, X } from 'lucide';
-import { formatDecimal, t } from '../../i18n.js';
-import { inMinutes, tag } from '../../stage/tag.js';
+import { formatDecimal, t } from '../../../shared/i18n.js';
+import { inMinutes, tag } from '../../../shared/tag.js';
 import { flattenParts } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 
-/** @import { Tree } from '../../stage/tag.js' */
+/** @import { Tree } from '../../../shared/tag.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, Parts } from '../kit/canvas.js' */
 /** @import { PodSubject } from './subject.js' */

@@ -1,8 +1,8 @@
 /** The rest of the machine and of the cluster: memory, the other pods, and the other workers. */
 import { ChevronRight } from 'lucide';
-import { t } from '../../i18n.js';
-import { SOFT, TONED, widthOf } from '../kit/canvas.js';
+import { t } from '../../../shared/i18n.js';
 import { grid } from '../kit/boxes.js';
+import { SOFT, TONED, widthOf } from '../kit/canvas.js';
 import { drawPod, measureLongestName, podsOn } from '../kit/pods.js';
 import { drawChip, drawHeading } from '../kit/shapes.js';
 import { drawBlock, formatMemory, withTone } from './marks.js';

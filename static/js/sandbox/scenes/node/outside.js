@@ -1,6 +1,6 @@
 /** The card beside the API server: the Lease of the node, or the registry while a pull fails. */
 import { CloudOff } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { SOFT, TONED } from '../kit/canvas.js';
 import { drawMeter, drawCard, drawTile } from '../kit/shapes.js';
 import { formatDuration } from './marks.js';

@@ -1,7 +1,7 @@
 /** The pod that the scene shows: its sandbox, its volumes, and one of its containers in detail. */
 import { Box as Cube } from 'lucide';
-import { t } from '../../i18n.js';
-import { classes, joinLabel } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { classes, joinLabel } from '../../../shared/tag.js';
 import { bottomOf, clamp } from '../kit/boxes.js';
 import { fitText, SOFT, TONED, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';

@@ -1,9 +1,9 @@
 /** The instances of a container and the results of its probes, on one time axis. */
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { SOFT, TONED, wrapText } from '../kit/canvas.js';
 import { drawBlock, formatDuration, drawLine, drawResultBadge, withTone } from './marks.js';
 
-/** @import { ContainerRun, ProbeHistory } from '../../connection/protocol.js' */
+/** @import { ContainerRun, ProbeHistory } from '../../../shared/protocol.js' */
 /** @import { TextStyle } from '../kit/canvas.js' */
 /** @import { Panel } from './marks.js' */
 

@@ -1,5 +1,5 @@
 /** Describes what the API server, the kubelet, the runtime and the kernel are doing for the pod. */
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { formatDuration } from './marks.js';
 import { hasPod } from './subject.js';
 

@@ -1,6 +1,6 @@
 /** Memory over time, and CPU time in the periods of its limit. */
-import { formatNumber, t } from '../../i18n.js';
-import { tag } from '../../stage/tag.js';
+import { formatNumber, t } from '../../../shared/i18n.js';
+import { tag } from '../../../shared/tag.js';
 import { pathOf } from '../kit/boxes.js';
 import { SOFT, TONED } from '../kit/canvas.js';
 import { drawMeter } from '../kit/shapes.js';

@@ -1,11 +1,11 @@
 /** The values that a container received from ConfigMaps and Secrets, beside the stored values. */
 import { ArrowRight, X } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { SOFT, TONED } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawBlock, formatDuration, withTone } from './marks.js';
 
-/** @import { SettingRow } from '../../connection/protocol.js' */
+/** @import { SettingRow } from '../../../shared/protocol.js' */
 /** @import { Panel } from './marks.js' */
 
 /** @type {(row: SettingRow, now: number) => string[]} */

@@ -1,11 +1,11 @@
 /** The steps of a container's startup and termination, and its status as kubectl prints it. */
 import { Circle, LoaderCircle, Minus, TriangleAlert } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { SOFT, TONED, wrapText } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawBlock, formatDuration, drawLine, drawResultBadge, withTone } from './marks.js';
 
-/** @import { ShutdownRow } from '../../connection/protocol.js' */
+/** @import { ShutdownRow } from '../../../shared/protocol.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, Parts, TextStyle, Wordings } from '../kit/canvas.js' */
 /** @import { Panel } from './marks.js' */

@@ -1,11 +1,11 @@
 /** The machine and pod that the Node scene shows. */
+import { matchesReference } from '../../../shared/references.js';
 import { componentState } from '../../stage/states.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { hostsOf, machineRow, machinesOf } from '../kit/machines.js';
-import { matchesReference } from '../kit/references.js';
 import { findLearnerProgram } from '../kit/roles.js';
 
-/** @import { ContainerRow, NodeSubjectRow, ReportedContainerRow } from '../../connection/protocol.js' */
+/** @import { ContainerRow, NodeSubjectRow, ReportedContainerRow } from '../../../shared/protocol.js' */
 /** @import { Input } from '../index.js' */
 
 /** @typedef {ReturnType<typeof buildSubject>} Subject */

@@ -16,12 +16,12 @@ import {
   ShieldCheck,
   Webhook,
 } from 'lucide';
-import { t } from '../../i18n.js';
-import { classes, joinLabel, tag } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { byName } from '../../../shared/references.js';
+import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { widthOf, wrapText } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawPod } from '../kit/pods.js';
-import { byName } from '../kit/references.js';
 import { drawCard } from '../kit/shapes.js';
 import { countMissing, countReady, isActive, podsBelow } from './model.js';
 import { describeCounts, buildLines } from './words.js';

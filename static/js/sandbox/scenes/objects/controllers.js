@@ -1,8 +1,8 @@
 /** The controller manager, and what the controllers of the subject did last. */
 import { CircleOff, Power, RefreshCw } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
+import { classes, tag } from '../../../shared/tag.js';
 import { componentState } from '../../stage/states.js';
-import { classes, tag } from '../../stage/tag.js';
 import { rowsOf } from '../../state/projection.js';
 import { grid, rightOf } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
@@ -11,7 +11,7 @@ import { drawComponent } from '../kit/machines.js';
 import { findLearnerProgram } from '../kit/roles.js';
 import { drawCard, drawTile } from '../kit/shapes.js';
 
-/** @import { ComponentRow, PlanRow } from '../../connection/protocol.js' */
+/** @import { ComponentRow, PlanRow } from '../../../shared/protocol.js' */
 /** @import { Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */

@@ -1,6 +1,6 @@
 /** The nodes: the pods that run on each, its disks, and why it accepts no new pods. */
 import { Ban, HardDrive } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { machineState } from '../../stage/states.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { countColumns, grid } from '../kit/boxes.js';

@@ -1,8 +1,8 @@
 /** Joins the projection and the scene's rows into trees of owners, and resolves the focus. */
+import { byName, matchesReference } from '../../../shared/references.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
-import { byName, matchesReference } from '../kit/references.js';
 
-/** @import { ObjectRow, PodRow, PodSetting, StoredPodRow } from '../../connection/protocol.js' */
+/** @import { ObjectRow, PodRow, PodSetting, StoredPodRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Input } from '../index.js' */
 /** @import { PodEntry } from '../kit/pods.js' */

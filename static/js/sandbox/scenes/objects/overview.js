@@ -1,7 +1,7 @@
 /** A compact view of several workloads: a frame for each namespace, and in it a card for each workload. */
 import { Folder } from 'lucide';
-import { t } from '../../i18n.js';
-import { joinLabel } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { joinLabel } from '../../../shared/tag.js';
 import { clamp, grid } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { drawPodGrid } from '../kit/pods.js';

@@ -1,6 +1,6 @@
 /** One workload in detail: its owners, its pods, and below them the objects that the pods use or serve. */
 import { Boxes, Users } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { findOwnService, findVisitorsHop, rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, clamp, countColumns, curve, grid, inset, port, rightOf } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';

@@ -1,10 +1,10 @@
 /** The texts on the card of an object. */
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { rowOf } from '../../state/projection.js';
 import { findManager } from './controllers.js';
 import { countReady, isActive, isCustom, podsBelow } from './model.js';
 
-/** @import { ClaimDisk } from '../../connection/protocol.js' */
+/** @import { ClaimDisk } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Input } from '../index.js' */
 /** @import { TextColor, TextStyle, Wordings } from '../kit/canvas.js' */

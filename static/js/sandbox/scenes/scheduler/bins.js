@@ -1,5 +1,5 @@
 /** The CPU or the memory of a node as a bin, in which each pod is as large as its request. */
-import { classes, tag } from '../../stage/tag.js';
+import { classes, tag } from '../../../shared/tag.js';
 import { widthOf } from '../kit/canvas.js';
 import { formatAmount } from './model.js';
 

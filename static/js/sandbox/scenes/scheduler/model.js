@@ -1,12 +1,12 @@
 /** The data of the Scheduler scene, from the projection and the scene's own rows. */
-import { formatNumber, t } from '../../i18n.js';
+import { formatNumber, t } from '../../../shared/i18n.js';
+import { byName, matchesReference } from '../../../shared/references.js';
 import { rowOf } from '../../state/projection.js';
 import { machineRow, machinesOf } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
-import { byName, matchesReference } from '../kit/references.js';
 import { findLearnerProgram } from '../kit/roles.js';
 
-/** @import { DecisionRow, ResourcesRow } from '../../connection/protocol.js' */
+/** @import { DecisionRow, ResourcesRow } from '../../../shared/protocol.js' */
 /** @import { Input } from '../index.js' */
 /** @import { PodEntry } from '../kit/pods.js' */
 

@@ -1,7 +1,7 @@
 /** The nodes: vertical bins side by side if they fit, and otherwise cards with horizontal bins. */
 import { Ban, Check, Tag } from 'lucide';
-import { t } from '../../i18n.js';
-import { joinLabel } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { joinLabel } from '../../../shared/tag.js';
 import { computeBoundingBox, bottomOf, clamp, countColumns, grid, rightOf } from '../kit/boxes.js';
 import { SOFT } from '../kit/canvas.js';
 import { drawMachine, formatZone } from '../kit/machines.js';

@@ -1,7 +1,7 @@
 /** Above the nodes: the scheduler, the pods without a node, and the pod whose scheduling is explained. */
 import { Ban, CircleCheck, Clock } from 'lucide';
-import { t } from '../../i18n.js';
-import { joinLabel } from '../../stage/tag.js';
+import { t } from '../../../shared/i18n.js';
+import { joinLabel } from '../../../shared/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { grid } from '../kit/boxes.js';
 import { SOFT, widthOf } from '../kit/canvas.js';
@@ -11,7 +11,7 @@ import { drawPod, drawPodGroup, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawCard, drawChip } from '../kit/shapes.js';
 import { isManual, describeRequests } from './model.js';
 
-/** @import { ComponentRow } from '../../connection/protocol.js' */
+/** @import { ComponentRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */

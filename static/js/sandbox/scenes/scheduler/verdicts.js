@@ -1,6 +1,6 @@
 /** The scheduler's result for one node: the filter that rejects it, or its score. */
 import { Ban, Check, Trophy } from 'lucide';
-import { t } from '../../i18n.js';
+import { t } from '../../../shared/i18n.js';
 import { icon } from '../kit/icons.js';
 import { drawCard } from '../kit/shapes.js';
 import { formatAmount, formatCpus } from './model.js';

@@ -1,5 +1,5 @@
 /** Trees: plain data that describe elements with attributes and children. svg.js puts them on the page. */
-import { formatDecimal, t } from '../i18n.js';
+import { formatDecimal, t } from './i18n.js';
 
 /**
  * Attributes of SVG or HTML, and some of our own. `key` identifies an element among its siblings, `at`

@@ -1,6 +1,6 @@
 /** Turns the commands in a text into buttons. They stay `code` elements, which can break into lines. */
-import { closestToTarget } from '../dom.js';
-import { t } from '../i18n.js';
+import { closestToTarget } from './dom.js';
+import { t } from './i18n.js';
 
 const COMMAND = /^(kubectl|etcdctl|etcdutl|ipmitool|ssh|scp|mkdir|openssl|echo|for) \S+ \S/; // not `kubectl apply`
 

@@ -5,7 +5,7 @@
 import { animateEnter, animateLeave, animateMove } from './motion.js';
 import { keepUnitsWithNumbers } from './tag.js';
 
-/** @import { PageElement } from '../dom.js' */
+/** @import { PageElement } from './dom.js' */
 /** @import { Attributes, Content, Tree } from './tag.js' */
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';

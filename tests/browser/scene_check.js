@@ -1,9 +1,9 @@
 /** Draws scenes in an empty page, and reports layout problems. test_scenes.py bundles it. */
+import { withSystemRows } from '../../static/js/sandbox/projection/projection.js';
 import { drawOverview } from '../../static/js/sandbox/scenes/cluster/overview.js';
 import { SCENES } from '../../static/js/sandbox/scenes/index.js';
 import { fitScene } from '../../static/js/sandbox/stage/fit.js';
 import { measureLetters } from '../../static/js/sandbox/stage/letter_widths.js';
-import { withSystemRows } from '../../static/js/sandbox/state/projection.js';
 import { matchesReference } from '../../static/js/shared/references.js';
 import { render } from '../../static/js/shared/svg.js';
 import { setLetterWidths } from '../../static/js/shared/tag.js';

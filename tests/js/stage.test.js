@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
+import {
+  describeBeliefAndTaints,
+  describeStatus,
+  podState,
+} from '../../static/js/sandbox/projection/states.js';
 import { overlaps } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { routeBetween } from '../../static/js/sandbox/scenes/kit/routes.js';
 import { findFreeRoom, findPointer, findSubject } from '../../static/js/sandbox/stage/free_room.js';
-import { describeBeliefAndTaints, describeStatus, podState } from '../../static/js/sandbox/stage/states.js';
 import { listSubjects } from '../../static/js/sandbox/state/turning_points.js';
 import { matchesReference } from '../../static/js/shared/references.js';
 import { tag } from '../../static/js/shared/tag.js';

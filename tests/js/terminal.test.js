@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { suggestPodName } from '../../static/js/sandbox/projection/hints.js';
 import { describeEdit } from '../../static/js/sandbox/terminal/edits.js';
-import { suggestPodName } from '../../static/js/sandbox/terminal/hints.js';
 import { LineEditor } from '../../static/js/sandbox/terminal/line_editor.js';
 import {
   coloured,

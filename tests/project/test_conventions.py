@@ -433,7 +433,7 @@ def test_every_fact_has_a_description():
 # ── the page ──
 
 
-@pytest.mark.parametrize("pattern", ["state/projection.js", "stage/free_room.js", "scenes/**/*.js"])
+@pytest.mark.parametrize("pattern", ["projection/projection.js", "stage/free_room.js", "scenes/**/*.js"])
 def test_pure_modules_do_not_use_the_dom(pattern):
     sources = [path.read_text(encoding="utf-8") for path in (ROOT / "static/js/sandbox").glob(pattern)]
     code = re.sub(r"/\*.*?\*/|//[^\n]*", "", "\n".join(sources), flags=re.DOTALL)

@@ -1,10 +1,10 @@
 /** Draws the recorded frames of a tour, a slider or a design test (k8sarch/sandbox/engine/jobs/tours.py). */
+import { withSystemRows } from '../sandbox/projection/projection.js';
 import { drawOverview } from '../sandbox/scenes/cluster/overview.js';
 import { SCENES } from '../sandbox/scenes/index.js';
 import { boxAround, fitScene } from '../sandbox/stage/fit.js';
 import { measureLetters } from '../sandbox/stage/letter_widths.js';
 import { bringIntoView } from '../sandbox/stage/stage.js';
-import { withSystemRows } from '../sandbox/state/projection.js';
 import { requireElement } from '../shared/dom.js';
 import { prefersReducedMotion } from '../shared/motion.js';
 import { render } from '../shared/svg.js';

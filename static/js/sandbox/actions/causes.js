@@ -1,5 +1,5 @@
 /** Actions of the Because panel. */
-import { findLastChange } from '../state/projection.js';
+import { findLastChange } from '../projection/projection.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */

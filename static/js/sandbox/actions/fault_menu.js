@@ -2,7 +2,7 @@
 import { focusElement } from '../../shared/dom.js';
 import { render } from '../../shared/svg.js';
 import * as faultmenu from '../panels/faultmenu.js';
-import { rowOf } from '../state/projection.js';
+import { rowOf } from '../projection/projection.js';
 
 /** @import { Page } from '../state/page.js' */
 

@@ -2,9 +2,9 @@
 import { t } from '../../shared/i18n.js';
 import { render } from '../../shared/svg.js';
 import { inSeconds, tag } from '../../shared/tag.js';
+import { rowOf } from '../projection/projection.js';
 import { draw as drawCluster } from '../scenes/cluster/index.js';
 import { fitScene } from '../stage/fit.js';
-import { rowOf } from '../state/projection.js';
 import * as axis from './axis.js';
 import { computeDifferences } from './numbers.js';
 import { findFork, summarise } from './sentences.js';

@@ -1,11 +1,11 @@
 /** Computes the table of differences between two branches at one instant, from recorded facts. Pure. */
 import { t } from '../../shared/i18n.js';
 import { inSeconds } from '../../shared/tag.js';
+import { rowOf } from '../projection/projection.js';
 import { getTracks } from '../state/branches.js';
-import { rowOf } from '../state/projection.js';
 
 /** @import { BandRow, Branch, TallyRow } from '../../shared/protocol.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 
 /**
  * @typedef {{letter: string, branch?: Branch, projection: Projection}} Half One of the compared branches.

@@ -6,7 +6,7 @@ import { inSeconds } from '../../shared/tag.js';
 import { getSegments, measureShortage } from './numbers.js';
 
 /** @import { BandRow } from '../../shared/protocol.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 /** @import { Half } from './numbers.js' */
 
 /**

@@ -1,7 +1,7 @@
 /** A sequence diagram of the messages between selected components. Pure. */
 import { formatDecimal, t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
-import { messageGlyph } from '../stage/glyphs.js';
+import { messageGlyph } from '../scenes/kit/glyphs.js';
 import { drawSequence, formatAddress } from './sequence.js';
 
 /** @import { SequenceView } from '../../shared/protocol.js' */

@@ -2,7 +2,7 @@
  * Replaces socket.js on the page of a moment, which has no running cluster. It answers from JSON in the page.
  */
 import { t } from '../../shared/i18n.js';
-import { listRows } from '../state/projection.js';
+import { listRows } from '../projection/projection.js';
 import { Recording } from './recording.js';
 import { CONNECTED } from './socket.js';
 

@@ -1,8 +1,8 @@
 /** Applies messages from the server to the state of the page. Nothing is drawn here. */
 import { t } from '../../shared/i18n.js';
-import { applyFrame, latestEvents, readProjection } from '../state/projection.js';
+import { suggestPodName } from '../projection/hints.js';
+import { applyFrame, latestEvents, readProjection } from '../projection/projection.js';
 import { listTurningPoints } from '../state/turning_points.js';
-import { suggestPodName } from '../terminal/hints.js';
 
 /** @import * as protocol from '../../shared/protocol.js' */
 /** @import { Page } from '../state/page.js' */

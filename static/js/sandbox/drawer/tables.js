@@ -2,12 +2,12 @@
 import { t } from '../../shared/i18n.js';
 import { formatInstant, inSeconds, tag } from '../../shared/tag.js';
 import { listTimers } from '../panels/timers.js';
-import { componentState, podState, machineState } from '../stage/states.js';
-import { latestEvents, rowsOf } from '../state/projection.js';
+import { latestEvents, rowsOf } from '../projection/projection.js';
+import { componentState, podState, machineState } from '../projection/states.js';
 
 /** @import { MachineRow } from '../../shared/protocol.js' */
 /** @import { Content, Tree } from '../../shared/tag.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 
 /** @typedef {[key: string, cells: Content[]]} TableRow */
 

@@ -2,7 +2,7 @@
 import { t } from '../../shared/i18n.js';
 import { readStored, store } from '../../shared/storage.js';
 import { applyManifest } from '../actions/commands.js';
-import { findOwnService } from '../state/projection.js';
+import { findOwnService } from '../projection/projection.js';
 import { Editor } from './index.js';
 
 /** @import { Page } from '../state/page.js' */

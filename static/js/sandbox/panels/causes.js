@@ -5,7 +5,7 @@
  */
 import { t } from '../../shared/i18n.js';
 import { formatInstant, isBeforeClockStart, tag } from '../../shared/tag.js';
-import { linkGlyph } from '../stage/glyphs.js';
+import { linkGlyph } from '../scenes/kit/glyphs.js';
 
 /** @import { BecauseMessage, ChainLink } from '../../shared/protocol.js' */
 /** @import { Tree } from '../../shared/tag.js' */

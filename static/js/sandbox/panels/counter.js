@@ -1,10 +1,10 @@
 /** The line above the picture: the time since the last command, and the visitors who got an error. Pure. */
 import { t } from '../../shared/i18n.js';
 import { inMinutes, tag } from '../../shared/tag.js';
-import { rowOf } from '../state/projection.js';
+import { rowOf } from '../projection/projection.js';
 
 /** @import { MetricsRow } from '../../shared/protocol.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 
 const EXACT_BELOW = 3e6; // microseconds
 

@@ -1,10 +1,10 @@
 /** The list of events in the drawer: time, number, sentence. Pure. */
 import { t } from '../../shared/i18n.js';
 import { formatInstant, tag } from '../../shared/tag.js';
-import { latestEvents } from '../state/projection.js';
+import { latestEvents } from '../projection/projection.js';
 
 /** @import { EventRow } from '../../shared/protocol.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 
 const SHOWN_MAX = 60;
 

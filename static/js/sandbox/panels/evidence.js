@@ -4,7 +4,7 @@
  */
 import { t } from '../../shared/i18n.js';
 import { formatInstant, tag } from '../../shared/tag.js';
-import { linkGlyph } from '../stage/glyphs.js';
+import { linkGlyph } from '../scenes/kit/glyphs.js';
 import { instantButton } from './causes.js';
 
 /** @import { CausedMessage, ChangeSummary, ConsequenceNode, EvidenceTable } from '../../shared/protocol.js' */

@@ -4,11 +4,11 @@
  */
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
+import { rowsOf } from '../projection/projection.js';
 import { COMPONENTS } from '../scenes/kit/icons.js';
-import { rowsOf } from '../state/projection.js';
 
 /** @import { ComponentRow, Fault, MachineRow } from '../../shared/protocol.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 
 /**
  * @typedef {object} MenuItem

@@ -1,9 +1,9 @@
 /** The suggestions below the picture of a sandbox. actions/ideas.js carries them out. Pure. */
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
-import { findEtcdLeader, hasShop, listUnvisitedServices } from '../state/projection.js';
+import { findEtcdLeader, hasShop, listUnvisitedServices } from '../projection/projection.js';
 
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 
 const WEB_PODS = 5;
 const SYSTEM_SERVICE = /^(kube-system\/|default\/kubernetes$)/;

@@ -5,7 +5,7 @@ import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
 import { requestCauses } from '../actions/causes.js';
 import { manifestTab, terminals } from '../actions/terminal.js';
-import { findLastChange, listUnvisitedServices } from '../state/projection.js';
+import { findLastChange, listUnvisitedServices } from '../projection/projection.js';
 import * as because from './causes.js';
 import * as counter from './counter.js';
 import * as events from './events.js';

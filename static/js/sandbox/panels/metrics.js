@@ -1,11 +1,11 @@
 /** The figures of the application, and a third one while something is wrong. Pure. */
 import { t } from '../../shared/i18n.js';
 import { inSeconds, tag } from '../../shared/tag.js';
-import { rowOf } from '../state/projection.js';
+import { rowOf } from '../projection/projection.js';
 
 /** @import { MetricsRow } from '../../shared/protocol.js' */
 /** @import { Tree } from '../../shared/tag.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 
 const SLOW_LATENCY = 100e3; // microseconds; the usual latency is 12 ms
 

@@ -4,10 +4,10 @@
  */
 import { t } from '../../shared/i18n.js';
 import { formatInstant } from '../../shared/tag.js';
-import { latestEvents } from '../state/projection.js';
+import { latestEvents } from '../projection/projection.js';
 
 /** @import { EventRow } from '../../shared/protocol.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 
 const ANNOUNCEMENT_INTERVAL = 4000; // milliseconds between two announcements
 /** @type {Record<string, number>} */

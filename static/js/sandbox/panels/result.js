@@ -9,7 +9,7 @@ import { placeLabels, listPredictionMarks } from './labels.js';
 import { collectHistory, drawVisitorMarks } from './tracks.js';
 
 /** @import { Tree } from '../../shared/tag.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 /** @import { Run } from './tracks.js' */
 
 const NARROW_WIDTH = 560; // px; below, the names of the waits need several lines

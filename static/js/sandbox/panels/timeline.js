@@ -12,7 +12,7 @@ import { placeLabels } from './labels.js';
 import { collectHistory, drawVisitorMarks } from './tracks.js';
 
 /** @import { Branch } from '../../shared/protocol.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 /** @import { PredictionMark } from '../state/timeline.js' */
 /** @import { Axis } from './axis.js' */
 

@@ -1,10 +1,10 @@
 /** Running timers: a bar with the owner, the time left, and a sentence that starts with "Then". Pure. */
 import { t } from '../../shared/i18n.js';
 import { inSeconds, tag } from '../../shared/tag.js';
-import { rowsOf } from '../state/projection.js';
+import { rowsOf } from '../projection/projection.js';
 
 /** @import { TimerRow } from '../../shared/protocol.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 
 /** @typedef {TimerRow & Required<Pick<TimerRow, 'text' | 'armed' | 'due'>>} Timer */
 

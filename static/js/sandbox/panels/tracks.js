@@ -8,7 +8,7 @@ import { listTurningPoints } from '../state/turning_points.js';
 import { positionOf } from './axis.js';
 
 /** @import { Branch } from '../../shared/protocol.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 /** @import { TurningPoint } from '../state/turning_points.js' */
 /** @import { Axis } from './axis.js' */
 

@@ -8,7 +8,7 @@ import { t } from '../../shared/i18n.js';
 /** @import { IconNode } from 'lucide' */
 /** @import * as protocol from '../../shared/protocol.js' */
 /** @import { Tree } from '../../shared/tag.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 /** @import { Box, Point } from './kit/boxes.js' */
 
 /**

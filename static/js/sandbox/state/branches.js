@@ -1,7 +1,7 @@
-import { applyFrame, readProjection } from './projection.js';
+import { applyFrame, readProjection } from '../projection/projection.js';
 
 /** @import { BandRow, BesideMessage, Branch, BranchPatch, VisitorsBand } from '../../shared/protocol.js' */
-/** @import { Projection } from './projection.js' */
+/** @import { Projection } from '../projection/projection.js' */
 
 /** @typedef {Record<string, BandRow | undefined> & {visitors?: VisitorsBand}} Tracks */
 

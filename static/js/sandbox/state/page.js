@@ -1,4 +1,5 @@
 /** The state of one stage. Each part has its own class; this module puts them together. */
+import { EMPTY } from '../projection/projection.js';
 import { Branches } from './branches.js';
 import { Causes } from './causes.js';
 import { Connection } from './connection.js';
@@ -6,16 +7,15 @@ import { Depths } from './depths.js';
 import { Drawer } from './drawer.js';
 import { Events } from './events.js';
 import { Playback } from './playback.js';
-import { EMPTY } from './projection.js';
 import { Scene } from './scene.js';
 import { Selection } from './selection.js';
 import { Terminal } from './terminal.js';
 import { Timeline } from './timeline.js';
 
 /** @import { Fault, MachineRow, Request, TimerRow } from '../../shared/protocol.js' */
+/** @import { Projection } from '../projection/projection.js' */
 /** @import { Drawing } from '../scenes/index.js' */
 /** @import { Cause } from './pacing.js' */
-/** @import { Projection } from './projection.js' */
 
 export class Page {
   connection = new Connection();

@@ -1,7 +1,7 @@
 /** @import { Request, SceneMessage } from '../../shared/protocol.js' */
+/** @import { TablesByName } from '../projection/projection.js' */
 /** @import { SceneTables } from '../scenes/index.js' */
 /** @import { Page } from './page.js' */
-/** @import { TablesByName } from './projection.js' */
 
 /** The scene that the stage shows, and the rows that only this scene needs. */
 export class Scene {

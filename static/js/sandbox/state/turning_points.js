@@ -1,9 +1,9 @@
 /** The turning points of a projection, and the one at which the clock stands. Pure. */
-import { rowsOf } from './projection.js';
+import { rowsOf } from '../projection/projection.js';
 
 /** @import { TurningPointRow } from '../../shared/protocol.js' */
+/** @import { Projection } from '../projection/projection.js' */
 /** @import { Page } from './page.js' */
-/** @import { Projection } from './projection.js' */
 
 /** @typedef {TurningPointRow & {number: string}} TurningPoint */
 

@@ -1,7 +1,7 @@
 /** The stored pods, and the copies that components keep. */
 import { ArrowLeft } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { rowsOf } from '../../state/projection.js';
+import { rowsOf } from '../../projection/projection.js';
 import { bottomOf, curve, grid, inset, port } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';

@@ -2,7 +2,7 @@
 import { Maximize2, Power } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { joinLabel, tag } from '../../../shared/tag.js';
-import { rowOf, rowsOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../projection/projection.js';
 import { bottomOf, centreOf, clamp, curve, grid, pointAlong, port, rightOf } from '../kit/boxes.js';
 import { TONED } from '../kit/canvas.js';
 import { COMPONENTS } from '../kit/icons.js';
@@ -12,7 +12,7 @@ import { drawArrow, drawCard, drawChip, drawMarker, IDLE_LINE } from '../kit/sha
 import { otherPodsOn } from './static_pods.js';
 import { drawKubectl, isLatest } from './steps.js';
 
-/** @import { Projection } from '../../state/projection.js' */
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Box, OpenBox, Point } from '../kit/boxes.js' */
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
 /** @import { ArrowOptions } from '../kit/shapes.js' */

@@ -5,7 +5,7 @@
 import { Box as Cube, CircleOff, Clock, LoaderCircle, Route, Server, Users, ZapOff } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { classes } from '../../../shared/tag.js';
-import { rowOf } from '../../state/projection.js';
+import { rowOf } from '../../projection/projection.js';
 import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { COMPONENTS, icon } from '../kit/icons.js';

@@ -1,9 +1,9 @@
 /** The control plane with each of its machines, the load balancer in front of them, and who holds each Lease. */
-import { describeStatus } from '../../stage/states.js';
+import { describeStatus } from '../../projection/states.js';
 import { KeyRound, Minimize2, Scale } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { machineState } from '../../stage/states.js';
-import { rowOf, rowsOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../projection/projection.js';
+import { machineState } from '../../projection/states.js';
 import { bottomOf, centreOf, countColumns, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { COMPONENTS } from '../kit/icons.js';
 import { drawComponent, drawMachine, MACHINE_HEADER, machineRow, machinesOf } from '../kit/machines.js';
@@ -13,7 +13,7 @@ import { measurePodsHeight, otherPodsOn } from './static_pods.js';
 import { drawKubectl, isLatest } from './steps.js';
 
 /** @import { ComponentRow } from '../../../shared/protocol.js' */
-/** @import { Projection } from '../../state/projection.js' */
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */

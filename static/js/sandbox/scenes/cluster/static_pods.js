@@ -1,8 +1,8 @@
 /** The machines of the control plane as nodes: their static pods, the programs that run them, and other pods. */
 import { t } from '../../../shared/i18n.js';
 import { classes } from '../../../shared/tag.js';
-import { machineState } from '../../stage/states.js';
-import { rowOf } from '../../state/projection.js';
+import { rowOf } from '../../projection/projection.js';
+import { machineState } from '../../projection/states.js';
 import { bottomOf, clamp, countColumns, grid } from '../kit/boxes.js';
 import { widthOf, wrapText } from '../kit/canvas.js';
 import { COMPONENTS } from '../kit/icons.js';
@@ -17,7 +17,7 @@ import {
 import { drawPodGrid, measureMinGridHeight, podsOn } from '../kit/pods.js';
 import { drawCard } from '../kit/shapes.js';
 
-/** @import { Projection } from '../../state/projection.js' */
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
 /** @import { Plane } from './control_plane.js' */

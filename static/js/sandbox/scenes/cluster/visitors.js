@@ -2,13 +2,13 @@
 import { Users } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { formatRate } from '../../../shared/tag.js';
-import { findOwnService, findVisitorsHop, rowOf, rowsOf } from '../../state/projection.js';
+import { findOwnService, findVisitorsHop, rowOf, rowsOf } from '../../projection/projection.js';
 import { bottomOf, centreOf, rightOf } from '../kit/boxes.js';
 import { machineRow } from '../kit/machines.js';
 import { drawArrow, drawChip } from '../kit/shapes.js';
 import { isSilent } from './workers.js';
 
-/** @import { Projection } from '../../state/projection.js' */
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { ArrowOptions } from '../kit/shapes.js' */
 /** @import { Workers } from './workers.js' */

@@ -7,7 +7,7 @@ import { hasApiServer } from './control_plane.js';
 import { isSilent } from './workers.js';
 
 /** @import { StepRow } from '../../../shared/protocol.js' */
-/** @import { Projection } from '../../state/projection.js' */
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { ArrowOptions } from '../kit/shapes.js' */

@@ -2,8 +2,8 @@
 import { Ban, Eye } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { inMinutes } from '../../../shared/tag.js';
-import { describeBeliefAndTaints, componentState, machineState } from '../../stage/states.js';
-import { rowOf, rowsOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../projection/projection.js';
+import { describeBeliefAndTaints, componentState, machineState } from '../../projection/states.js';
 import { computeBoundingBox, bottomOf, clamp, countColumns, grid, inset } from '../kit/boxes.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
 import {
@@ -19,7 +19,7 @@ import { drawMeter, CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
 import { isLatest } from './steps.js';
 
 /** @import { NodeRow } from '../../../shared/protocol.js' */
-/** @import { Projection } from '../../state/projection.js' */
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Steps } from './steps.js' */

@@ -2,7 +2,7 @@
 import { CircleHelp, CircleOff, Crown, Database, Snowflake } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { classes, inSeconds, joinLabel, tag } from '../../../shared/tag.js';
-import { rowOf } from '../../state/projection.js';
+import { rowOf } from '../../projection/projection.js';
 import { bottomOf, clamp, port } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { drawComponent, drawMachine, formatZone } from '../kit/machines.js';

@@ -1,7 +1,7 @@
 /** The data of the etcd scene, from the projection and the rows of k8sarch/explain/scenes/etcd.py. */
 import { formatDecimal, t } from '../../../shared/i18n.js';
 import { byName } from '../../../shared/references.js';
-import { rowOf } from '../../state/projection.js';
+import { rowOf } from '../../projection/projection.js';
 import { machineRow, machinesOf } from '../kit/machines.js';
 
 /** @import { ComponentRow, EtcdStatusRow, MachineRow, MemberRow } from '../../../shared/protocol.js' */

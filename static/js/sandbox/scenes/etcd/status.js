@@ -2,7 +2,7 @@
 import { Ban, Check, CircleCheck, Database, FileArchive, Hourglass, Siren, X } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { inSeconds, joinLabel, tag } from '../../../shared/tag.js';
-import { rowOf } from '../../state/projection.js';
+import { rowOf } from '../../projection/projection.js';
 import { SOFT } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawMeter, drawCard } from '../kit/shapes.js';

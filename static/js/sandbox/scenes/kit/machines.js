@@ -3,15 +3,15 @@ import { CircleOff, Crown, Power, Server, Snowflake, Unplug, ZapOff } from 'luci
 import { t } from '../../../shared/i18n.js';
 import { byName } from '../../../shared/references.js';
 import { classes, joinLabel, tag } from '../../../shared/tag.js';
-import { describeStoppedComponent, componentState, machineState } from '../../stage/states.js';
-import { rowOf, rowsOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../projection/projection.js';
+import { describeStoppedComponent, componentState, machineState } from '../../projection/states.js';
 import { rightOf } from './boxes.js';
 import { widthOf } from './canvas.js';
 import { COMPONENTS, icon } from './icons.js';
 import { drawCard, drawTile } from './shapes.js';
 
 /** @import { MachineRow } from '../../../shared/protocol.js' */
-/** @import { Projection } from '../../state/projection.js' */
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Box } from './boxes.js' */
 /** @import { Canvas, ShapeOptions, TextColor, TextStyle, Wordings } from './canvas.js' */
 

@@ -12,15 +12,15 @@ import {
 } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { classes, joinLabel, tag } from '../../../shared/tag.js';
-import { podState } from '../../stage/states.js';
-import { rowOf, rowsOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../projection/projection.js';
+import { podState } from '../../projection/states.js';
 import { grid } from './boxes.js';
 import { widthOf } from './canvas.js';
 import { icon } from './icons.js';
 
 /** @import { IconNode } from 'lucide' */
 /** @import { PodRow } from '../../../shared/protocol.js' */
-/** @import { Projection } from '../../state/projection.js' */
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Box } from './boxes.js' */
 /** @import { Canvas, ShapeOptions, TextColor, TextStyle, Wordings } from './canvas.js' */
 

@@ -6,7 +6,7 @@
 import { Network } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { formatInstant } from '../../../shared/tag.js';
-import { rowOf } from '../../state/projection.js';
+import { rowOf } from '../../projection/projection.js';
 import { bottomOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, TONED } from '../kit/canvas.js';
 import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';

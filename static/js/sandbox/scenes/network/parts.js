@@ -2,7 +2,7 @@
 import { Cable, Check, Globe, List, X } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { tag } from '../../../shared/tag.js';
-import { rowOf, rowsOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../projection/projection.js';
 import { bottomOf, grid } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';

@@ -2,7 +2,7 @@
 import { ArrowLeft, Cable, CircleOff } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { byName } from '../../../shared/references.js';
-import { rowOf } from '../../state/projection.js';
+import { rowOf } from '../../projection/projection.js';
 import { bottomOf, grid, port } from '../kit/boxes.js';
 import { drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { drawPod, POD_HEIGHT_WITH_STATE, podsOn } from '../kit/pods.js';

@@ -1,7 +1,7 @@
 /** The machine and pod that the Node scene shows. */
 import { matchesReference } from '../../../shared/references.js';
-import { componentState } from '../../stage/states.js';
-import { rowOf, rowsOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../projection/projection.js';
+import { componentState } from '../../projection/states.js';
 import { hostsOf, machineRow, machinesOf } from '../kit/machines.js';
 import { findLearnerProgram } from '../kit/roles.js';
 

@@ -2,8 +2,8 @@
 import { CircleOff, Power, RefreshCw } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { classes, tag } from '../../../shared/tag.js';
-import { componentState } from '../../stage/states.js';
-import { rowsOf } from '../../state/projection.js';
+import { rowsOf } from '../../projection/projection.js';
+import { componentState } from '../../projection/states.js';
 import { grid, rightOf } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';

@@ -1,7 +1,7 @@
 /** The Objects scene: the controllers, what the API server stores, and what runs on the machines. */
 import { ArrowLeft, DoorOpen, Folder } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { rowsOf } from '../../state/projection.js';
+import { rowsOf } from '../../projection/projection.js';
 import { bottomOf, centreOf, curve, rightOf } from '../kit/boxes.js';
 import { Canvas, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';

@@ -1,14 +1,14 @@
 /** The nodes: the pods that run on each, its disks, and why it accepts no new pods. */
 import { Ban, HardDrive } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { machineState } from '../../stage/states.js';
-import { rowOf, rowsOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../projection/projection.js';
+import { machineState } from '../../projection/states.js';
 import { countColumns, grid } from '../kit/boxes.js';
 import { drawMachine, hostsOf, MACHINE_HEADER, MACHINE_PADDING, machineRow } from '../kit/machines.js';
 import { drawPod, drawPodGrid, measureLongestName, podsOn } from '../kit/pods.js';
 import { CHIP_HEIGHT, drawChip } from '../kit/shapes.js';
 
-/** @import { Projection } from '../../state/projection.js' */
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
 /** @import { Item, Pod } from './model.js' */

@@ -1,9 +1,9 @@
 /** Joins the projection and the scene's rows into trees of owners, and resolves the focus. */
 import { byName, matchesReference } from '../../../shared/references.js';
-import { rowOf, rowsOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../projection/projection.js';
 
 /** @import { ObjectRow, PodRow, PodSetting, StoredPodRow } from '../../../shared/protocol.js' */
-/** @import { Projection } from '../../state/projection.js' */
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Input } from '../index.js' */
 /** @import { PodEntry } from '../kit/pods.js' */
 

@@ -1,7 +1,7 @@
 /** One workload in detail: its owners, its pods, and below them the objects that the pods use or serve. */
 import { Boxes, Users } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { findOwnService, findVisitorsHop, rowOf, rowsOf } from '../../state/projection.js';
+import { findOwnService, findVisitorsHop, rowOf, rowsOf } from '../../projection/projection.js';
 import { bottomOf, centreOf, clamp, countColumns, curve, grid, inset, port, rightOf } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { drawPodGrid, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';

@@ -1,11 +1,11 @@
 /** The texts on the card of an object. */
 import { t } from '../../../shared/i18n.js';
-import { rowOf } from '../../state/projection.js';
+import { rowOf } from '../../projection/projection.js';
 import { findManager } from './controllers.js';
 import { countReady, isActive, isCustom, podsBelow } from './model.js';
 
 /** @import { ClaimDisk } from '../../../shared/protocol.js' */
-/** @import { Projection } from '../../state/projection.js' */
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Input } from '../index.js' */
 /** @import { TextColor, TextStyle, Wordings } from '../kit/canvas.js' */
 /** @import { Item } from './model.js' */

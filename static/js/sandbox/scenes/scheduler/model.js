@@ -1,7 +1,7 @@
 /** The data of the Scheduler scene, from the projection and the scene's own rows. */
 import { formatNumber, t } from '../../../shared/i18n.js';
 import { byName, matchesReference } from '../../../shared/references.js';
-import { rowOf } from '../../state/projection.js';
+import { rowOf } from '../../projection/projection.js';
 import { machineRow, machinesOf } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
 import { findLearnerProgram } from '../kit/roles.js';

@@ -2,7 +2,7 @@
 import { Ban, CircleCheck, Clock } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { joinLabel } from '../../../shared/tag.js';
-import { rowOf, rowsOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../projection/projection.js';
 import { grid } from '../kit/boxes.js';
 import { SOFT, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
@@ -12,7 +12,7 @@ import { drawCard, drawChip } from '../kit/shapes.js';
 import { isManual, describeRequests } from './model.js';
 
 /** @import { ComponentRow } from '../../../shared/protocol.js' */
-/** @import { Projection } from '../../state/projection.js' */
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */

@@ -1,8 +1,8 @@
 /** Advice that the page adds below the output of a command. Pure. */
 import { t } from '../../shared/i18n.js';
-import { rowsOf } from '../state/projection.js';
+import { rowsOf } from './projection.js';
 
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from './projection.js' */
 
 /**
  * Captions and scenes shorten "web-5cc768c749-x7k2p" to "web-x7k2p", and leave out the namespace. If kubectl

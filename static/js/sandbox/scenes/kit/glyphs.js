@@ -1,7 +1,7 @@
 /** Small symbols for the six kinds of messages and the links of a causal chain. All are centred on 0,0. */
 import { Box, Clock, Send, Server, User, X } from 'lucide';
-import { tag } from '../../shared/tag.js';
-import { COMPONENTS, icon } from '../scenes/kit/icons.js';
+import { tag } from '../../../shared/tag.js';
+import { COMPONENTS, icon } from './icons.js';
 
 /** @import { IconNode } from 'lucide' */
 

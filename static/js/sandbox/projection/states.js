@@ -4,10 +4,10 @@
  */
 import { t } from '../../shared/i18n.js';
 import { formatInstant, inSeconds } from '../../shared/tag.js';
-import { rowOf, rowsOf } from '../state/projection.js';
+import { rowOf, rowsOf } from './projection.js';
 
 /** @import { ComponentRow, MachineRow, NodeRow, PodRow } from '../../shared/protocol.js' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import { Projection } from './projection.js' */
 
 const DEFAULT_GRACE_PERIOD = 30e6; // default terminationGracePeriodSeconds of a pod
 

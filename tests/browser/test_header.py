@@ -24,7 +24,7 @@ def test_header_names_the_cluster_and_shows_each_action_once(site, page):
 def test_shortcuts_are_listed_and_letter_keys_can_be_disabled(site, static_address, page):
     page.goto(f"{static_address}/static/")  # the site serves only the bundles
     bound = page.evaluate("""async () => {
-        const { ACTIONS_BY_KEY, SHORTCUTS_BY_KEY } = await import('/static/js/sandbox/actions/keymap.js');
+        const { ACTIONS_BY_KEY, SHORTCUTS_BY_KEY } = await import('/static/js/sandbox/input/keymap.js');
         return [...Object.keys(SHORTCUTS_BY_KEY), ...Object.keys(ACTIONS_BY_KEY)];
     }""")
     stage = open_new(page, site)

@@ -2,7 +2,7 @@
 import { t } from '../../shared/i18n.js';
 import { closeMessages } from '../components/depth.js';
 import { showToast } from '../panels/notices.js';
-import { send } from './send.js';
+import { send } from '../requests/send.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */

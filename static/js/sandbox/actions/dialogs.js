@@ -4,9 +4,9 @@
  */
 import { describeRecentEvents } from '../panels/narration.js';
 import { showToast } from '../panels/notices.js';
+import { send } from '../requests/send.js';
 import { instantAt } from '../state/playhead.js';
 import { askWhy } from './selection.js';
-import { send } from './send.js';
 
 /** @import { Actions } from './index.js' */
 

@@ -1,8 +1,8 @@
 /** Carries out the suggestions of panels/ideas.js, and plays what follows to its end. */
+import { runCommand } from '../requests/commands.js';
+import { send } from '../requests/send.js';
 import { findCurrentTurningPoint } from '../state/turning_points.js';
-import { runCommand } from './commands.js';
 import { approach } from './playback.js';
-import { send } from './send.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */

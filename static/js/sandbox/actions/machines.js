@@ -1,8 +1,8 @@
 /** Actions that inject and heal faults, and add and remove workers. */
+import { send } from '../requests/send.js';
 import { closeMenu } from './fault_menu.js';
 import { sendAndApproach } from './playback.js';
 import { select } from './selection.js';
-import { send } from './send.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */

@@ -2,8 +2,8 @@
 import { formatNumber, t } from '../../shared/i18n.js';
 import { prefersReducedMotion } from '../../shared/motion.js';
 import { showToast } from '../panels/notices.js';
+import { send, trySend } from '../requests/send.js';
 import { findCurrentTurningPoint, listTurningPoints } from '../state/turning_points.js';
-import { send, trySend } from './send.js';
 
 /** @import { Request } from '../../shared/protocol.js' */
 /** @import { Page } from '../state/page.js' */

@@ -1,8 +1,8 @@
 /** The Editor tab: a manifest that the browser keeps, and that a button applies. */
 import { t } from '../../shared/i18n.js';
 import { readStored, store } from '../../shared/storage.js';
-import { applyManifest } from '../actions/commands.js';
 import { findOwnService } from '../projection/projection.js';
+import { applyManifest } from '../requests/commands.js';
 import { Editor } from './index.js';
 
 /** @import { Page } from '../state/page.js' */

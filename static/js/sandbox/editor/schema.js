@@ -1,7 +1,7 @@
 /** Completion and errors for manifests. The server has the schemas, also those of custom resources. */
 import { autocompletion } from '@codemirror/autocomplete';
 import { t } from '../../shared/i18n.js';
-import { ask } from '../connection/ask.js';
+import { ask } from '../requests/ask.js';
 import { lineOfError } from './error_lines.js';
 
 /** @import { CompletionContext } from '@codemirror/autocomplete' */

@@ -2,7 +2,7 @@
 import { t } from '../../shared/i18n.js';
 import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
-import { areLettersOn, setLetters } from '../actions/keymap.js';
+import { areLettersOn, setLetters } from '../input/keymap.js';
 import { dialogHeader, getOrCreateDialog } from './dialog.js';
 
 /**

@@ -5,7 +5,7 @@
 import { closestToTarget } from '../../shared/dom.js';
 import { loadStylesheet } from '../../shared/stylesheets.js';
 import { render } from '../../shared/svg.js';
-import { send } from '../actions/send.js';
+import { send } from '../requests/send.js';
 import { listenInScene } from './gestures.js';
 import { drawPanel } from './panel.js';
 

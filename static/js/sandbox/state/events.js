@@ -14,7 +14,7 @@
  * @property {protocol.Verdict} verdict The state of the lesson's task has changed.
  * @property {TurningPoint[]} turningPoints All recorded turning points, whenever they change.
  * @property {Entry} printed A command has printed something, or has ended.
- * @property {protocol.CompletionsMessage} completions This and the next two answer connection/ask.js.
+ * @property {protocol.CompletionsMessage} completions This and the next two answer requests/ask.js.
  * @property {protocol.FieldsMessage} fields
  * @property {protocol.ProblemsMessage} problems
  * @property {{reference: string, cancel: () => void}} select The user has activated a thing, which is

@@ -5,9 +5,9 @@
  */
 import { t } from '../../shared/i18n.js';
 import { readStored, store } from '../../shared/storage.js';
-import { runCommand } from '../actions/commands.js';
 import { approach, mayContinue } from '../actions/playback.js';
-import { ask } from '../connection/ask.js';
+import { ask } from '../requests/ask.js';
+import { runCommand } from '../requests/commands.js';
 import { PROMPT } from '../state/terminal.js';
 import { editFile, editObject } from './editing.js';
 import { commandsIn, lastWord, quoted } from './syntax.js';

@@ -8,12 +8,12 @@
  */
 import { closestToTarget } from '../../shared/dom.js';
 import { matchesReference } from '../../shared/references.js';
-import { closeMenu } from './fault_menu.js';
+import { closeMenu } from '../actions/fault_menu.js';
+import { act } from '../actions/index.js';
+import { sceneActionOf } from '../actions/scenes.js';
+import { highlight, select } from '../actions/selection.js';
 import { moveTabStop, trackFocus } from './focus.js';
-import { act } from './index.js';
 import { onKeyDown } from './keyboard.js';
-import { sceneActionOf } from './scenes.js';
-import { highlight, select } from './selection.js';
 
 /** @import { Page } from '../state/page.js' */
 

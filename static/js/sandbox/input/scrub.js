@@ -3,9 +3,9 @@
  * once; the server is asked at most ten times per second, always for the newest position.
  */
 import { closestToTarget } from '../../shared/dom.js';
+import { goTo } from '../actions/playback.js';
 import { instantAt, instantForKey, positionOf } from '../panels/axis.js';
 import * as playhead from '../state/playhead.js';
-import { goTo } from './playback.js';
 
 /** @import { Axis } from '../panels/axis.js' */
 /** @import { Page } from '../state/page.js' */

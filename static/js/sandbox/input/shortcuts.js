@@ -1,14 +1,14 @@
 /** What the keyboard shortcuts do. keyboard.js and keymap.js map keys to the names used here. */
+import { closePanel, openTab } from '../actions/drawer.js';
+import { closeMenu, openMenu } from '../actions/fault_menu.js';
+import { act } from '../actions/index.js';
+import { askWhy } from '../actions/selection.js';
 import { areBothShown } from '../compare/comparison.js';
 import { closeMessages } from '../components/depth.js';
 import { placeCard } from '../panels/frame.js';
 import { SPEEDS } from '../panels/transport.js';
 import { rowOf } from '../projection/projection.js';
 import { findCurrentTurningPoint } from '../state/turning_points.js';
-import { closePanel, openTab } from './drawer.js';
-import { closeMenu, openMenu } from './fault_menu.js';
-import { act } from './index.js';
-import { askWhy } from './selection.js';
 
 /** @import { Page } from '../state/page.js' */
 

@@ -1,12 +1,12 @@
 /** Turns keys into actions, and moves the focus within the picture and the fault menu. */
 import { focusElement } from '../../shared/dom.js';
-import { closeMenu } from './fault_menu.js';
+import { closeMenu } from '../actions/fault_menu.js';
+import { act } from '../actions/index.js';
+import { sceneActionOf } from '../actions/scenes.js';
+import { select } from '../actions/selection.js';
 import { findNearestItem, findSiblingItem } from './focus.js';
-import { act } from './index.js';
 import { ACTIONS_BY_KEY, areLettersOn, SHORTCUTS_BY_KEY } from './keymap.js';
-import { sceneActionOf } from './scenes.js';
 import { scrubWithKey } from './scrub.js';
-import { select } from './selection.js';
 import { runShortcut } from './shortcuts.js';
 
 /** @import { Page } from '../state/page.js' */

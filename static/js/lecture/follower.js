@@ -1,9 +1,9 @@
 /** A page that follows a lecture: a learner's, or the projector. Picture and answer form follow the slide. */
 import { chooseSceneForPicks, listenForPicks, readPicks } from '../lesson/picks.js';
-import { Player } from '../lesson/player.js';
 import { listenForScales, paintScale } from '../lesson/prediction.js';
 import { FRAME_DURATION } from '../lesson/tour.js';
 import { stage } from '../sandbox/main.js';
+import { Player } from '../sandbox/player.js';
 import { closestToTarget, requireElement } from '../shared/dom.js';
 import { prefersReducedMotion } from '../shared/motion.js';
 

@@ -2,8 +2,8 @@
 import { closestToTarget, requireElement } from '../shared/dom.js';
 import { t } from '../shared/i18n.js';
 import './cards.js';
+import { Player } from '../sandbox/player.js';
 import { fillInPick, readPicks } from './picks.js';
-import { Player } from './player.js';
 import { listenForScales, paintScale } from './prediction.js';
 
 // In milliseconds.

@@ -1,11 +1,11 @@
 /** Plays the run of a slider or of a design test in the picture, with a cursor in its charts. */
+import { Player } from '../sandbox/player.js';
 import { requireElement } from '../shared/dom.js';
 import { t } from '../shared/i18n.js';
 import { prefersReducedMotion } from '../shared/motion.js';
-import { Player } from './player.js';
 
+/** @import { Frame } from '../sandbox/player.js' */
 /** @import { Action } from './main_button.js' */
-/** @import { Frame } from './player.js' */
 
 // In milliseconds.
 const FRAME_DURATION = 600;

@@ -1,5 +1,5 @@
 /** Names the process that has the cluster now. Loaded only on a site with several processes. */
-import { stage } from './main.js';
+import { stage } from '../sandbox/main.js';
 
 stage?.on('projection', ({ server }) => {
   if (!server) return;

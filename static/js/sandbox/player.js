@@ -1,16 +1,16 @@
 /** Draws the recorded frames of a tour, a slider or a design test (k8sarch/sandbox/engine/jobs/tours.py). */
-import { withSystemRows } from '../sandbox/projection/projection.js';
-import { drawOverview } from '../sandbox/scenes/cluster/overview.js';
-import { SCENES } from '../sandbox/scenes/index.js';
-import { boxAround, fitScene } from '../sandbox/stage/fit.js';
-import { measureLetters } from '../sandbox/stage/letter_widths.js';
-import { bringIntoView } from '../sandbox/stage/stage.js';
 import { requireElement } from '../shared/dom.js';
 import { prefersReducedMotion } from '../shared/motion.js';
 import { render } from '../shared/svg.js';
 import { setLetterWidths, tag } from '../shared/tag.js';
+import { withSystemRows } from './projection/projection.js';
+import { drawOverview } from './scenes/cluster/overview.js';
+import { SCENES } from './scenes/index.js';
+import { boxAround, fitScene } from './stage/fit.js';
+import { measureLetters } from './stage/letter_widths.js';
+import { bringIntoView } from './stage/stage.js';
 
-/** @import { Input, Scene, Viewer } from '../sandbox/scenes/index.js' */
+/** @import { Input, Scene, Viewer } from './scenes/index.js' */
 /** @typedef {Pick<Input, 'projection' | 'tables' | 'focus' | 'now'> & {scene: string, second?: number}} Frame */
 /** @typedef {{frames: Frame[], terminal: [string, string][]}} RecordedStep */
 

@@ -2,11 +2,11 @@
 import { withSystemRows } from '../../static/js/sandbox/projection/projection.js';
 import { drawOverview } from '../../static/js/sandbox/scenes/cluster/overview.js';
 import { SCENES } from '../../static/js/sandbox/scenes/index.js';
+import { setLetterWidths } from '../../static/js/sandbox/scenes/kit/text.js';
 import { fitScene } from '../../static/js/sandbox/stage/fit.js';
 import { measureLetters } from '../../static/js/sandbox/stage/letter_widths.js';
 import { matchesReference } from '../../static/js/shared/references.js';
 import { render } from '../../static/js/shared/svg.js';
-import { setLetterWidths } from '../../static/js/shared/tag.js';
 
 const DESKTOP = 896; // px of width from which nothing may need scrolling
 const SLACK = 1.5; // px

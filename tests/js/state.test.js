@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
+import { formatInstant, setClockStart } from '../../static/js/sandbox/projection/instants.js';
 import { applyFrame, readProjection, rowsOf } from '../../static/js/sandbox/projection/projection.js';
 import { chooseInterval } from '../../static/js/sandbox/state/pacing.js';
 import { Playback } from '../../static/js/sandbox/state/playback.js';
@@ -13,7 +14,6 @@ import {
 } from '../../static/js/sandbox/state/playhead.js';
 import { Terminal } from '../../static/js/sandbox/state/terminal.js';
 import { findCurrentTurningPoint } from '../../static/js/sandbox/state/turning_points.js';
-import { formatInstant, setClockStart } from '../../static/js/shared/tag.js';
 
 describe('projection', () => {
   test('a frame merges fields and removes rows without changing the old projection', () => {

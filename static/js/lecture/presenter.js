@@ -5,8 +5,8 @@
 import { lesson } from '../lesson/main.js';
 import { stage } from '../sandbox/main.js';
 import { closestToTarget, requireElement } from '../shared/dom.js';
+import { inMinutes } from '../shared/format.js';
 import { t } from '../shared/i18n.js';
-import { inMinutes } from '../shared/tag.js';
 
 // In milliseconds.
 const RETRY_DELAY = 2000;

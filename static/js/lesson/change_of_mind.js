@@ -1,6 +1,6 @@
 /** Offers to change a prediction at a turning point that speaks against it. Nobody has to answer. */
+import { inMinutes } from '../shared/format.js';
 import { t } from '../shared/i18n.js';
-import { inMinutes } from '../shared/tag.js';
 
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
 /** @import { Verdict } from '../shared/protocol.js' */

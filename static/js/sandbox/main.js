@@ -4,7 +4,6 @@
  */
 import { t } from '../shared/i18n.js';
 import { prefersReducedMotion } from '../shared/motion.js';
-import { setClockStart, setLetterWidths } from '../shared/tag.js';
 import { toggleConsequences } from './actions/causes.js';
 import { askWhy } from './actions/selection.js';
 import { Stage } from './api.js';
@@ -20,6 +19,8 @@ import { listenForGestures } from './input/gestures.js';
 import { listenForScrubbing } from './input/scrub.js';
 import { drawPanels } from './panels/index.js';
 import { showToast } from './panels/notices.js';
+import { setClockStart } from './projection/instants.js';
+import { setLetterWidths } from './scenes/kit/text.js';
 import { measureLetters } from './stage/letter_widths.js';
 import { animateMessages } from './stage/messages.js';
 import { clearStage, drawStage } from './stage/stage.js';

@@ -2,10 +2,11 @@
 import { requireElement } from '../shared/dom.js';
 import { prefersReducedMotion } from '../shared/motion.js';
 import { render } from '../shared/svg.js';
-import { setLetterWidths, tag } from '../shared/tag.js';
+import { tag } from '../shared/tag.js';
 import { withSystemRows } from './projection/projection.js';
 import { drawOverview } from './scenes/cluster/overview.js';
 import { SCENES } from './scenes/index.js';
+import { setLetterWidths } from './scenes/kit/text.js';
 import { boxAround, fitScene } from './stage/fit.js';
 import { measureLetters } from './stage/letter_widths.js';
 import { bringIntoView } from './stage/stage.js';

@@ -2,8 +2,8 @@
  * Puts trees (see tag.js) on the page, as SVG or HTML. An element is reused for as long as its key stays, so it
  * keeps its focus and its animations. Rendering the same trees again changes nothing.
  */
+import { keepUnitsWithNumbers } from './format.js';
 import { animateEnter, animateLeave, animateMove } from './motion.js';
-import { keepUnitsWithNumbers } from './tag.js';
 
 /** @import { PageElement } from './dom.js' */
 /** @import { Attributes, Content, Tree } from './tag.js' */

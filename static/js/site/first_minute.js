@@ -1,10 +1,10 @@
 /** The first minute of the home page: guess, cut the power, and see how long the shop takes to heal. */
 import { stage } from '../sandbox/main.js';
 import { drawResultLine } from '../sandbox/panels/result.js';
+import { formatClock, inMinutes, keepUnitsWithNumbers } from '../shared/format.js';
 import { t } from '../shared/i18n.js';
 import { readStored, store } from '../shared/storage.js';
 import { render } from '../shared/svg.js';
-import { formatClock, inMinutes, keepUnitsWithNumbers } from '../shared/tag.js';
 
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
 

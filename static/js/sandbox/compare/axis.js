@@ -2,9 +2,11 @@
  * The time axis of a comparison: running pods and answered requests of both branches, with actions above.
  * What is recorded after the playhead is dotted. Pure.
  */
+import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
-import { inSeconds, tag, textWidth, truncate } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
 import { instantAt, positionOf } from '../panels/axis.js';
+import { textWidth, truncate } from '../scenes/kit/text.js';
 import { getSegments } from './numbers.js';
 import { findUnknownInBoth } from './sentences.js';
 

@@ -1,7 +1,8 @@
 /** Compares two branches: two small stages, a table of differences, a summary, and a shared time axis. */
+import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { render } from '../../shared/svg.js';
-import { inSeconds, tag } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
 import { rowOf } from '../projection/projection.js';
 import { draw as drawCluster } from '../scenes/cluster/index.js';
 import { fitScene } from '../stage/fit.js';

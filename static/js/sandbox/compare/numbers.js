@@ -1,6 +1,6 @@
 /** Computes the table of differences between two branches at one instant, from recorded facts. Pure. */
+import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
-import { inSeconds } from '../../shared/tag.js';
 import { rowOf } from '../projection/projection.js';
 import { getTracks } from '../state/branches.js';
 

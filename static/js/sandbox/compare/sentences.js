@@ -1,8 +1,8 @@
 /**
  * Summarises the differences between two branches. The sentences state recorded facts, never causes. Pure.
  */
+import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
-import { inSeconds } from '../../shared/tag.js';
 import { getSegments, measureShortage } from './numbers.js';
 
 /** @import { BandRow } from '../../shared/protocol.js' */

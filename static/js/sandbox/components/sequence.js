@@ -1,7 +1,9 @@
 /** A sequence diagram, from top to bottom: one lifeline per component, one row per message or event. Pure. */
 import { t } from '../../shared/i18n.js';
-import { classes, formatInstant, tag, truncate } from '../../shared/tag.js';
+import { classes, tag } from '../../shared/tag.js';
+import { formatInstant } from '../projection/instants.js';
 import { messageGlyph } from '../scenes/kit/glyphs.js';
+import { truncate } from '../scenes/kit/text.js';
 import { termClass } from './parts.js';
 
 /** @import { Lifeline, SequenceBand, SequenceMark, SequenceMessage, SequenceView } from '../../shared/protocol.js' */

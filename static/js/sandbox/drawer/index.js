@@ -1,6 +1,7 @@
 /** The record tabs of the drawer (YAML and revisions). Pure. */
 import { t } from '../../shared/i18n.js';
-import { formatInstant, tag } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
+import { formatInstant } from '../projection/instants.js';
 import * as revisions from './revisions.js';
 import * as yaml from './yaml.js';
 

@@ -1,6 +1,7 @@
 /** Links from a record to the timeline and to its causes. Pure. */
 import { t } from '../../shared/i18n.js';
-import { formatInstant, tag } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
+import { formatInstant } from '../projection/instants.js';
 
 /**
  * Readable names of Kubernetes users.

@@ -1,7 +1,9 @@
 /** The stage as tables, for screen readers and for people who prefer text. Pure. */
+import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
-import { formatInstant, inSeconds, tag } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
 import { listTimers } from '../panels/timers.js';
+import { formatInstant } from '../projection/instants.js';
 import { latestEvents, rowsOf } from '../projection/projection.js';
 import { componentState, podState, machineState } from '../projection/states.js';
 

@@ -4,7 +4,8 @@
  * consequences. Pure.
  */
 import { t } from '../../shared/i18n.js';
-import { formatInstant, isBeforeClockStart, tag } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
+import { formatInstant, isBeforeClockStart } from '../projection/instants.js';
 import { linkGlyph } from '../scenes/kit/glyphs.js';
 
 /** @import { BecauseMessage, ChainLink } from '../../shared/protocol.js' */

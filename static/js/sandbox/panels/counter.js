@@ -1,6 +1,7 @@
 /** The line above the picture: the time since the last command, and the visitors who got an error. Pure. */
+import { inMinutes } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
-import { inMinutes, tag } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
 import { rowOf } from '../projection/projection.js';
 
 /** @import { MetricsRow } from '../../shared/protocol.js' */

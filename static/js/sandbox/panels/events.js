@@ -1,6 +1,7 @@
 /** The list of events in the drawer: time, number, sentence. Pure. */
 import { t } from '../../shared/i18n.js';
-import { formatInstant, tag } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
+import { formatInstant } from '../projection/instants.js';
 import { latestEvents } from '../projection/projection.js';
 
 /** @import { EventRow } from '../../shared/protocol.js' */

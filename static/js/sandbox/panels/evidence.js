@@ -3,7 +3,8 @@
  * Loaded with its stylesheet when an answer first arrives. Pure.
  */
 import { t } from '../../shared/i18n.js';
-import { formatInstant, tag } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
+import { formatInstant } from '../projection/instants.js';
 import { linkGlyph } from '../scenes/kit/glyphs.js';
 import { instantButton } from './causes.js';
 

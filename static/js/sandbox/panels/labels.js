@@ -1,6 +1,8 @@
 /** Places labels above and below a line without overlaps. Pure. */
+import { inMinutes } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
-import { inMinutes, tag, textWidth, truncate } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
+import { textWidth, truncate } from '../scenes/kit/text.js';
 
 /** @import { PredictionMark } from '../state/timeline.js' */
 

@@ -1,6 +1,7 @@
 /** The figures of the application, and a third one while something is wrong. Pure. */
+import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
-import { inSeconds, tag } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
 import { rowOf } from '../projection/projection.js';
 
 /** @import { MetricsRow } from '../../shared/protocol.js' */

@@ -3,9 +3,10 @@
  * needed.
  */
 import { closestToTarget } from '../../shared/dom.js';
+import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { render } from '../../shared/svg.js';
-import { inSeconds, tag } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
 import { dialogHeader, getOrCreateDialog } from './dialog.js';
 
 /** @import { MomentMessage } from '../../shared/protocol.js' */

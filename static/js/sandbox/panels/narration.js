@@ -3,7 +3,7 @@
  * the number of the others. Pure.
  */
 import { t } from '../../shared/i18n.js';
-import { formatInstant } from '../../shared/tag.js';
+import { formatInstant } from '../projection/instants.js';
 import { latestEvents } from '../projection/projection.js';
 
 /** @import { EventRow } from '../../shared/protocol.js' */

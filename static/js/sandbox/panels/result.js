@@ -2,8 +2,9 @@
  * The result of a run as one line, from the command to the end: the predicted time and the true one, and what
  * the cluster waited for. Pure.
  */
+import { inMinutes } from '../../shared/format.js';
 import { formatNumber, t } from '../../shared/i18n.js';
-import { inMinutes, tag } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
 import { positionOf } from './axis.js';
 import { placeLabels, listPredictionMarks } from './labels.js';
 import { collectHistory, drawVisitorMarks } from './tracks.js';

@@ -1,6 +1,6 @@
 /** The status line of the dock, and the notices about the connection. */
 import { formatDecimal, t } from '../../shared/i18n.js';
-import { formatInstant } from '../../shared/tag.js';
+import { formatInstant } from '../projection/instants.js';
 import { instantAt, startPlayhead } from '../state/playhead.js';
 
 /** @import { Connection } from '../state/connection.js' */

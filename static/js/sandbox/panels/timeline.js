@@ -3,7 +3,8 @@
  * scrub.js handles dragging and keys. Pure.
  */
 import { t } from '../../shared/i18n.js';
-import { classes, formatInstant, tag } from '../../shared/tag.js';
+import { classes, tag } from '../../shared/tag.js';
+import { formatInstant } from '../projection/instants.js';
 import { isAt } from '../state/turning_points.js';
 import { computeSpan, positionOf } from './axis.js';
 import { formatDuration } from './counter.js';

@@ -1,6 +1,7 @@
 /** Running timers: a bar with the owner, the time left, and a sentence that starts with "Then". Pure. */
+import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
-import { inSeconds, tag } from '../../shared/tag.js';
+import { tag } from '../../shared/tag.js';
 import { rowsOf } from '../projection/projection.js';
 
 /** @import { TimerRow } from '../../shared/protocol.js' */

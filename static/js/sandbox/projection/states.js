@@ -2,8 +2,9 @@
  * The states of machines, components, nodes and pods as text, both real and as the cluster believes them.
  * Uses the words of Kubernetes where they exist. Pure.
  */
+import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
-import { formatInstant, inSeconds } from '../../shared/tag.js';
+import { formatInstant } from './instants.js';
 import { rowOf, rowsOf } from './projection.js';
 
 /** @import { ComponentRow, MachineRow, NodeRow, PodRow } from '../../shared/protocol.js' */

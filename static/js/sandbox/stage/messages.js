@@ -3,10 +3,10 @@
  * They are not part of the projection. With reduced motion, only the numbered arrows of the scene show them.
  */
 import { prefersReducedMotion } from '../../shared/motion.js';
-import { truncate } from '../../shared/tag.js';
 import { pointAlong } from '../scenes/kit/boxes.js';
 import { COMPONENTS } from '../scenes/kit/icons.js';
 import { anyMachine, routeBetween } from '../scenes/kit/routes.js';
+import { truncate } from '../scenes/kit/text.js';
 
 /** @import { FrameMessage } from '../../shared/protocol.js' */
 /** @import { Point } from '../scenes/kit/boxes.js' */

@@ -1,7 +1,7 @@
 /** The API server in detail: the stages of one request, the Role that allows it, and earlier requests. */
 import { ArrowLeft, Check, DoorOpen, Link, ScrollText, SquareTerminal, UserRound, X } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { formatInstant } from '../../../shared/tag.js';
+import { formatInstant } from '../../projection/instants.js';
 import { bottomOf, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, widthOf, wrapText } from '../kit/canvas.js';
 import { COMPONENTS, icon } from '../kit/icons.js';

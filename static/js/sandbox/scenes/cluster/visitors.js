@@ -1,7 +1,7 @@
 /** The requests of visitors, and the workers whose pods answer them or fail to. */
 import { Users } from 'lucide';
+import { formatRate } from '../../../shared/format.js';
 import { t } from '../../../shared/i18n.js';
-import { formatRate } from '../../../shared/tag.js';
 import { findOwnService, findVisitorsHop, rowOf, rowsOf } from '../../projection/projection.js';
 import { bottomOf, centreOf, rightOf } from '../kit/boxes.js';
 import { machineRow } from '../kit/machines.js';

@@ -1,7 +1,7 @@
 /** The workers: their components and pods, and the Node status of any that is unhealthy. */
 import { Ban, Eye } from 'lucide';
+import { inMinutes } from '../../../shared/format.js';
 import { t } from '../../../shared/i18n.js';
-import { inMinutes } from '../../../shared/tag.js';
 import { rowOf, rowsOf } from '../../projection/projection.js';
 import { describeBeliefAndTaints, componentState, machineState } from '../../projection/states.js';
 import { computeBoundingBox, bottomOf, clamp, countColumns, grid, inset } from '../kit/boxes.js';

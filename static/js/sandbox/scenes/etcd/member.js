@@ -1,7 +1,8 @@
 /** One member of etcd on its machine: its role, its term, its election timer and its votes. */
 import { CircleHelp, CircleOff, Crown, Database, Snowflake } from 'lucide';
+import { inSeconds } from '../../../shared/format.js';
 import { t } from '../../../shared/i18n.js';
-import { classes, inSeconds, joinLabel, tag } from '../../../shared/tag.js';
+import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { rowOf } from '../../projection/projection.js';
 import { bottomOf, clamp, port } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';

@@ -1,7 +1,8 @@
 /** The cards beside the ring: the majority and whether writes succeed, the database, and a saved snapshot. */
 import { Ban, Check, CircleCheck, Database, FileArchive, Hourglass, Siren, X } from 'lucide';
+import { inSeconds } from '../../../shared/format.js';
 import { t } from '../../../shared/i18n.js';
-import { inSeconds, joinLabel, tag } from '../../../shared/tag.js';
+import { joinLabel, tag } from '../../../shared/tag.js';
 import { rowOf } from '../../projection/projection.js';
 import { SOFT } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';

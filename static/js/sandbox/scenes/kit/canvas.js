@@ -5,8 +5,9 @@
  * element: if it has moved, it is animated to its new position. Styles are in css/scenes/shapes.css.
  */
 import { matchesReference } from '../../../shared/references.js';
-import { classes, joinLabel, pickLabel, tag, textWidth } from '../../../shared/tag.js';
+import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { computeBoundingBox, edgesOf, overlaps } from './boxes.js';
+import { pickLabel, textWidth } from './text.js';
 
 /** @import { Attributes, Content, Tree } from '../../../shared/tag.js' */
 /** @import { Drawing, Flow, Input } from '../index.js' */

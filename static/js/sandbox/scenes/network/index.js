@@ -5,7 +5,7 @@
  */
 import { Network } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { formatInstant } from '../../../shared/tag.js';
+import { formatInstant } from '../../projection/instants.js';
 import { rowOf } from '../../projection/projection.js';
 import { bottomOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, TONED } from '../kit/canvas.js';

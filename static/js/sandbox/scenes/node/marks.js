@@ -1,7 +1,8 @@
 /** Small parts for the `content` of a shape, and the formatting of amounts. */
 import { Check, X } from 'lucide';
+import { inMinutes } from '../../../shared/format.js';
 import { formatDecimal, t } from '../../../shared/i18n.js';
-import { inMinutes, tag } from '../../../shared/tag.js';
+import { tag } from '../../../shared/tag.js';
 import { flattenParts } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 

@@ -30,7 +30,7 @@ import { instantAt } from './state/playhead.js';
 
 /** @import { Effects } from './connection/receive.js' */
 /** @import { Connect } from './connection/socket.js' */
-/** @import { Size } from './stage/stage.js' */
+/** @import { Size } from './scenes/kit/boxes.js' */
 
 /** Milliseconds between two drawings. state/pacing.js has the usual ones. */
 const REDRAW_INTERVAL = { disconnected: 250, reducedMotion: 1000 };

@@ -11,7 +11,7 @@ import { boxAround, fitScene } from './stage/fit.js';
 import { measureLetters } from './stage/letter_widths.js';
 import { bringIntoView } from './stage/stage.js';
 
-/** @import { Input, Scene, Viewer } from './scenes/index.js' */
+/** @import { Input, Scene, Viewer } from './scenes/kit/types.js' */
 /** @typedef {Pick<Input, 'projection' | 'tables' | 'focus' | 'now'> & {scene: string, second?: number}} Frame */
 /** @typedef {{frames: Frame[], terminal: [string, string][]}} RecordedStep */
 

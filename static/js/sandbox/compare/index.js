@@ -11,7 +11,7 @@ import { computeDifferences } from './numbers.js';
 import { findFork, summarise } from './sentences.js';
 
 /** @import { Tree } from '../../shared/tag.js' */
-/** @import { Size } from '../stage/stage.js' */
+/** @import { Size } from '../scenes/kit/boxes.js' */
 /** @import { Page } from '../state/page.js' */
 /** @import { Half } from './numbers.js' */
 /** @import { Fork } from './sentences.js' */

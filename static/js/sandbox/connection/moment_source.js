@@ -7,7 +7,7 @@ import { Recording } from './recording.js';
 import { CONNECTED } from './socket.js';
 
 /** @import { BecauseMessage, CausedMessage, ChainLink, ProjectionMessage, SceneMessage, ServerMessage } from '../../shared/protocol.js' */
-/** @import { SceneTables } from '../scenes/index.js' */
+/** @import { SceneTables } from '../scenes/kit/types.js' */
 /** @import { Connect } from './socket.js' */
 
 /**

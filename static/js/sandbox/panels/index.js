@@ -22,7 +22,7 @@ import * as timers from './timers.js';
 import * as transport from './transport.js';
 
 /** @import { Content } from '../../shared/tag.js' */
-/** @import { Size } from '../stage/stage.js' */
+/** @import { Size } from '../scenes/kit/boxes.js' */
 /** @import { Page } from '../state/page.js' */
 
 const CAUSES_REFRESH_INTERVAL = 1000;

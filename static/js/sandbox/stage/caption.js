@@ -6,11 +6,10 @@ import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
 import { findFreeRoom, findPointer, findSubject } from './free_room.js';
 
-/** @import { Drawing } from '../scenes/index.js' */
-/** @import { Box } from '../scenes/kit/boxes.js' */
+/** @import { Box, Size } from '../scenes/kit/boxes.js' */
+/** @import { Drawing } from '../scenes/kit/types.js' */
 /** @import { Page } from '../state/page.js' */
 /** @import { TurningPoint } from '../state/turning_points.js' */
-/** @import { Size } from './stage.js' */
 
 const WIDTHS = [880, 540, 420, 320, 240]; // the widths to try, in px
 const MARGIN = 4; // px around a caption in its own row

@@ -1,7 +1,7 @@
 /** Computes the motion of the dots on an arrow. Pure. */
 import { lengthOf, overlaps, pointAlong } from '../scenes/kit/boxes.js';
 
-/** @import { Flow } from '../scenes/index.js' */
+/** @import { Flow } from '../scenes/kit/types.js' */
 
 /** @typedef {{tone: string, transforms: string[]}} Dot Its position at each step. */
 

@@ -3,8 +3,8 @@ import { matchesReference } from '../../shared/references.js';
 import { tag } from '../../shared/tag.js';
 import { bottomOf, computeBoundingBox } from '../scenes/kit/boxes.js';
 
-/** @import { Drawing, Input, Scene } from '../scenes/index.js' */
 /** @import { Box, Point } from '../scenes/kit/boxes.js' */
+/** @import { Drawing, Input, Scene } from '../scenes/kit/types.js' */
 
 const SCALE_MIN = 11 / 12; // the smallest text of a scene has 12 px
 

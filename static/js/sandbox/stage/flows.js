@@ -5,7 +5,7 @@
 import { isDeepEqual } from '../../shared/svg.js';
 import { listDots } from './dots.js';
 
-/** @import { Flow } from '../scenes/index.js' */
+/** @import { Flow } from '../scenes/kit/types.js' */
 
 const PERIOD = 1000; // milliseconds
 

@@ -2,8 +2,8 @@
 import { matchesReference } from '../../shared/references.js';
 import { bottomOf, centreOf, clamp, inset, overlaps, rightOf } from '../scenes/kit/boxes.js';
 
-/** @import { Drawing } from '../scenes/index.js' */
 /** @import { Box } from '../scenes/kit/boxes.js' */
+/** @import { Drawing } from '../scenes/kit/types.js' */
 
 // In px.
 const STEP = 6;

@@ -14,11 +14,9 @@ import { boxAround, findEdgeBetweenLines, fitScene } from './fit.js';
 import { animateFlows } from './flows.js';
 
 /** @import { MachineRow } from '../../shared/protocol.js' */
-/** @import { Scene, Viewer } from '../scenes/index.js' */
-/** @import { Box } from '../scenes/kit/boxes.js' */
+/** @import { Box, Size } from '../scenes/kit/boxes.js' */
+/** @import { Scene, Viewer } from '../scenes/kit/types.js' */
 /** @import { Page } from '../state/page.js' */
-
-/** @typedef {{width: number, height: number}} Size In px. */
 
 const RETRY_AFTER = 3000; // milliseconds
 const STEADY_FOR = 30e6; // microseconds of cluster time

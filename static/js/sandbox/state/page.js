@@ -14,7 +14,7 @@ import { Timeline } from './timeline.js';
 
 /** @import { Fault, MachineRow, Request, TimerRow } from '../../shared/protocol.js' */
 /** @import { Projection } from '../projection/projection.js' */
-/** @import { Drawing } from '../scenes/index.js' */
+/** @import { Drawing } from '../scenes/kit/types.js' */
 /** @import { Cause } from './pacing.js' */
 
 export class Page {

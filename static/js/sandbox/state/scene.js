@@ -1,6 +1,6 @@
 /** @import { Request, SceneMessage } from '../../shared/protocol.js' */
 /** @import { TablesByName } from '../projection/projection.js' */
-/** @import { SceneTables } from '../scenes/index.js' */
+/** @import { SceneTables } from '../scenes/kit/types.js' */
 /** @import { Page } from './page.js' */
 
 /** The scene that the stage shows, and the rows that only this scene needs. */

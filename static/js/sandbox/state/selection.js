@@ -1,4 +1,4 @@
-/** @import { Picks as ScenePicks } from '../scenes/index.js' */
+/** @import { Picks as ScenePicks } from '../scenes/kit/types.js' */
 
 /** @typedef {ScenePicks & {scene?: [string, string]}} Picks `scene` is the name and focus of one to show. */
 

@@ -10,8 +10,8 @@ import { drawLevels } from './priority_levels.js';
 import { describeOutcome, shortenUser, buildStages } from './request_stages.js';
 
 /** @import { AccessRow, RecentRequestRow, ShownRequestRow } from '../../../shared/protocol.js' */
-/** @import { Drawing, Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */
+/** @import { Drawing, Input } from '../kit/types.js' */
 /** @import { Stage } from './request_stages.js' */
 
 const ONE_COLUMN_BELOW = 800; // px of width

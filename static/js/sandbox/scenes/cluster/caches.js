@@ -8,8 +8,8 @@ import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 
 /** @import { CacheTables } from '../../../shared/protocol.js' */
-/** @import { Input } from '../index.js' */
 /** @import { OpenBox } from '../kit/boxes.js' */
+/** @import { Input } from '../kit/types.js' */
 
 /**
  * A component with the pods that it knows. `more` is the number of those that have no line.

@@ -17,9 +17,9 @@ import { drawVisitors, heightOfVisitors } from './visitors.js';
 import { drawWatches } from './watches.js';
 import { drawWorkers } from './workers.js';
 
-/** @import { Drawing, Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { PodEntry } from '../kit/pods.js' */
+/** @import { Drawing, Input } from '../kit/types.js' */
 /** @import { Plane } from './control_plane.js' */
 /** @import { Steps } from './steps.js' */
 

@@ -15,8 +15,8 @@ import { drawArrow, drawCard, drawTile } from '../kit/shapes.js';
 import { drawKubectl } from './steps.js';
 
 /** @import { PodRow } from '../../../shared/protocol.js' */
-/** @import { Drawing, Input } from '../index.js' */
 /** @import { Box, Point } from '../kit/boxes.js' */
+/** @import { Drawing, Input } from '../kit/types.js' */
 
 /** @typedef {ReturnType<typeof computeSizes>} Sizes */
 

@@ -14,9 +14,9 @@ import { drawKubectl, isLatest } from './steps.js';
 
 /** @import { ComponentRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../projection/projection.js' */
-/** @import { Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Input } from '../kit/types.js' */
 /** @import { Plane } from './control_plane.js' */
 /** @import { Steps } from './steps.js' */
 

@@ -6,7 +6,7 @@ import { buildModel } from './model.js';
 import { drawRing } from './ring.js';
 import { drawDatabase, drawMajority, drawSnapshot } from './status.js';
 
-/** @import { Input } from '../index.js' */
+/** @import { Input } from '../kit/types.js' */
 /** @import { SideCard } from './status.js' */
 
 const GAP = 12;

@@ -5,7 +5,7 @@ import { rowOf } from '../../projection/projection.js';
 import { machineRow, machinesOf } from '../kit/machines.js';
 
 /** @import { ComponentRow, EtcdStatusRow, MachineRow, MemberRow } from '../../../shared/protocol.js' */
-/** @import { Input } from '../index.js' */
+/** @import { Input } from '../kit/types.js' */
 
 /**
  * @typedef {MemberRow & {name: string, zone: string, cable: boolean, state: State}} Member

@@ -2,6 +2,7 @@
 
 /** @typedef {{x: number, y: number, width: number, height: number}} Box */
 /** @typedef {{x: number, y: number, width: number}} OpenBox A box whose height depends on its content. */
+/** @typedef {{width: number, height: number}} Size */
 /** @typedef {number[]} Point x and y. */
 /** @typedef {'top' | 'right' | 'bottom' | 'left'} Side */
 /** @typedef {{point: Point, direction: Point}} Port Where a curve leaves a box, and in which direction. */

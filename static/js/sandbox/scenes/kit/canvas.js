@@ -10,8 +10,8 @@ import { computeBoundingBox, edgesOf, overlaps } from './boxes.js';
 import { pickLabel, textWidth } from './text.js';
 
 /** @import { Attributes, Content, Tree } from '../../../shared/tag.js' */
-/** @import { Drawing, Flow, Input } from '../index.js' */
 /** @import { Box, Point } from './boxes.js' */
+/** @import { Drawing, Flow, Input } from './types.js' */
 
 /** @typedef {string | string[]} Wordings A text, or alternative texts with the longest first. */
 /** @typedef {'ink' | 'soft' | 'tone' | 'wait' | 'fail' | 'ok' | 'inverse'} TextColor */

@@ -1,6 +1,6 @@
 /** The component whose work the learner does in a role. */
 
-/** @import { Input } from '../index.js' */
+/** @import { Input } from './types.js' */
 
 /**
  * The program whose work the learner does now, or "".

@@ -29,9 +29,9 @@ import {
 import { drawRoutes } from './routes.js';
 
 /** @import { PathRow } from '../../../shared/protocol.js' */
-/** @import { Drawing, Input } from '../index.js' */
 /** @import { Box, OpenBox } from '../kit/boxes.js' */
 /** @import { ArrowOptions } from '../kit/shapes.js' */
+/** @import { Drawing, Input } from '../kit/types.js' */
 
 /** @typedef {ReturnType<typeof drawSource>} Source */
 /** @typedef {(kind: string) => number} HopNumber The number of a hop, or 0. */

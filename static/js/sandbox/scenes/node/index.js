@@ -12,8 +12,8 @@ import { barePanelHeight, drawOpenedPod, PANEL_HEIGHT, rowsHeight } from './pod.
 import { describeActivity } from './programs.js';
 import { buildSubject, hasPod } from './subject.js';
 
-/** @import { Input } from '../index.js' */
 /** @import { Box, Point } from '../kit/boxes.js' */
+/** @import { Input } from '../kit/types.js' */
 /** @import { Activity, Actor } from './programs.js' */
 /** @import { Subject } from './subject.js' */
 /** @typedef {ReturnType<typeof computeWideLayout | typeof computeNarrowLayout>} Layout */

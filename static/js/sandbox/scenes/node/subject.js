@@ -6,7 +6,7 @@ import { hostsOf, machineRow, machinesOf } from '../kit/machines.js';
 import { findLearnerProgram } from '../kit/roles.js';
 
 /** @import { ContainerRow, NodeSubjectRow, ReportedContainerRow } from '../../../shared/protocol.js' */
-/** @import { Input } from '../index.js' */
+/** @import { Input } from '../kit/types.js' */
 
 /** @typedef {ReturnType<typeof buildSubject>} Subject */
 /** @typedef {ContainerRow & {name: string}} Container */

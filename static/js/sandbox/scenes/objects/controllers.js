@@ -12,9 +12,9 @@ import { findLearnerProgram } from '../kit/roles.js';
 import { drawCard, drawTile } from '../kit/shapes.js';
 
 /** @import { ComponentRow, PlanRow } from '../../../shared/protocol.js' */
-/** @import { Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Input } from '../kit/types.js' */
 /** @import { Item } from './model.js' */
 
 /**

@@ -12,8 +12,8 @@ import { buildModel, chooseSubject, podsBelow, findOrphans, findRelatedObjects }
 import { drawOverview } from './overview.js';
 import { drawTree } from './tree.js';
 
-/** @import { Input } from '../index.js' */
 /** @import { TextStyle } from '../kit/canvas.js' */
+/** @import { Input } from '../kit/types.js' */
 /** @import { Item } from './model.js' */
 
 const HEADING_HEIGHT = 28; // px

@@ -4,8 +4,8 @@ import { rowOf, rowsOf } from '../../projection/projection.js';
 
 /** @import { ObjectRow, PodRow, PodSetting, StoredPodRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../projection/projection.js' */
-/** @import { Input } from '../index.js' */
 /** @import { PodEntry } from '../kit/pods.js' */
+/** @import { Input } from '../kit/types.js' */
 
 /** @typedef {Partial<ObjectRow> & Pick<ObjectRow, 'kind' | 'namespace' | 'name'>} KnownFields */
 /**

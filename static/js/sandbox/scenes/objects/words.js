@@ -6,8 +6,8 @@ import { countReady, isActive, isCustom, podsBelow } from './model.js';
 
 /** @import { ClaimDisk } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../projection/projection.js' */
-/** @import { Input } from '../index.js' */
 /** @import { TextColor, TextStyle, Wordings } from '../kit/canvas.js' */
+/** @import { Input } from '../kit/types.js' */
 /** @import { Item } from './model.js' */
 
 /** @typedef {TextStyle & {text: Wordings, wraps?: boolean}} Line */

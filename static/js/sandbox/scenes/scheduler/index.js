@@ -12,7 +12,7 @@ import {
   SUBJECT_HEIGHT,
 } from './queue.js';
 
-/** @import { Input } from '../index.js' */
+/** @import { Input } from '../kit/types.js' */
 
 const GAP = 10;
 const SUBJECT_WIDTH = 420; // px, at least

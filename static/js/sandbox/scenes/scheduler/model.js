@@ -7,8 +7,8 @@ import { podsOn } from '../kit/pods.js';
 import { findLearnerProgram } from '../kit/roles.js';
 
 /** @import { DecisionRow, ResourcesRow } from '../../../shared/protocol.js' */
-/** @import { Input } from '../index.js' */
 /** @import { PodEntry } from '../kit/pods.js' */
+/** @import { Input } from '../kit/types.js' */
 
 /**
  * @typedef {ReturnType<typeof buildModel>} Model

@@ -13,9 +13,9 @@ import { isManual, describeRequests } from './model.js';
 
 /** @import { ComponentRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../projection/projection.js' */
-/** @import { Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Input } from '../kit/types.js' */
 /** @import { Model } from './model.js' */
 
 export const QUEUE_HEIGHT = 104;

@@ -1,8 +1,8 @@
 /** The task of a lesson in its live cluster: what the main button does, and what the step says about it. */
 import { CircleCheck } from 'lucide';
-import { inlineIcon } from '../sandbox/scenes/kit/icons.js';
 import { closestToTarget, requireElement } from '../shared/dom.js';
 import { t } from '../shared/i18n.js';
+import { inlineIcon } from '../shared/icons.js';
 import { render } from '../shared/svg.js';
 import { tag, withCode } from '../shared/tag.js';
 import { StepTerminal } from './step_terminal.js';

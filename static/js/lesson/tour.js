@@ -1,12 +1,12 @@
 /** The picture of a guided tour, and the questions in its steps. */
 import { Player } from '../sandbox/player.js';
-import { drawCommand } from '../sandbox/terminal/transcript.js';
 import { closestToTarget, requireElement } from '../shared/dom.js';
 import { inMinutes } from '../shared/format.js';
 import { t } from '../shared/i18n.js';
 import { prefersReducedMotion } from '../shared/motion.js';
 import { render } from '../shared/svg.js';
 import { tag } from '../shared/tag.js';
+import { drawCommand } from '../shared/text_commands.js';
 
 /** @import { Lesson, Picture } from './main.js' */
 /** @import { Step } from './steps.js' */

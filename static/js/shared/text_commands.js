@@ -1,8 +1,10 @@
-/** Turns the commands in a text into buttons. They stay `code` elements, which can break into lines. */
+/** Commands in a text. They become buttons, but stay `code` elements, which can break into lines. */
 import { closestToTarget } from './dom.js';
 import { t } from './i18n.js';
+import { tag } from './tag.js';
 
 const COMMAND = /^(kubectl|etcdctl|etcdutl|ipmitool|ssh|scp|mkdir|openssl|echo|for) \S+ \S/; // not `kubectl apply`
+const SHORT_HYPHENATED = /(?<!\S)((?=\S*-)\S{2,32})(?!\S)/;
 
 /** @param {string} selector Matches the texts. */
 export function markCommands(selector) {
@@ -28,3 +30,15 @@ export function listenForCommands(run) {
     if (!event.repeat) run(command.textContent);
   });
 }
+
+/**
+ * A browser would break a line after the hyphen of an option, so short words with a hyphen are kept whole.
+ *
+ * @param {string} line
+ */
+export const drawCommand = (line) =>
+  tag(
+    'b',
+    null,
+    line.split(SHORT_HYPHENATED).map((text, index) => (index % 2 ? tag('span', null, text) : text)),
+  );

@@ -2,10 +2,10 @@
  * The class bar of a learner: follows the instructor to a lesson, raises a hand, and folds into one line.
  * htmx updates its parts. The bar can be read and answered without this file.
  */
-import { areLettersOn } from '../sandbox/input/keymap.js';
 import { stage } from '../sandbox/main.js';
 import { openSocket } from '../shared/heartbeat.js';
 import { t } from '../shared/i18n.js';
+import { areLettersOn } from '../shared/letter_keys.js';
 import { readStored, store } from '../shared/storage.js';
 
 htmx.createWebSocket = openSocket;

@@ -1,11 +1,12 @@
 /** Turns keys into actions, and moves the focus within the picture and the fault menu. */
 import { focusElement } from '../../shared/dom.js';
+import { areLettersOn } from '../../shared/letter_keys.js';
 import { closeMenu } from '../actions/fault_menu.js';
 import { act } from '../actions/index.js';
 import { sceneActionOf } from '../actions/scenes.js';
 import { select } from '../actions/selection.js';
 import { findNearestItem, findSiblingItem } from './focus.js';
-import { ACTIONS_BY_KEY, areLettersOn, SHORTCUTS_BY_KEY } from './keymap.js';
+import { ACTIONS_BY_KEY, SHORTCUTS_BY_KEY } from './keymap.js';
 import { scrubWithKey } from './scrub.js';
 import { runShortcut } from './shortcuts.js';
 

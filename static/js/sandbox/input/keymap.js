@@ -1,7 +1,4 @@
-/** Keyboard shortcuts, and the setting that switches single-character shortcuts off. */
-import { readStored, store } from '../../shared/storage.js';
-
-const LETTERS_STORAGE_KEY = 'k8sarch-letters';
+/** The keys of the keyboard shortcuts. */
 
 /**
  * Single characters, active on the stage and the dock, and their names in shortcuts.js.
@@ -37,9 +34,3 @@ export const ACTIONS_BY_KEY = {
   6: 'scene:etcd',
   c: 'compare',
 };
-
-/** Whether single-character shortcuts are active. They are by default. */
-export const areLettersOn = () => readStored(LETTERS_STORAGE_KEY) !== 'off';
-
-/** @param {boolean} isOn */
-export const setLetters = (isOn) => store(LETTERS_STORAGE_KEY, isOn ? 'on' : 'off');

@@ -1,8 +1,8 @@
 /** The dialog with all keyboard shortcuts. Loaded when first needed. */
 import { t } from '../../shared/i18n.js';
+import { areLettersOn, setLetters } from '../../shared/letter_keys.js';
 import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
-import { areLettersOn, setLetters } from '../input/keymap.js';
 import { dialogHeader, getOrCreateDialog } from './dialog.js';
 
 /**

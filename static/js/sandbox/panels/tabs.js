@@ -1,8 +1,8 @@
 /** The row of tabs above the panel: the terminals on one side, everything else on the other. Pure. */
 import { Ellipsis, Plus, X } from 'lucide';
 import { t } from '../../shared/i18n.js';
+import { inlineIcon } from '../../shared/icons.js';
 import { tag } from '../../shared/tag.js';
-import { inlineIcon } from '../scenes/kit/icons.js';
 import { TABS_MAX } from '../state/terminal.js';
 
 /** @import { IconNode } from 'lucide' */

@@ -1,9 +1,9 @@
 /** The controls of the dock, before and after the timeline. Pure. */
 import { ChevronUp, Maximize2, Pause, Play, SkipForward, SquareTerminal } from 'lucide';
 import { formatNumber, t } from '../../shared/i18n.js';
+import { inlineIcon } from '../../shared/icons.js';
 import { tag } from '../../shared/tag.js';
 import { formatInstant } from '../projection/instants.js';
-import { inlineIcon } from '../scenes/kit/icons.js';
 import { countsWholeSeconds } from '../state/playhead.js';
 
 /** @import { IconNode } from 'lucide' */

@@ -1,7 +1,7 @@
 /** Moves in the scene: drag the subject to a target, click or press Enter on a target, or press a number. */
 import { closestToTarget } from '../../shared/dom.js';
+import { areLettersOn } from '../../shared/letter_keys.js';
 import { highlight } from '../actions/selection.js';
-import { areLettersOn } from '../input/keymap.js';
 
 /** @import { PageElement } from '../../shared/dom.js' */
 /** @import { RoleTurn } from '../../shared/protocol.js' */

@@ -1,8 +1,8 @@
 /** The turn with its possible moves, and what has become of the last move. */
 import { CircleCheck, CircleX, Info, Undo2 } from 'lucide';
 import { t } from '../../shared/i18n.js';
+import { inlineIcon } from '../../shared/icons.js';
 import { tag, withCode } from '../../shared/tag.js';
-import { inlineIcon } from '../scenes/kit/icons.js';
 
 /** @import { IconNode } from 'lucide' */
 /** @import { MoveRow, RoleItem, RoleOption, RoleRow } from '../../shared/protocol.js' */

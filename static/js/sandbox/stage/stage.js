@@ -1,12 +1,12 @@
 /** Draws the open scene with its menu, its caption and its text form. */
 import { ChevronDown } from 'lucide';
 import { t } from '../../shared/i18n.js';
+import { inlineIcon } from '../../shared/icons.js';
 import { prefersReducedMotion } from '../../shared/motion.js';
 import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
 import { rowOf, withSystemRows } from '../projection/projection.js';
 import { SCENES } from '../scenes/index.js';
-import { inlineIcon } from '../scenes/kit/icons.js';
 import { findLearnerProgram } from '../scenes/kit/roles.js';
 import { findCurrentTurningPoint, listSubjects } from '../state/turning_points.js';
 import { placeCaption, showCaption } from './caption.js';

@@ -2,6 +2,7 @@
 import { t } from '../../shared/i18n.js';
 import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
+import { drawCommand } from '../../shared/text_commands.js';
 import { Session } from './session.js';
 import { TouchInput } from './touch_input.js';
 import * as transcript from './transcript.js';
@@ -55,9 +56,7 @@ export class InlineTerminal {
     session.update();
     this.#log.hidden = !entries.length;
     render(this.#log, transcript.draw(entries, { isShown: true, isAnnounced: true, mark }));
-    render(this.#dueLine, [
-      dueLine !== '' && tag('pre', { lang: 'en' }, transcript.drawCommand(`$ ${dueLine}`)),
-    ]);
+    render(this.#dueLine, [dueLine !== '' && tag('pre', { lang: 'en' }, drawCommand(`$ ${dueLine}`))]);
     this.#input.update();
     if (session.document !== this.#document) this.#openEditor(session.document);
     const last = entries.at(-1);

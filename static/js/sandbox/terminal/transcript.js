@@ -2,6 +2,7 @@
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
 import { PROMPT } from '../state/terminal.js';
+import { drawCommand } from '../../shared/text_commands.js';
 import { outputOf, withoutEscapes } from './output.js';
 
 /** @import { Tree } from '../../shared/tag.js' */
@@ -10,7 +11,6 @@ import { outputOf, withoutEscapes } from './output.js';
 // A table keeps its columns aligned, and scrolls. The fields of `describe` and a table that ends
 // with a message wrap like all other output, because the ends of their lines matter most.
 const TABLE_HEADER = /^(?!\S+:|.*MESSAGE\s*\n).*\S {3,}\S/;
-const SHORT_HYPHENATED = /(?<!\S)((?=\S*-)\S{2,32})(?!\S)/;
 
 /** The tree of each command, which is made again only when its text or the options change. */
 const cachedTrees = /** @type {WeakMap<Entry, {text: string | null, options: string, tree: Tree}>} */ (
@@ -60,18 +60,6 @@ function drawEntry(entry, isShown, mark) {
     entry.hint ? tag('i', null, `\n${entry.hint}`) : null,
   );
 }
-
-/**
- * A browser would break a line after the hyphen of an option, so short words with a hyphen are kept whole.
- *
- * @param {string} line
- */
-export const drawCommand = (line) =>
-  tag(
-    'b',
-    null,
-    line.split(SHORT_HYPHENATED).map((text, index) => (index % 2 ? tag('span', null, text) : text)),
-  );
 
 /**
  * @param {string} output

@@ -1,5 +1,6 @@
-/** Lucide icons as trees, and the name and icon of each component. Its colour is the tone of the same name. */
+/** Icons in a drawing, and the name and icon of each component. Its colour is the tone of the same name. */
 import { Container, Database, DoorOpen, HeartPulse, RefreshCw, Signpost, Split } from 'lucide';
+import { pathsOf } from '../../../shared/icons.js';
 import { classes, tag } from '../../../shared/tag.js';
 
 /** @import { IconNode } from 'lucide' */
@@ -15,9 +16,6 @@ export const COMPONENTS = {
   'kube-proxy': { name: 'kube-proxy', icon: Split },
 };
 
-/** @param {IconNode} shape */
-const pathsOf = (shape) => shape.map(([name, attributes]) => tag(name, attributes));
-
 /**
  * An icon inside a drawing, with its top left corner at x, y.
  *
@@ -32,17 +30,5 @@ export const icon = (shape, x, y, size = 16, className = '') =>
       class: classes('glyph', className),
       transform: `translate(${x} ${y}) scale(${(size / 24).toFixed(3)})`,
     },
-    pathsOf(shape),
-  );
-
-/**
- * An icon in HTML, beside a text or in a button with a label.
- *
- * @param {IconNode} shape
- */
-export const inlineIcon = (shape, size = 16) =>
-  tag(
-    'svg',
-    { class: 'glyph', viewBox: '0 0 24 24', width: size, height: size, 'aria-hidden': 'true' },
     pathsOf(shape),
   );

@@ -18,7 +18,7 @@ import { ensureTabStop, restoreFocus } from './input/focus.js';
 import { listenForGestures } from './input/gestures.js';
 import { listenForScrubbing } from './input/scrub.js';
 import { drawPanels } from './panels/index.js';
-import { showToast } from './panels/notices.js';
+import { showToast } from './state/toast.js';
 import { setClockStart } from './projection/instants.js';
 import { setLetterWidths } from './scenes/kit/text.js';
 import { measureLetters } from './stage/letter_widths.js';
@@ -146,7 +146,7 @@ function startDrawing(page) {
     if (!playback.playhead.paused)
       page.redraw(prefersReducedMotion() ? wall + REDRAW_INTERVAL.reducedMotion : 0, 'clock');
     if (!connection.isOpen) scheduleDrawing(wall + REDRAW_INTERVAL.disconnected);
-    for (const expiry of [connection.caughtUp.until, page.toastUntil, playback.confirmUntil])
+    for (const expiry of [connection.caughtUp.until, page.toast?.until, playback.confirmUntil])
       if (expiry) scheduleDrawing(expiry + 1);
   }
 

@@ -1,7 +1,7 @@
 /** Actions that switch, delete and compare branches. */
 import { t } from '../../shared/i18n.js';
 import { closeMessages } from '../components/depth.js';
-import { showToast } from '../panels/notices.js';
+import { showToast } from '../state/toast.js';
 import { send } from '../requests/send.js';
 
 /** @import { Page } from '../state/page.js' */

@@ -3,7 +3,7 @@
  * opened.
  */
 import { describeRecentEvents } from '../panels/narration.js';
-import { showToast } from '../panels/notices.js';
+import { showToast } from '../state/toast.js';
 import { send } from '../requests/send.js';
 import { instantAt } from '../state/playhead.js';
 import { askWhy } from './selection.js';
@@ -39,6 +39,6 @@ export const dialogActions = {
     );
   },
   'close-toast'(page) {
-    page.toastUntil = 0;
+    page.toast = null;
   },
 };

@@ -2,7 +2,7 @@
 import { focusElement } from '../../shared/dom.js';
 import { t } from '../../shared/i18n.js';
 import { drawFrame } from '../panels/frame.js';
-import { showToast } from '../panels/notices.js';
+import { showToast } from '../state/toast.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */

@@ -1,7 +1,7 @@
 /** Actions that control the clock and move in time. */
 import { formatNumber, t } from '../../shared/i18n.js';
 import { prefersReducedMotion } from '../../shared/motion.js';
-import { showToast } from '../panels/notices.js';
+import { showToast } from '../state/toast.js';
 import { send, trySend } from '../requests/send.js';
 import { findCurrentTurningPoint, listTurningPoints } from '../state/turning_points.js';
 

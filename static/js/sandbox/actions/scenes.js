@@ -1,7 +1,7 @@
 /** Chooses the scene that the stage shows. */
 import { t } from '../../shared/i18n.js';
 import { closeMessages } from '../components/depth.js';
-import { showToast } from '../panels/notices.js';
+import { showToast } from '../state/toast.js';
 import { SCENES } from '../scenes/index.js';
 import { setScene } from '../state/scene.js';
 import { goTo } from './playback.js';

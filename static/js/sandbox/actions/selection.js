@@ -3,7 +3,7 @@ import { t } from '../../shared/i18n.js';
 import { matchesReference } from '../../shared/references.js';
 import { closeMessages, openMessages, toggleKind, toggleLine } from '../components/depth.js';
 import { placeCard } from '../panels/frame.js';
-import { showToast } from '../panels/notices.js';
+import { showToast } from '../state/toast.js';
 import { showOnly } from './branches.js';
 import { requestCauses, toggleConsequences } from './causes.js';
 import { openTab } from './drawer.js';

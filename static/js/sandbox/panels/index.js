@@ -14,7 +14,7 @@ import { drawFrame } from './frame.js';
 import * as ideas from './ideas.js';
 import * as metrics from './metrics.js';
 import * as narration from './narration.js';
-import { announce } from './notices.js';
+import { drawToast } from './toast.js';
 import { describeStatus, drawConnection } from './status.js';
 import * as tabs from './tabs.js';
 import * as timeline from './timeline.js';
@@ -74,6 +74,7 @@ export function drawPanels(page, wall, now, sizes) {
       faultmenu.draw(projection, page.faults, page.selection.menu, { mayBuild: page.mayBuild }),
     );
   drawConnection(page, wall);
+  drawToast(page, wall);
   narrate(page, wall);
 }
 
@@ -221,5 +222,5 @@ function narrate(page, wall) {
   const announcement = narration.nextAnnouncement(page.projection, page.announced, wall);
   if (!announcement) return;
   page.announced = announcement.last;
-  announce(page, announcement.message);
+  page.part('narration').textContent = announcement.message;
 }

@@ -94,8 +94,6 @@ export function drawConnection(page, wall) {
     hasProjection || (connection.isOpen && connection.queuePosition > 0) || wall < WAITING_NOTICE_DELAY;
   const reason = explainWaiting(connection);
   if (waiting.textContent !== reason) waiting.textContent = reason;
-  if (wall > page.toastUntil) page.toastUntil = 0;
-  page.part('toast').hidden = !page.toastUntil;
 }
 
 /**

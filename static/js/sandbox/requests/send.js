@@ -1,5 +1,5 @@
 import { t } from '../../shared/i18n.js';
-import { showToast } from '../panels/notices.js';
+import { showToast } from '../state/toast.js';
 
 /** @import { Request } from '../../shared/protocol.js' */
 /** @import { Page } from '../state/page.js' */

@@ -15,6 +15,7 @@ import { Timeline } from './timeline.js';
 /** @import { Fault, MachineRow, Request, TimerRow } from '../../shared/protocol.js' */
 /** @import { Projection } from '../projection/projection.js' */
 /** @import { Drawing } from '../scenes/kit/types.js' */
+/** @import { Toast } from './toast.js' */
 /** @import { Cause } from './pacing.js' */
 
 export class Page {
@@ -58,8 +59,7 @@ export class Page {
   timers = { isExpanded: false, routine: /** @type {TimerRow[] | null} */ (null), requestedAt: 0, at: -1 };
   /** The last event that was announced to screen readers, and when. */
   announced = { number: 0, wall: 0 };
-  /** When the toast disappears, or 0. */
-  toastUntil = 0;
+  toast = /** @type {Toast | null} */ (null);
 
   /**
    * Send a request to the server. Returns false if there is no connection. main.js sets this.

@@ -1,7 +1,8 @@
 /** What lessons and other pages may do with their cluster. main.js exports the `stage` of the page. */
 import { act } from './actions/index.js';
-import { sendAndApproach } from './actions/playback.js';
-import { createInlineTerminal, openEditor, typeCommand } from './actions/terminal.js';
+import { openEditor, typeCommand } from './actions/terminal.js';
+import { createInlineTerminal } from './panels/terminals.js';
+import { sendAndApproach } from './requests/approach.js';
 import { send } from './requests/send.js';
 import { setScene } from './state/scene.js';
 import { findCurrentTurningPoint } from './state/turning_points.js';

@@ -1,5 +1,5 @@
 /** Actions of the Because panel. */
-import { findLastChange } from '../projection/projection.js';
+import { requestCauses } from '../requests/causes.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
@@ -24,28 +24,6 @@ export const causeActions = {
   caused: (page, number) => showConsequences(page, Number(number)),
   chain: toggleConsequences,
 };
-
-/**
- * Request the causes of a thing. `unasked` is true when the page refreshes the panel by itself.
- *
- * @param {Page} page
- * @param {string} reference
- */
-export function requestCauses(page, reference, { unasked = false } = {}) {
-  const { causes } = page;
-  if (reference !== causes.of) {
-    causes.answer = null;
-    causes.openEvidence = 0;
-    causes.isExpanded = false;
-  }
-  causes.consequences = null;
-  causes.of = reference;
-  causes.requestedAt = performance.now();
-  causes.at = page.projection.at;
-  causes.change = findLastChange(page.projection, reference);
-  page.send({ do: 'why', of: reference, unasked });
-  page.redraw();
-}
 
 /**
  * Show what a change caused instead of why it happened.

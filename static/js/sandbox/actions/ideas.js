@@ -1,8 +1,8 @@
 /** Carries out the suggestions of panels/ideas.js, and plays what follows to its end. */
+import { approach } from '../requests/approach.js';
 import { runCommand } from '../requests/commands.js';
 import { send } from '../requests/send.js';
 import { findCurrentTurningPoint } from '../state/turning_points.js';
-import { approach } from './playback.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */

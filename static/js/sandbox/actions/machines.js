@@ -1,7 +1,7 @@
 /** Actions that inject and heal faults, and add and remove workers. */
+import { sendAndApproach } from '../requests/approach.js';
 import { send } from '../requests/send.js';
 import { closeMenu } from './fault_menu.js';
-import { sendAndApproach } from './playback.js';
 import { select } from './selection.js';
 
 /** @import { Page } from '../state/page.js' */

@@ -1,15 +1,13 @@
 /** Actions that control the clock and move in time. */
 import { formatNumber, t } from '../../shared/i18n.js';
-import { prefersReducedMotion } from '../../shared/motion.js';
 import { showToast } from '../state/toast.js';
-import { send, trySend } from '../requests/send.js';
+import { approach } from '../requests/approach.js';
+import { send } from '../requests/send.js';
 import { findCurrentTurningPoint, listTurningPoints } from '../state/turning_points.js';
 
-/** @import { Request } from '../../shared/protocol.js' */
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
 
-const APPROACH_SECONDS = 4; // the longest real time to the next turning point
 const REPLAY_FROM = 1.5e6; // microseconds before a turning point
 const CONFIRM_WITHIN = 4000; // milliseconds for which "Start over" waits for its second click
 
@@ -69,50 +67,6 @@ export const playbackActions = {
  * @param {number} at
  */
 export const goTo = (page, at) => send(page, { do: 'go', at });
-
-/**
- * Run to the next turning point. With reduced motion, time jumps there.
- *
- * @param {Page} page
- */
-export function approach(page, { slower = false, seconds = APPROACH_SECONDS } = {}) {
-  send(page, {
-    do: 'approach',
-    seconds: prefersReducedMotion() && !slower ? 0 : seconds,
-    slower,
-  });
-}
-
-/**
- * Whether the clock waits to be continued: at a turning point, or paused in a lesson that is under way.
- *
- * @param {Page} page
- */
-export const mayContinue = (page) =>
-  page.mayTravel &&
-  (findCurrentTurningPoint(page) !== null ||
-    (page.variant === 'lesson' && page.playback.playhead.paused && page.firstCommandAt !== null));
-
-/**
- * Send a command that changes the cluster. In lessons and on the home page, the clock then runs to the next
- * turning point. In an exercise it runs in real time.
- *
- * @param {Page} page
- * @param {Extract<Request, {approach?: unknown}>} request
- * @param {typeof send} sendRequest
- * @returns {boolean} Whether it was sent.
- */
-export function sendAndApproach(page, request, sendRequest = send) {
-  if (approachesAfterCommands(page))
-    return sendRequest(page, { ...request, approach: prefersReducedMotion() ? 0 : APPROACH_SECONDS });
-  const isSent = sendRequest(page, request);
-  if (isSent && page.root.dataset.realTime && page.mayTravel) trySend(page, { do: 'play' });
-  return isSent;
-}
-
-/** @param {Page} page */
-export const approachesAfterCommands = (page) =>
-  page.variant !== 'full' && page.mayTravel && !page.root.dataset.realTime;
 
 /**
  * Go to the previous or next link of the open chain. Without one, the server chooses.

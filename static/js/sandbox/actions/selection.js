@@ -3,9 +3,10 @@ import { t } from '../../shared/i18n.js';
 import { matchesReference } from '../../shared/references.js';
 import { closeMessages, openMessages, toggleKind, toggleLine } from '../components/depth.js';
 import { placeCard } from '../panels/frame.js';
+import { requestCauses } from '../requests/causes.js';
 import { showToast } from '../state/toast.js';
 import { showOnly } from './branches.js';
-import { requestCauses, toggleConsequences } from './causes.js';
+import { toggleConsequences } from './causes.js';
 import { openTab } from './drawer.js';
 import { closeMenu, openMenu } from './fault_menu.js';
 

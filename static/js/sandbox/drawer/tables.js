@@ -2,10 +2,10 @@
 import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
-import { listTimers } from '../panels/timers.js';
 import { formatInstant } from '../projection/instants.js';
 import { latestEvents, rowsOf } from '../projection/projection.js';
 import { componentState, podState, machineState } from '../projection/states.js';
+import { listTimers } from '../projection/timers.js';
 
 /** @import { MachineRow } from '../../shared/protocol.js' */
 /** @import { Content, Tree } from '../../shared/tag.js' */

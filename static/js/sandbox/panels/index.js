@@ -3,9 +3,8 @@ import { t } from '../../shared/i18n.js';
 import { loadStylesheet } from '../../shared/stylesheets.js';
 import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
-import { requestCauses } from '../actions/causes.js';
-import { manifestTab, terminals } from '../actions/terminal.js';
 import { findLastChange, listUnvisitedServices } from '../projection/projection.js';
+import { requestCauses } from '../requests/causes.js';
 import * as because from './causes.js';
 import * as counter from './counter.js';
 import * as events from './events.js';
@@ -14,11 +13,12 @@ import { drawFrame } from './frame.js';
 import * as ideas from './ideas.js';
 import * as metrics from './metrics.js';
 import * as narration from './narration.js';
-import { drawToast } from './toast.js';
 import { describeStatus, drawConnection } from './status.js';
 import * as tabs from './tabs.js';
+import { manifestTab, terminals } from './terminals.js';
 import * as timeline from './timeline.js';
 import * as timers from './timers.js';
+import { drawToast } from './toast.js';
 import * as transport from './transport.js';
 
 /** @import { Content } from '../../shared/tag.js' */

@@ -2,31 +2,14 @@
 import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
-import { rowsOf } from '../projection/projection.js';
+import { isTimer, listTimers } from '../projection/timers.js';
 
 /** @import { TimerRow } from '../../shared/protocol.js' */
+/** @import { Timer } from '../projection/timers.js' */
 /** @import { Projection } from '../projection/projection.js' */
-
-/** @typedef {TimerRow & Required<Pick<TimerRow, 'text' | 'armed' | 'due'>>} Timer */
 
 const EXPIRED_VISIBLE_DURATION = 60e6; // microseconds for which an expired timer stays visible
 const ROUTINE_KEY = 'routine'; // of the row that only counts the routine timers
-
-/**
- * @param {TimerRow} row
- * @returns {row is Timer}
- */
-const isTimer = (row) => row.due !== undefined;
-
-/**
- * Return the timers that end after an instant, with their keys.
- *
- * @param {Projection} projection
- * @param {number} after
- * @returns {[string, Timer][]}
- */
-export const listTimers = (projection, after) =>
-  rowsOf(projection, 'timers').flatMap(([key, row]) => (isTimer(row) && row.due > after ? [[key, row]] : []));
 
 /**
  * @param {Projection} projection

@@ -1,6 +1,6 @@
 /** Sends commands and manifests, and enters them in the terminal. */
-import { approachesAfterCommands, sendAndApproach } from '../actions/playback.js';
 import { PROMPT } from '../state/terminal.js';
+import { approachesAfterCommands, sendAndApproach } from './approach.js';
 import { trySend, unsentText } from './send.js';
 
 /** @import { Page } from '../state/page.js' */

@@ -6,7 +6,7 @@ import { FitAddon } from '@xterm/addon-fit';
 import { WebLinksAddon } from '@xterm/addon-web-links';
 import { Terminal } from '@xterm/xterm';
 import { t } from '../../shared/i18n.js';
-import { approach } from '../actions/playback.js';
+import { approach } from '../requests/approach.js';
 import { withAdoptedStyles } from './adopted_styles.js';
 import { LineEditor } from './line_editor.js';
 import {

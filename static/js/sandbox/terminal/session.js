@@ -5,7 +5,7 @@
  */
 import { t } from '../../shared/i18n.js';
 import { readStored, store } from '../../shared/storage.js';
-import { approach, mayContinue } from '../actions/playback.js';
+import { approach, mayContinue } from '../requests/approach.js';
 import { ask } from '../requests/ask.js';
 import { runCommand } from '../requests/commands.js';
 import { PROMPT } from '../state/terminal.js';

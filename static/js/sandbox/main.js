@@ -21,6 +21,7 @@ import { drawPanels } from './panels/index.js';
 import { showToast } from './state/toast.js';
 import { setClockStart } from './projection/instants.js';
 import { setLetterWidths } from './scenes/kit/text.js';
+import { drawRole } from './role/loader.js';
 import { measureLetters } from './stage/letter_widths.js';
 import { animateMessages } from './stage/messages.js';
 import { clearStage, drawStage } from './stage/stage.js';
@@ -193,8 +194,12 @@ function drawPage(page, wall, sizes) {
   if (wall > playback.confirmUntil) playback.confirmUntil = 0;
   const now = instantAt(playback.playhead, wall);
   setClockStart(page.clockStart);
-  if (drawComparison(page, now)) clearStage(page);
-  else drawStage(page, now, sizes.viewport);
+  if (drawComparison(page, now)) {
+    clearStage(page);
+  } else {
+    drawRole(page);
+    drawStage(page, now, sizes.viewport);
+  }
   if (page.hasProjection) ensureTabStop(root);
   drawDepth(page);
   sendDetailLevel(page);

@@ -59,8 +59,6 @@ export function drawStage(page, now, { width, height }) {
   const { name, focus, tables } = page.scene;
   const projection = withSystemRows(page.projection, tables);
   render(part('scenes'), drawSceneMenu(page));
-  if (tables?.role && !page.drawRole && !page.isStill) loadRole(page);
-  page.drawRole?.();
   const scene = getOrLoadScene(page, name);
   part('picture').ariaBusy = scene ? null : 'true';
   if (!width || !height || !scene) return; // hidden, or not loaded yet
@@ -130,17 +128,6 @@ function resizePicture({ part }, { width, height }) {
   picture.setAttribute('width', String(width));
   picture.setAttribute('height', String(height));
   Object.assign(part('overlay').style, { width: `${width}px`, height: `${height}px` });
-}
-
-/** @param {Page} page */
-async function loadRole(page) {
-  page.drawRole = () => {};
-  try {
-    page.drawRole = await (await import('../role/index.js')).setUpRole(page);
-    page.redraw();
-  } catch {
-    setTimeout(() => (page.drawRole = null), RETRY_AFTER);
-  }
 }
 
 /**

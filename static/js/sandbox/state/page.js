@@ -74,13 +74,6 @@ export class Page {
    */
   redraw = () => {};
 
-  /**
-   * Draws the panel of a cluster whose learner does the work of a component; see role/.
-   *
-   * @type {(() => void) | null}
-   */
-  drawRole = null;
-
   /** @param {HTMLElement} root */
   constructor(root) {
     const phoneQuery = matchMedia('(max-width: 719px)');

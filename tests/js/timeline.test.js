@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
 import { timelinePrediction } from '../../static/js/lesson/prediction.js';
+import { listPredictionMarks } from '../../static/js/sandbox/panels/labels.js';
 import { instantAt, instantForKey, positionOf, computeSpan } from '../../static/js/sandbox/panels/axis.js';
 import { drawResultLine } from '../../static/js/sandbox/panels/result.js';
 import * as timeline from '../../static/js/sandbox/panels/timeline.js';
@@ -72,8 +73,9 @@ describe('visitors', () => {
 test('a prediction is marked from the event of its question', () => {
   const saved = { after: 17, later: 40, unit: 's', begun: null, shape: '' };
 
-  assert.deepEqual(timelinePrediction(saved, null), []);
-  assert.deepEqual(timelinePrediction(saved, 95e6), [
+  assert.equal(timelinePrediction(saved, null), null);
+  const { begun, after, later } = timelinePrediction(saved, 95e6);
+  assert.deepEqual(listPredictionMarks(begun, after, later), [
     { at: 112e6, message: 'you said 17 s' },
     { at: 135e6, message: 'then 40 s' },
   ]);

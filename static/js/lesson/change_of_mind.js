@@ -2,7 +2,7 @@
 import { inMinutes } from '../shared/format.js';
 import { t } from '../shared/i18n.js';
 
-/** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
+/** @import { TurningPoint } from '../sandbox/api.js' */
 /** @import { Verdict } from '../shared/protocol.js' */
 
 /**

@@ -1,8 +1,6 @@
 /** The picture of a lesson that has a live cluster. Text and cluster follow each other. */
-import { drawResultLine } from '../sandbox/panels/result.js';
 import { closestToTarget } from '../shared/dom.js';
 import { t } from '../shared/i18n.js';
-import { render } from '../shared/svg.js';
 import { offerChange } from './change_of_mind.js';
 import { watchHintTarget } from './hint_target.js';
 import { chooseSceneForPicks, listenForPicks, readPicks } from './picks.js';
@@ -229,7 +227,7 @@ export class LivePicture {
     const hasMovedOn = this.#task.points.some(
       ({ event, at }) => event === 'command' && at > decidedAt && at <= stage.now,
     );
-    stage.showPrediction(hasMovedOn ? [] : timelinePrediction(saved, verdict?.begun ?? null));
+    stage.showPrediction(hasMovedOn ? null : timelinePrediction(saved, verdict?.begun ?? null));
     // A caption belongs to the step of its turning point, or to a moment that the learner looks up.
     stage.showCaptions(Boolean(step.point) || (stage.isPast && stage.now !== step.at));
 
@@ -237,7 +235,7 @@ export class LivePicture {
     if (resultLine instanceof HTMLElement) {
       const result = JSON.parse(resultLine.dataset.result ?? '');
       if (stage.now < result.at) return; // the line needs the history up to there
-      render(resultLine, [drawResultLine(stage.projection, result, resultLine.clientWidth)]);
+      stage.showResult(resultLine, result);
     }
   }
 }

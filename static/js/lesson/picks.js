@@ -1,7 +1,6 @@
 /** Questions that are answered by a click in the picture: a prediction, and the block `point`. */
 
-/** @import { Stage } from '../sandbox/api.js' */
-/** @import { Picks } from '../sandbox/state/selection.js' */
+/** @import { Picks, Stage } from '../sandbox/api.js' */
 
 /**
  * What the form of a step offers in the picture, and what is picked.

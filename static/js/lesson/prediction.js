@@ -1,6 +1,7 @@
 /** The prediction: the number on its scale, and its mark on the timeline. */
-import { listPredictionMarks } from '../sandbox/panels/labels.js';
 import { t } from '../shared/i18n.js';
+
+/** @import { Prediction } from '../sandbox/api.js' */
 
 /**
  * A prediction, as the server sends it: seconds after the event, the number to which it was changed, when the
@@ -16,18 +17,16 @@ import { t } from '../shared/i18n.js';
  */
 
 /**
- * The marks of the prediction on the timeline, once the event has happened from which the question counts:
- * the first number, and the one to which it was changed.
+ * The prediction for the timeline, once the event has happened from which the question counts.
  *
  * @param {SavedPrediction | null} saved
  * @param {number | null} begun When that event happened, in microseconds.
- * @returns {{at: number, message: string}[]}
+ * @returns {Prediction | null}
  */
 export function timelinePrediction(saved, begun) {
   const from = saved?.begun ?? begun;
-  return !saved || saved.unit !== 's' || from === null
-    ? []
-    : listPredictionMarks(from, saved.after, saved.later);
+  if (!saved || saved.unit !== 's' || from === null) return null;
+  return { begun: from, after: saved.after, later: saved.later };
 }
 
 /**

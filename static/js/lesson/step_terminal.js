@@ -2,9 +2,7 @@
 import { requireElement } from '../shared/dom.js';
 import { listenForCommands, markCommands } from '../shared/text_commands.js';
 
-/** @import { Stage } from '../sandbox/api.js' */
-/** @import { Entry } from '../sandbox/state/terminal.js' */
-/** @import { InlineTerminal } from '../sandbox/terminal/inline.js' */
+/** @import { Entry, InlineTerminal, Stage } from '../sandbox/api.js' */
 /** @import { Step } from './steps.js' */
 
 export class StepTerminal {

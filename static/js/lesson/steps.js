@@ -5,7 +5,7 @@ import { render } from '../shared/svg.js';
 import { tag } from '../shared/tag.js';
 import { orderTaskSteps } from './task_steps.js';
 
-/** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
+/** @import { TurningPoint } from '../sandbox/api.js' */
 /** @import { Verdict } from '../shared/protocol.js' */
 
 /**

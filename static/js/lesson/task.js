@@ -8,8 +8,7 @@ import { tag, withCode } from '../shared/tag.js';
 import { StepTerminal } from './step_terminal.js';
 import { parseFault } from './task_steps.js';
 
-/** @import { Stage } from '../sandbox/api.js' */
-/** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
+/** @import { Stage, TurningPoint } from '../sandbox/api.js' */
 /** @import { NextCommand, Verdict } from '../shared/protocol.js' */
 /** @import { Action } from './main_button.js' */
 /** @import { Step, Steps } from './steps.js' */

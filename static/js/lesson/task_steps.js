@@ -1,6 +1,6 @@
 /** The steps of a task in the order of the learner's history. Pure. */
 
-/** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
+/** @import { TurningPoint } from '../sandbox/api.js' */
 /** @import { NextCommand, Verdict } from '../shared/protocol.js' */
 
 /**

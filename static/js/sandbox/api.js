@@ -1,17 +1,31 @@
 /** What lessons and other pages may do with their cluster. main.js exports the `stage` of the page. */
+import { render } from '../shared/svg.js';
 import { act } from './actions/index.js';
 import { openEditor, typeCommand } from './actions/terminal.js';
 import { createInlineTerminal } from './panels/terminals.js';
 import { sendAndApproach } from './requests/approach.js';
 import { send } from './requests/send.js';
+import { listPredictionMarks } from './panels/labels.js';
+import { drawResultLine } from './panels/result.js';
 import { setScene } from './state/scene.js';
 import { findCurrentTurningPoint } from './state/turning_points.js';
 
 /** @import { Request } from '../shared/protocol.js' */
 /** @import { Events } from './state/events.js' */
 /** @import { Page } from './state/page.js' */
-/** @import { Picks } from './state/selection.js' */
-/** @import { PredictionMark } from './state/timeline.js' */
+
+// What the methods of a Stage take and return.
+/** @typedef {import('./state/terminal.js').Entry} Entry */
+/** @typedef {import('./terminal/inline.js').InlineTerminal} InlineTerminal */
+/** @typedef {import('./state/selection.js').Picks} Picks */
+/** @typedef {import('./panels/result.js').Result} Result */
+/** @typedef {import('./state/turning_points.js').TurningPoint} TurningPoint */
+/**
+ * @typedef {object} Prediction
+ * @property {number} begun The instant from which it counts.
+ * @property {number | null} after The predicted seconds.
+ * @property {number | null} later The seconds to which they were changed.
+ */
 
 /** @type {(one: unknown, other: unknown) => boolean} */
 const isEqual = (one, other) => JSON.stringify(one) === JSON.stringify(other);
@@ -180,14 +194,25 @@ export class Stage {
   }
 
   /**
-   * Mark the learner's prediction on the timeline.
+   * Mark the learner's prediction on the timeline. Null removes the marks.
    *
-   * @param {PredictionMark[]} marks
+   * @param {Prediction | null} prediction
    */
-  showPrediction(marks) {
+  showPrediction(prediction) {
+    const marks = prediction ? listPredictionMarks(prediction.begun, prediction.after, prediction.later) : [];
     if (isEqual(marks, this.#page.timeline.prediction)) return;
     this.#page.timeline.prediction = marks;
     this.#page.redraw();
+  }
+
+  /**
+   * Draw a part of the history as one line into an element, with the predicted time and the true one.
+   *
+   * @param {Element} container
+   * @param {Result} result
+   */
+  showResult(container, result) {
+    render(container, [drawResultLine(this.projection, result, container.clientWidth)]);
   }
 
   /**

@@ -1,12 +1,11 @@
 /** The first minute of the home page: guess, cut the power, and see how long the shop takes to heal. */
 import { stage } from '../sandbox/main.js';
-import { drawResultLine } from '../sandbox/panels/result.js';
 import { formatClock, inMinutes, keepUnitsWithNumbers } from '../shared/format.js';
 import { t } from '../shared/i18n.js';
 import { readStored, store } from '../shared/storage.js';
 import { render } from '../shared/svg.js';
 
-/** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
+/** @import { TurningPoint } from '../sandbox/api.js' */
 
 const GUESS_KEY = 'k8sarch-first-guess';
 const POWER_CUT = 'inject:power_off:worker-2';
@@ -39,24 +38,19 @@ function paint(points) {
   if (answer)
     answer.textContent = finalPoint ? keepUnitsWithNumbers(formatAnswer(finalPoint.after / 1e6)) : '';
   const resultBox = section.querySelector('[data-run]');
-  if (resultBox) render(resultBox, finalPoint ? [drawRun(finalPoint, resultBox.clientWidth)] : []);
+  if (resultBox && finalPoint) stage?.showResult(resultBox, describeResult(finalPoint));
+  else if (resultBox) render(resultBox, []);
   if (hasJustEnded) answer?.parentElement?.scrollIntoView({ block: 'nearest' }); // on a phone it is below the picture
 }
 
 /**
- * The guess and the true time on one line.
+ * The guess and the true time.
  *
  * @param {TurningPoint} end
- * @param {number} width
  */
-function drawRun({ at, after }, width) {
-  if (!stage) return null;
+function describeResult({ at, after }) {
   const guess = readStored(GUESS_KEY); // empty if the visitor made none
-  return drawResultLine(
-    stage.projection,
-    { begun: at - after, at, until: at, after: guess ? Number(guess) : null, later: null },
-    width,
-  );
+  return { begun: at - after, at, until: at, after: guess ? Number(guess) : null, later: null };
 }
 
 /** @param {TurningPoint} point */

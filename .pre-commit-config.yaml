@@ -10,7 +10,7 @@ repos:
         pass_filenames: false
       - id: frontend
         name: JavaScript and CSS
-        entry: python3 manage.py lint prettier tsc
+        entry: python3 manage.py lint prettier tsc js-layers
         files: \.(js|ts|css)$
         language: system
         pass_filenames: false

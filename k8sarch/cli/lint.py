@@ -40,6 +40,7 @@ def build_checks(docs_output: str) -> dict[str, list[str]]:
         "ruff": [*RUFF, "check", "."],
         "format": [*RUFF, "format", "--check", "."],
         "import-linter": [sys.executable, "-c", IMPORT_LINTER_SCRIPT],
+        "js-layers": [sys.executable, "-m", "k8sarch.cli.js_layers"],
         "mypy": MYPY,
         "protocol": [*PROTOCOL, "--check"],
         "prettier": [*PRETTIER, "--check"],

@@ -92,6 +92,7 @@ function openConnection(page, connect) {
     onMessage: (message) => receive(page, message, effects),
     onStatus(status) {
       Object.assign(connection, status);
+      if (!status.isOpen) page.answers.abandon();
       page.redraw();
     },
   });

@@ -1,5 +1,6 @@
 /** Actions of the Because panel. */
 import { requestCauses } from '../requests/causes.js';
+import { sendAndExpect } from '../requests/send.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
@@ -34,8 +35,12 @@ export const causeActions = {
 function showConsequences(page, number) {
   const reference = `change/${number}`;
   const shown = page.causes.consequences;
-  page.causes.consequences = { of: reference, answer: shown?.of === reference ? shown.answer : null };
-  page.send({ do: 'caused', of: reference });
+  const consequences = { of: reference, answer: shown?.of === reference ? shown.answer : null };
+  page.causes.consequences = consequences;
+  sendAndExpect(page, { do: 'caused', of: reference }, () => {
+    const isRefused = !consequences.answer && page.causes.consequences === consequences;
+    if (isRefused) page.causes.consequences = null;
+  });
 }
 
 /**

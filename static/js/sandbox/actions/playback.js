@@ -2,6 +2,7 @@
 import { formatNumber, t } from '../../shared/i18n.js';
 import { showToast } from '../state/toast.js';
 import { approach } from '../requests/approach.js';
+import { goTo } from '../requests/go.js';
 import { send } from '../requests/send.js';
 import { findCurrentTurningPoint, listTurningPoints } from '../state/turning_points.js';
 
@@ -61,12 +62,6 @@ export const playbackActions = {
     send(page, { do: 'start_over' });
   },
 };
-
-/**
- * @param {Page} page
- * @param {number} at
- */
-export const goTo = (page, at) => send(page, { do: 'go', at });
 
 /**
  * Go to the previous or next link of the open chain. Without one, the server chooses.

@@ -1,10 +1,10 @@
 /** Chooses the scene that the stage shows. */
 import { t } from '../../shared/i18n.js';
 import { closeMessages } from '../components/depth.js';
+import { goTo } from '../requests/go.js';
 import { showToast } from '../state/toast.js';
 import { SCENES } from '../scenes/index.js';
 import { setScene } from '../state/scene.js';
-import { goTo } from './playback.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */

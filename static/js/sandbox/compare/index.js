@@ -4,6 +4,7 @@ import { t } from '../../shared/i18n.js';
 import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
 import { rowOf } from '../projection/projection.js';
+import { goTo } from '../requests/go.js';
 import { draw as drawCluster } from '../scenes/cluster/index.js';
 import { fitScene } from '../stage/fit.js';
 import * as axis from './axis.js';
@@ -261,7 +262,7 @@ function listenToAxis(page, axisElement) {
       page.isPhone(),
     );
     const x = event.clientX - axisElement.getBoundingClientRect().left;
-    if (x >= left - 8 && page.mayTravel) page.send({ do: 'go', at: at(x) });
+    if (x >= left - 8 && page.mayTravel) goTo(page, at(x));
   };
   axisElement.addEventListener('pointerdown', (event) => {
     if (!page.branches.compared) return;

@@ -96,7 +96,8 @@ export const connect = (id, { onMessage, onStatus }) => {
   respond({ ...moment.projection, rights, selected: moment.of, scene: moment.scene });
   return (request) => {
     const frame = recording?.frame ?? moment;
-    recording?.handle(request);
+    const { id } = request;
+    Promise.resolve(recording?.handle(request)).then(() => id && respond({ kind: 'done', id }));
     if (request.do === 'why')
       respond(readSavedCauses(frame === moment ? moment.because : NO_CAUSES, request.of));
     if (request.do === 'caused') respond(readSavedConsequences(moment, request.of));

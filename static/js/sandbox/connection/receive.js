@@ -49,7 +49,7 @@ export function receive(page, message, effects) {
     case 'beside':
       return page.branches.readCompared(message);
     case 'seek':
-      page.playback.seekTarget = message.at;
+      page.playback.announcedSeek = message.at;
       return;
     case 'because':
       return receiveCauses(page, message, effects);
@@ -79,6 +79,9 @@ export function receive(page, message, effects) {
       page.playback.stopped = message.message;
       page.mayAct = false;
       page.mayTravel = false;
+      return;
+    case 'done':
+      page.answers.receive(message.id);
       return;
     case 'error':
       return receiveError(page, message, effects);
@@ -135,7 +138,6 @@ function forgetPreviousAttempt(page) {
   page.causes.clear();
   page.selection.reference = null;
   page.hasActed = false;
-  page.terminal.abandonRunning(t('The cluster was started over before the answer arrived.'));
 }
 
 /**
@@ -260,11 +262,15 @@ function receiveQueuePosition(page, { place: position }) {
  * @param {protocol.ErrorMessage} error
  * @param {Effects} effects
  */
-function receiveError(page, { id: commandId, message }, effects) {
-  if (commandId) return receiveOutput(page, { id: commandId, line: '', text: message });
-  if (!page.hasProjection) return;
+function receiveError(page, { id, message }, effects) {
+  const entry = id && page.terminal.find(id);
+  if (entry) {
+    const printed = entry.isDone ? '' : (entry.text ?? '');
+    return receiveOutput(page, { id, line: '', text: printed + message });
+  }
+  const isForOtherPage = id && !page.answers.receive(id);
+  if (isForOtherPage || !page.hasProjection) return;
   page.hasActed = false;
-  page.playback.seekTarget = null;
   effects.showError(message);
 }
 
@@ -285,6 +291,7 @@ function publishTurningPoints(page, points) {
  * @param {Page} page
  */
 function adoptNewSocket(page) {
+  page.answers.abandon();
   page.terminal.abandonRunning(
     t('The connection was lost before the answer arrived. If it does not appear, enter the command again.'),
   );

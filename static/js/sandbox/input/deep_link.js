@@ -1,4 +1,5 @@
 /** A link to an instant of the user's own cluster: ?at=MICROSECONDS&branch=LETTER. */
+import { goTo } from '../requests/go.js';
 
 /** @import { Page } from '../state/page.js' */
 
@@ -30,7 +31,7 @@ export function followDeepLink(page, link) {
   const onFirstProjection = () => {
     if (link.branch && link.branch !== page.branches.current)
       page.send({ do: 'branch', branch: link.branch });
-    page.send({ do: 'go', at: link.at });
+    goTo(page, link.at);
     history.replaceState(history.state, '', location.pathname + location.hash);
   };
   page.events.on('projection', onFirstProjection, { once: true });

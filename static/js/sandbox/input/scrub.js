@@ -3,8 +3,8 @@
  * once; the server is asked at most ten times per second, always for the newest position.
  */
 import { closestToTarget } from '../../shared/dom.js';
-import { goTo } from '../actions/playback.js';
 import { instantAt, instantForKey, positionOf } from '../panels/axis.js';
+import { goTo } from '../requests/go.js';
 import * as playhead from '../state/playhead.js';
 
 /** @import { Axis } from '../panels/axis.js' */
@@ -56,7 +56,6 @@ export function listenForScrubbing(page) {
       drag.abort();
       if (pointer.type === 'pointerup') page.timeline.dragAt = instantUnder(pointer);
       requestNow();
-      page.playback.seekTarget = page.timeline.dragAt;
       page.timeline.dragAt = null;
       page.timeline.dragSpan = null;
       page.redraw();
@@ -87,8 +86,6 @@ export function scrubWithKey(page, event) {
   const now = playback.seekTarget ?? Math.min(playhead.instantAt(playback.playhead, performance.now()), end);
   const at = instantForKey(event, now, end);
   if (at === null) return false;
-  playback.seekTarget = at;
-  page.redraw();
   goTo(page, at);
   return true;
 }

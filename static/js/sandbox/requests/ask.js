@@ -1,4 +1,5 @@
 /** Requests that the server answers with a message of their own kind, as promises. */
+import { sendAndExpect } from './send.js';
 
 /** @import { Request } from '../../shared/protocol.js' */
 /** @import { EventDetails } from '../state/events.js' */
@@ -6,25 +7,22 @@
 
 /** @typedef {'completions' | 'fields' | 'problems'} ReplyKind */
 
-const REPLY_TIMEOUT = 5000; // milliseconds; a refused request gets an error instead of its answer
-
 /** @type {Record<string, Promise<unknown>>} */
 const lastReplyByKind = {};
 
 /**
- * Send a request, after the previous one of its kind is answered. Resolves to null if no answer comes.
+ * Send a request, after the previous one of its kind is answered. Resolves to null if it is refused, or the
+ * connection is lost.
  *
  * @template {ReplyKind} Kind
  * @param {Page} page
  * @param {Request} request
- * @param {Kind} kind Of the answer.
+ * @param {Kind} kind Of the reply.
  * @returns {Promise<EventDetails[Kind] | null>}
  */
 export function ask(page, request, kind) {
   const previousReply = lastReplyByKind[kind] ?? Promise.resolve();
-  const reply = previousReply.then(() =>
-    page.mayAct && page.send(request) ? waitForReply(page, kind) : null,
-  );
+  const reply = previousReply.then(() => (page.mayAct ? sendAndWait(page, request, kind) : null));
   lastReplyByKind[kind] = reply;
   return reply;
 }
@@ -32,13 +30,18 @@ export function ask(page, request, kind) {
 /**
  * @template {ReplyKind} Kind
  * @param {Page} page
+ * @param {Request} request
  * @param {Kind} kind
  * @returns {Promise<EventDetails[Kind] | null>}
  */
-function waitForReply(page, kind) {
-  const signal = AbortSignal.timeout(REPLY_TIMEOUT);
+function sendAndWait(page, request, kind) {
   return new Promise((resolve) => {
-    signal.addEventListener('abort', () => resolve(null));
-    page.events.on(kind, resolve, { once: true, signal });
+    const listening = new AbortController();
+    const finish = () => {
+      listening.abort();
+      resolve(null); // no effect after a reply, which precedes the answer
+    };
+    page.events.on(kind, resolve, { once: true, signal: listening.signal });
+    if (!sendAndExpect(page, request, finish)) finish();
   });
 }

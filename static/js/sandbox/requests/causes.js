@@ -1,4 +1,5 @@
 import { findLastChange } from '../projection/projection.js';
+import { sendAndExpect } from './send.js';
 
 /** @import { Page } from '../state/page.js' */
 
@@ -20,6 +21,10 @@ export function requestCauses(page, reference, { unasked = false } = {}) {
   causes.requestedAt = performance.now();
   causes.at = page.projection.at;
   causes.change = findLastChange(page.projection, reference);
-  page.send({ do: 'why', of: reference, unasked });
+  const { requestedAt } = causes;
+  sendAndExpect(page, { do: 'why', of: reference, unasked }, () => {
+    const isRefused = !causes.answer && causes.requestedAt === requestedAt;
+    if (isRefused) causes.clear();
+  });
   page.redraw();
 }

@@ -1,4 +1,5 @@
 /** Sends commands and manifests, and enters them in the terminal. */
+import { createRequestId } from '../state/answers.js';
 import { PROMPT } from '../state/terminal.js';
 import { approachesAfterCommands, sendAndApproach } from './approach.js';
 import { trySend, unsentText } from './send.js';
@@ -28,7 +29,7 @@ export function runCommand(page, typed, { movesClock = true, action, ...appearan
   );
   const request = /** @type {const} */ ({
     do: 'kubectl',
-    id: newId(),
+    id: createRequestId(),
     line,
     action: action?.slice(0, ACTION_LENGTH_MAX),
   });
@@ -40,10 +41,13 @@ export function runCommand(page, typed, { movesClock = true, action, ...appearan
  * @param {string} manifest
  */
 export function applyManifest(page, manifest) {
-  return sendCommand(page, { do: 'apply', id: newId(), manifest }, { line: 'kubectl apply -f -' }, true);
+  return sendCommand(
+    page,
+    { do: 'apply', id: createRequestId(), manifest },
+    { line: 'kubectl apply -f -' },
+    true,
+  );
 }
-
-const newId = () => Math.random().toString(36).slice(2, 14);
 
 /**
  * Send a command, and show it in the terminal. If it cannot be sent, its entry is done and says why.

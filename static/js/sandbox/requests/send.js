@@ -1,4 +1,5 @@
 import { t } from '../../shared/i18n.js';
+import { createRequestId } from '../state/answers.js';
 import { showToast } from '../state/toast.js';
 
 /** @import { Request } from '../../shared/protocol.js' */
@@ -33,5 +34,23 @@ export const unsentText = (page) =>
 export function send(page, request) {
   const isSent = trySend(page, request);
   if (!isSent) showToast(page, unsentText(page), { isError: true });
+  return isSent;
+}
+
+/**
+ * Send a request, and call `onAnswer` when the server has carried it out or refused it, or the connection is
+ * lost.
+ *
+ * @param {Page} page
+ * @param {Request} request
+ * @param {() => void} onAnswer
+ * @param {typeof send} sendRequest
+ * @returns {boolean} Whether it was sent. If not, `onAnswer` is never called.
+ */
+export function sendAndExpect(page, request, onAnswer, sendRequest = trySend) {
+  const id = createRequestId();
+  // The server needs `do` and `id` first; see the protocol.
+  const isSent = sendRequest(page, Object.assign({ do: request.do, id }, request));
+  if (isSent) page.answers.expect(id, onAnswer);
   return isSent;
 }

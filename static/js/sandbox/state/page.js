@@ -1,5 +1,6 @@
 /** The state of one stage. Each part has its own class; this module puts them together. */
 import { EMPTY } from '../projection/projection.js';
+import { Answers } from './answers.js';
 import { Branches } from './branches.js';
 import { Causes } from './causes.js';
 import { Connection } from './connection.js';
@@ -20,6 +21,7 @@ import { Timeline } from './timeline.js';
 
 export class Page {
   connection = new Connection();
+  answers = new Answers();
   playback = new Playback();
   timeline = new Timeline();
   branches = new Branches();

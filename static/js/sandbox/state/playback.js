@@ -9,11 +9,17 @@ export class Playback {
   isPast = false;
   end = 0;
   /**
-   * The instant of a pending jump.
+   * The last `go` of this page, until it is answered.
+   *
+   * @type {{at: number} | null}
+   */
+  requestedSeek = null;
+  /**
+   * The instant that the server is replaying for any page, until its projection arrives.
    *
    * @type {number | null}
    */
-  seekTarget = null;
+  announcedSeek = null;
   /** Whether the cluster runs as fast as possible until a condition holds. */
   isSearching = false;
   /** Whether it runs to the next turning point. */
@@ -38,6 +44,11 @@ export class Playback {
   currentPoint = '';
   /** Until when "Start over" waits for its confirmation (`performance.now()`), or 0. */
   confirmUntil = 0;
+
+  /** The instant of a pending jump, or null. */
+  get seekTarget() {
+    return this.requestedSeek?.at ?? this.announcedSeek;
+  }
 
   /**
    * @param {ProjectionMessage} message
@@ -70,6 +81,6 @@ export class Playback {
     this.isPast = state.past ?? this.isPast;
     this.stopped = state.stopped ?? this.stopped;
     this.undone = state.undone ?? this.undone;
-    this.seekTarget = null;
+    this.announcedSeek = null;
   }
 }

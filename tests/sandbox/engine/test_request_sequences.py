@@ -5,7 +5,7 @@ and that is a fresh replay of the saved tape. The real application runs in virtu
 also decides where the ticks end, and a failure can be repeated.
 
 To search for longer, with new sequences: `manage.py test tests/sandbox/engine/test_request_sequences.py
---seeds 1000 --first-seed 77`.
+--seeds 1000 --hypothesis-seed 77`.
 """
 
 import asyncio
@@ -45,7 +45,7 @@ from tests.support.workers import SMALL, replay
 SEQUENCES = 25  # in CI
 ANSWER_TIMEOUT = 60  # virtual seconds
 QUIET_SECONDS = 6  # after so long, even a hidden tab has its last frame
-LESSONS = {"lesson": "6.1", "role": "3.1"}
+LESSONS = {"lesson": "6.1", "role": "3.1", "incident": "8.1"}
 # The cluster does not record these. They depend on what a sandbox has watched, and on its lesson.
 OBSERVED_TABLES = ("timers", "turning_points")
 LINES = (
@@ -247,7 +247,7 @@ class Site(RuleBasedStateMachine):
             self.wait(0.05)
         return bool(condition())
 
-    @initialize(kind=choose("sandbox", "home", "lesson", "role"))
+    @initialize(kind=choose("sandbox", "home", *LESSONS))
     def open_pages(self, kind: str) -> None:
         for owner, page_count in (("first", 2), ("second", 1)):
             path, cookie = create_path(kind, owner), async_to_sync(cookie_of)(owner)
@@ -335,14 +335,9 @@ class Site(RuleBasedStateMachine):
 
     @rule(number=page_numbers, data=st.data())
     def go_and_arrive(self, number: int, data: st.DataObject) -> None:
-        """A `go` that nothing overtakes shows its instant."""
-        page = self.pages[number]
         self.come_to_rest()
-        at = data.draw(choose_instant(page), label="at")
-        end = page.projection["end"] if page.projection["past"] else page.projection["at"]
-        page.request({"do": "go", "at": at})
-        self.wait_for_answers(with_lines=False)
-        assert page.projection["at"] == min(at, end), "the page shows another instant than it asked for"
+        page = self.pages[number]
+        self.check_go(page, data.draw(choose_instant(page), label="at"))
 
     @rule()
     def compare_pages(self) -> None:
@@ -413,10 +408,30 @@ class Site(RuleBasedStateMachine):
                 page.request({"do": "pace", "speed": 60})
         self.wait_for_answers(with_lines=True)
 
+    def check_go(self, page: PageModel, at: int) -> None:
+        """Check that a `go` in a paused cluster shows its instant, if nothing overtakes it."""
+        shown = page.projection
+        first = 0 if shown["digest"] else shown["spec"]["warm_up"] * SECOND
+        end = shown["end"] if shown["past"] else shown["at"]
+        page.request({"do": "go", "at": at})
+        self.wait_for_answers(with_lines=False)
+        assert page.projection["at"] == min(max(at, first), end), "the page shows another instant"
+
+    def check_still_usable(self, page: PageModel) -> None:
+        """Check that the learner can still give a command, let time pass, and go back and forth."""
+        page.request({"do": "kubectl", "line": "kubectl cordon worker-2"})
+        page.request({"do": "run_until", "what": "instant", "at": page.projection["at"] + SECOND})
+        self.wait(1)
+        self.come_to_rest()
+        now = page.projection["at"]
+        self.check_go(page, max(0, now - SECOND // 2))
+        self.check_go(page, now)
+
     def teardown(self) -> None:
         try:
             if self.is_sound and self.pages:
                 self.compare_pages()
+                self.check_still_usable(self.pages[0])
                 self.finish_lines()
         finally:
             logging.getLogger().removeHandler(self.errors)
@@ -468,19 +483,18 @@ def check_replay(page: PageModel) -> None:
     """Check that a new page shows a fresh replay of the saved tape, also for the compared branch."""
     shown, compared = page.projection, page.compared
     branches = store.load(UUID(shown["sandbox"])).branches
-    assert sorted(branches) == sorted(branch["letter"] for branch in page.branches), (
-        "other branches are saved"
-    )
-    digest, tables = replay_to_change(branches[shown["branch"]].tape, shown["at"], shown["number"])
-    assert shown["digest"] == digest, "the cluster differs from a replay of its tape"
+    assert branches.keys() == {branch["letter"] for branch in page.branches}, "other branches are saved"
+    at, hides = shown["at"], not shown["digest"]  # an incident shows only what the cluster can know
+    digest, tables = replay_to_change(branches[shown["branch"]].tape, at, shown["number"], hides=hides)
+    assert hides or shown["digest"] == digest, "the cluster differs from a replay of its tape"
     check_rows(shown["tables"], tables, "a replay", ignored=OBSERVED_TABLES)
     if compared["branch"] is not None:
-        _, tables = replay_to_change(branches[compared["branch"]].tape, shown["at"], compared["number"])
+        _, tables = replay_to_change(branches[compared["branch"]].tape, at, compared["number"], hides=hides)
         check_rows(compared["tables"], tables, "a replay of the comparison", ignored=OBSERVED_TABLES)
 
 
-@cached(LRUCache(16), key=lambda *arguments: repr(arguments))
-def replay_to_change(tape: Tape, at: int, number: int) -> tuple[str, Tables]:
+@cached(LRUCache(16), key=lambda *arguments, hides: repr((arguments, hides)))
+def replay_to_change(tape: Tape, at: int, number: int, *, hides: bool) -> tuple[str, Tables]:
     """Return the digest and the tables after a change of the instant `at`. A clock can be paused before the
     last change of an instant."""
     start = None  # the end of the warm-up
@@ -496,7 +510,7 @@ def replay_to_change(tape: Tape, at: int, number: int) -> tuple[str, Tables]:
             cluster.execute(parse_command(lines.pop(0)))
     for change in cluster.take_changes():
         projection.fold(change)
-    return cluster.digest, orjson.loads(encode(projection.tables))
+    return cluster.digest, orjson.loads(encode(projection.get_visible(hides).tables))
 
 
 def check_rows(tables: Tables, expected: Tables, source: str, ignored: tuple[str, ...] = ()) -> None:
@@ -544,6 +558,5 @@ def test_sequence_that_once_failed(name):
 @pytest.mark.django_db(transaction=True)
 def test_requests_in_any_order(request):
     sequences = request.config.getoption("--seeds") or SEQUENCES * (10 if sampling.is_exhaustive else 1)
-    seed = hypothesis.seed(request.config.getoption("--first-seed") + sampling.offset)
     settings = hypothesis.settings(max_examples=sequences, stateful_step_count=30, database=None)
-    run_state_machine_as_test(seed(lambda: Site()), settings=settings)
+    run_state_machine_as_test(Site, settings=settings)

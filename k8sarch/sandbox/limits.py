@@ -75,7 +75,7 @@ BRANCHES_MAX = 4  # branches of one sandbox: each keeps a cluster in memory, and
 
 SEEK_MAX = 3_600_000_000  # "run to the next change" gives up after one hour of cluster time (microseconds)
 ARRIVAL_MAX = 20.0  # real seconds that a command waits for a seek to end
-UNDO_ARRIVAL_MAX = 300.0  # real seconds that undoing a class fault waits for a seek; no user is waiting
+UNDO_ARRIVAL_MAX = 300.0  # real seconds that an undo waits for its seek
 TURN_TIMEOUT = 40_000_000  # microseconds that the clock runs after a move, at most
 # Microseconds for which a paused clock runs until kubectl has read something. It takes some milliseconds; the
 # connection to a dead API server would take half a minute.

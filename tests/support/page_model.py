@@ -13,6 +13,7 @@ from tests.support.sandboxes import ORIGIN
 Content = dict[str, Any]
 Tables = dict[str, dict[str, Content]]
 LINE_REQUESTS = ("kubectl", "apply")  # their answer is the output, which comes only while the clock runs
+CANCELLED_AFTER = 0.3  # seconds; Daphne cancels the task of a closed socket, though only after ten
 request_numbers = count()
 
 
@@ -76,6 +77,7 @@ class PageModel:
         """Lose the socket, and stop waiting for answers."""
         if self._to_server is not None:
             self._to_server.put_nowait({"type": "websocket.disconnect", "code": 1006})
+            self._task.get_loop().call_later(CANCELLED_AFTER, self._task.cancel)
         self._to_server, self.delayed, self.is_ready = None, None, False
         self.waiting.clear()
 

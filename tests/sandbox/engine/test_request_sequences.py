@@ -9,8 +9,10 @@ To search for longer, with new sequences: `manage.py test tests/sandbox/engine/t
 """
 
 import asyncio
+import gc
 import logging
 from collections.abc import Callable
+from contextlib import suppress
 from itertools import count
 from logging.handlers import BufferingHandler
 from typing import Any
@@ -27,12 +29,13 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, ru
 from courses import catalogue
 from k8sarch.cluster import Cluster, Tape, parse_command
 from k8sarch.explain.scenes import SCENES
+from k8sarch.sandbox.engine.actions import class_faults
 from k8sarch.sandbox.engine.host.host import Host, host
 from k8sarch.sandbox.engine.jobs.trial import templates
 from k8sarch.sandbox.projection.conditions import CONDITIONS
 from k8sarch.sandbox.projection.known import create_projection
 from k8sarch.sandbox.protocol.messages import ClockState, encode
-from k8sarch.sandbox.protocol.requests import REQUEST_TYPES
+from k8sarch.sandbox.protocol.requests import REQUEST_TYPES, RequestError
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.cache import cache
 from tests.support import sampling
@@ -57,6 +60,7 @@ LINES = (
     "sleep 20",
 )
 MANIFEST = "{apiVersion: v1, kind: ConfigMap, metadata: {name: notes}}"
+finished_sequences = count()
 start_times = count(10**8, 10**4)  # each sequence begins hours after the last, when all rates have room again
 
 # Requests. Each function returns the strategy for what a page could send, given what it shows.
@@ -214,6 +218,7 @@ class Site(RuleBasedStateMachine):
             return Host()
 
         self.loop = VirtualLoop(now)
+        self.class_faults: list[asyncio.Task[None]] = []
         cache.memory.clear()
         host._wrapped = self.loop.run(create_host())
         host.worker.templates = templates
@@ -299,6 +304,12 @@ class Site(RuleBasedStateMachine):
             page.request({"do": "go", "at": at})
             self.wait(data.draw(choose(0, 0.03, 0.1), label="pause"))
 
+    @rule(number=page_numbers, pause=pauses)
+    def break_all_clusters(self, number: int, pause: float) -> None:
+        """An instructor's fault comes while the page makes its next requests."""
+        self.class_faults.append(self.loop.create_task(apply_class_fault(self.pages[number])))
+        self.wait(pause)
+
     @rule(number=page_numbers)
     def wait_for_turning_point(self, number: int) -> None:
         self.wait_until(lambda: not self.pages[number].projection["approaching"], seconds=8)
@@ -352,6 +363,9 @@ class Site(RuleBasedStateMachine):
     @invariant()
     def check_health(self) -> None:
         assert not self.errors.buffer, logging.Formatter().format(self.errors.buffer[0])
+        for task in self.class_faults:
+            if task.done():
+                task.result()
         for page in self.pages:
             assert not page.defects, page.defects[0]
             assert not page.projection["stopped"], "a cluster has stopped"
@@ -360,7 +374,7 @@ class Site(RuleBasedStateMachine):
 
     def wait_for_answers(self, *, with_lines: bool) -> None:
         def list_waits() -> list[object]:
-            waits: list[object] = []
+            waits: list[object] = [task for task in self.class_faults if not task.done()]
             for page in self.pages:
                 waits += page.list_waiting(with_lines=with_lines)
                 waits += ["the end of a seek"] if page.is_seeking else []
@@ -389,6 +403,7 @@ class Site(RuleBasedStateMachine):
         self.wait_for_answers(with_lines=False)
         self.wait(QUIET_SECONDS)
         assert all(page.projection["paused"] for page in self.pages), "a clock still runs"
+        assert not any(page.projection["judging"] for page in self.pages), "a verdict never comes"
 
     def open_new_page(self, like: PageModel) -> PageModel:
         """Return what a page shows that is opened now, with the same cluster and scene as another."""
@@ -436,6 +451,19 @@ class Site(RuleBasedStateMachine):
         finally:
             logging.getLogger().removeHandler(self.errors)
             self.kill_server()
+            if next(finished_sequences) % 20 == 19:  # the server freezes its objects, and so its garbage
+                gc.unfreeze()
+                gc.collect()
+
+
+async def apply_class_fault(page: PageModel) -> None:
+    """Cut off two machines, and check that both commands are on the same branch."""
+    sandbox_id = UUID(page.projection["sandbox"])
+    lines = ["fault isolate machine=cp-1", "fault isolate machine=registry"]
+    with suppress(RequestError), host.running_clocks():
+        applied = await class_faults.apply(host, sandbox_id, lines)
+        tape = host.worker.sandboxes[sandbox_id].timeline.branches[applied.branch].tape
+        assert [line for _at, line in tape.lines[-2:]] == [f"instructor {line}" for line in lines]
 
 
 def create_path(kind: str, owner: str) -> str:

@@ -9,6 +9,7 @@ from k8sarch.cluster import ByInstructor, CommandError, parse_command
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import Host
+from k8sarch.sandbox.engine.host.lifecycle import shielded
 from k8sarch.sandbox.engine.host.travel_requests import go_live
 from k8sarch.sandbox.protocol.requests import APPROACH_SECONDS, RequestError
 
@@ -25,11 +26,11 @@ class AppliedFault:
     message: str
 
 
+@shielded
 async def apply(host: Host, sandbox_id: UUID, lines: list[str]) -> AppliedFault:
     """Carry out the commands at the end of the shown branch. The clock then runs to the next turning point.
     Raises RequestError if none of them is possible."""
-    async with host.lifecycle.locked(sandbox_id) as sandbox:
-        await sandbox.wait_for_arrival()
+    async with host.locked_after_arrival(sandbox_id) as sandbox:
         if sandbox.is_past:
             host.worker.change(sandbox, go_live, host.worker, sandbox)
             await sandbox.wait_for_arrival()
@@ -38,12 +39,11 @@ async def apply(host: Host, sandbox_id: UUID, lines: list[str]) -> AppliedFault:
         if not lines:
             raise RequestError(message)
         sandbox.playback.pause(sandbox.now)  # the machines of a zone fail together
-    instants = []
-    for line in lines:
-        approach = APPROACH_SECONDS[0] if line == lines[-1] else None
-        await host.execute(sandbox_id, ByInstructor(parse_command(line)), approach=approach)
-        instants += [at for at, _line in sandbox.tape.lines[-1:]]
-    return AppliedFault(sandbox.branch.letter, min(instants, default=0), message)
+        for line in lines:
+            approach = APPROACH_SECONDS[0] if line == lines[-1] else None
+            await host.save_and_execute(sandbox, ByInstructor(parse_command(line)), approach=approach)
+        first_at, _line = sandbox.tape.lines[-len(lines)]
+        return AppliedFault(sandbox.branch.letter, first_at, message)
 
 
 def is_on_tape(sandbox: Sandbox, at: int) -> bool:

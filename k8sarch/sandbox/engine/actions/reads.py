@@ -45,17 +45,27 @@ async def read_in_lesson(host: Host, sandbox_id: UUID, command: Command, request
         return False
     if not host.worker.answer(sandbox, is_read_only, command.line()):
         return False
-    await host.wait_for_turn(sandbox)
-    key = make_key(identify_history(sandbox.cluster), command.line())
-    if (output := cache.get(key)) is None:
-        steps = _read_in_steps(host, sandbox, command, PAUSED_READ_TIMEOUT, sandbox.reasons)
-        answer = await host.slicer.run(steps, sandbox.client)
-        if answer is None or not isinstance(output := answer.fact, TerminalPrinted):
+    async with host.locked_after_arrival(sandbox_id) as sandbox:
+        output = await _find_output(host, sandbox, command) if _may_read_in_copy(sandbox) else None
+        if output is None:
             return False
-        cache.put(key, output, answer.size, is_personal=True)
-    sandbox.add_output(output, request_id, has_failed=output.exit_code != 0)
-    await host.publisher.send_result(sandbox)
+        sandbox.add_output(output, request_id, has_failed=output.exit_code != 0)
+        await host.publisher.send_result(sandbox)
     return True
+
+
+async def _find_output(host: Host, sandbox: Sandbox, command: Command) -> TerminalPrinted | None:
+    """Return what a copy of the cluster prints, or None if the command does not end in time."""
+    key = make_key(identify_history(sandbox.cluster), command.line())
+    output: TerminalPrinted | None = cache.get(key)
+    if output is not None:
+        return output
+    steps = _read_in_steps(host, sandbox, command, PAUSED_READ_TIMEOUT, sandbox.reasons)
+    answer = await host.slicer.run(steps, sandbox.client)
+    if answer is None or not isinstance(answer.fact, TerminalPrinted):
+        return None
+    cache.put(key, answer.fact, answer.size, is_personal=True)
+    return answer.fact
 
 
 def _may_read_in_copy(sandbox: Sandbox) -> bool:

@@ -33,7 +33,7 @@ from k8sarch.sandbox.engine.delivery.views import Views
 from k8sarch.sandbox.engine.host import memory, travel_requests
 from k8sarch.sandbox.engine.host.admission import Admission, Notify
 from k8sarch.sandbox.engine.host.failover import Failover
-from k8sarch.sandbox.engine.host.lifecycle import TAPE_MAY_DIFFER, Lifecycle, ServerFull
+from k8sarch.sandbox.engine.host.lifecycle import TAPE_MAY_DIFFER, Lifecycle, ServerFull, shielded
 from k8sarch.sandbox.engine.host.saving import Saver
 from k8sarch.sandbox.engine.host.slicer import Slicer
 from k8sarch.sandbox.limits import MOMENT_QUEUE_TIMEOUT, START_OVER_PERIOD, TAPE_LINES_MAX
@@ -112,12 +112,17 @@ class Host:
     async def locked_after_arrival(self, sandbox_id: UUID) -> AsyncIterator[Sandbox]:
         """Lock the sandbox for work at the instant that it shows. The block begins when a seek has ended, and
         no other can start before the block ends. Raises RequestError."""
-        async with self.lifecycle.locked(sandbox_id) as sandbox:
-            self.wake()
-            await sandbox.wait_for_arrival()
-            await self.wait_for_turn(sandbox)
-            sandbox.check_running()
-            yield sandbox
+        try:
+            async with self.lifecycle.locked(sandbox_id) as sandbox:
+                self.wake()
+                await sandbox.wait_for_arrival()
+                await self.wait_for_turn(sandbox)
+                sandbox.check_running()
+                yield sandbox
+        except TAPE_MAY_DIFFER as error:
+            log.warning("a change of sandbox %s may not be saved: %s", sandbox_id, error)
+            message = _("The database did not confirm your change. Check whether it took effect.")
+            raise RequestError(message) from error
 
     async def wait_for_turn(self, sandbox: Sandbox) -> None:
         """Wait until a request may compute for this sandbox: after its rest, when its account has time, and
@@ -186,34 +191,29 @@ class Host:
 
     # Commands
 
+    @shielded
     async def execute(
         self, sandbox_id: UUID, command: Command, request_id: str = "", approach: int | None = None
     ) -> int:
         """Save the command and carry it out; in the past this opens a new branch. The output of kubectl
         carries `request_id`. With `approach`, the clock then runs to the next turning point in so many real
         seconds. Returns the number of the command's change. Raises RequestError."""
-        # A closing socket cancels its task. A command that is saved must be carried out all the same.
-        try:
-            return await asyncio.shield(self._save_and_execute(sandbox_id, command, request_id, approach))
-        except TAPE_MAY_DIFFER as error:
-            log.warning("a command of sandbox %s may not be saved: %s", sandbox_id, error)
-            message = _("The database did not confirm your change. Check whether it took effect.")
-            raise RequestError(message) from error
-
-    async def _save_and_execute(
-        self, sandbox_id: UUID, command: Command, request_id: str, approach: int | None
-    ) -> int:
-        """Do the work of `execute`, which protects it from cancellation."""
         async with self.locked_after_arrival(sandbox_id) as sandbox:
-            with sandbox.holding_clock():
-                self._check_command(sandbox, command)
-                fork = travel_requests.make_fork(sandbox) if sandbox.is_past else None
-                await self._move_to_command_instant(sandbox, is_approaching=approach is not None)
-                self._check_command(sandbox, command)  # its target may have gone meanwhile
-                await self._save_command(sandbox, command, fork)
-                number = await self._execute_saved_command(sandbox, command, fork, request_id)
-            await self._show_result(sandbox, approach)
-            return number
+            return await self.save_and_execute(sandbox, command, request_id, approach)
+
+    async def save_and_execute(
+        self, sandbox: Sandbox, command: Command, request_id: str = "", approach: int | None = None
+    ) -> int:
+        """Do the work of `execute`. The caller is `shielded`, and has the sandbox `locked_after_arrival`."""
+        with sandbox.holding_clock():
+            self._check_command(sandbox, command)
+            fork = travel_requests.make_fork(sandbox) if sandbox.is_past else None
+            await self._move_to_command_instant(sandbox, is_approaching=approach is not None)
+            self._check_command(sandbox, command)  # its target may have gone meanwhile
+            await self._save_command(sandbox, command, fork)
+            number = await self._execute_saved_command(sandbox, command, fork, request_id)
+        await self._show_result(sandbox, approach)
+        return number
 
     def _check_command(self, sandbox: Sandbox, command: Command) -> None:
         """Raise RequestError unless the command can be saved and carried out at the instant that is shown."""
@@ -350,6 +350,7 @@ class Host:
         with suppress(DatabaseError):  # the clocks are saved every few seconds, too
             await self.saver.save_pace(sandbox)
 
+    @shielded
     async def travel(self, sandbox_id: UUID, request: TravelRequest) -> None:
         """Move in time or between branches. Raises RequestError."""
         await self.open(sandbox_id)
@@ -359,11 +360,12 @@ class Host:
             sandbox.check_running()
             if isinstance(request, Go | Step | ToBranch) and not sandbox.is_past:
                 await self.settle(sandbox)  # the end of a branch is kept with all events of its instant
+            if isinstance(request, DropBranch):
+                travel_requests.check_droppable(sandbox, request.branch)
+                await sync_to_async(store.drop_branch)(sandbox_id, request.branch)
             was_paused, branch_before = sandbox.playback.is_paused, sandbox.branch
             self.worker.change(sandbox, travel_requests.carry_out, self.worker, sandbox, request)
             sandbox.acted_at = time.perf_counter()
-            if isinstance(request, DropBranch):
-                await sync_to_async(store.drop_branch)(sandbox_id, request.branch)
             if sandbox.branch is not branch_before:
                 await self.saver.save_positions([sandbox])
             if sandbox.playback.is_paused != was_paused:
@@ -382,6 +384,7 @@ class Host:
                 await self.wait_for_turn(sandbox)
         sandbox.check_running()
 
+    @shielded
     async def start_over(self, sandbox_id: UUID) -> None:
         """Restart with the same machines and seed, and an empty tape."""
         async with self.lifecycle.locked(sandbox_id) as sandbox:

@@ -7,8 +7,10 @@ keeps other processes from opening it; `failover.py` releases that one.
 import asyncio
 import logging
 import time
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
 from contextlib import asynccontextmanager, suppress
+from functools import wraps
+from typing import Any, ParamSpec, TypeVar
 from uuid import UUID
 from weakref import WeakValueDictionary
 
@@ -56,6 +58,22 @@ NO_MEMORY = gettext_noop(
 )
 # After these errors, the tape may have a command that the cluster in memory has not run.
 TAPE_MAY_DIFFER = (CommitInDoubt, IntegrityError)
+
+Parameters = ParamSpec("Parameters")
+Result = TypeVar("Result")
+
+
+def shielded(
+    function: Callable[Parameters, Awaitable[Result]],
+) -> Callable[Parameters, Coroutine[Any, Any, Result]]:
+    """Let a coroutine function finish even if its caller is cancelled, as the task of a closed socket is.
+    Use it for whatever changes a sandbox both in the database and in memory."""
+
+    @wraps(function)
+    async def call(*arguments: Parameters.args, **options: Parameters.kwargs) -> Result:
+        return await asyncio.shield(function(*arguments, **options))
+
+    return call
 
 
 class ServerFull(RequestError):

@@ -105,13 +105,19 @@ def compare(worker: Worker, sandbox: Sandbox, letter: str | None) -> None:
     worker.compare(sandbox, branch)
 
 
-def drop_branch(worker: Worker, sandbox: Sandbox, letter: str) -> None:
-    """Remove a branch that is not shown. Raises RequestError."""
+def check_droppable(sandbox: Sandbox, letter: str) -> None:
+    """Raise RequestError unless there is such a branch, and it is not shown."""
     timeline, branch = sandbox.timeline, _get_branch(sandbox, letter)
     if branch is timeline.branch or branch is timeline.destination:
         raise RequestError(
             _("Branch {letter} is shown. Go to another branch before you delete it.").format(letter=letter)
         )
+
+
+def drop_branch(worker: Worker, sandbox: Sandbox, letter: str) -> None:
+    """Remove a branch that is not shown. Raises RequestError."""
+    check_droppable(sandbox, letter)
+    timeline, branch = sandbox.timeline, sandbox.timeline.branches[letter]
     if timeline.comparison is not None and timeline.comparison.branch is branch:
         worker.compare(sandbox, None)
     timeline.drop(branch)

@@ -37,8 +37,6 @@ class Publisher:
             await self._connections.send_projection(sandbox_id, frame)
         else:
             verdict = frame.pop("judged", None)
-            if verdict is not None and not self._verdicts.has_listener(sandbox_id):
-                frame["verdict"] = verdict
             self._connections.add_frame(sandbox_id, frame, now)
         sandbox = self._worker.sandboxes.get(sandbox_id)
         if sandbox is None:  # deleted in the meantime

@@ -33,18 +33,26 @@ class Verdicts:
         if not listeners:
             self._listeners.pop(sandbox_id, None)
 
-    def has_listener(self, sandbox_id: UUID) -> bool:
-        return bool(self._listeners.get(sandbox_id))
-
     def add(self, sandbox_id: UUID, verdict: Verdict) -> None:
-        """Let the listeners save a verdict in a separate task."""
-        if not self.has_listener(sandbox_id):
+        """Let the listeners save a verdict in a separate task. Without listeners it can be shown at once."""
+        if not self._listeners.get(sandbox_id):
+            self._settle(sandbox_id, verdict)
             return
         if sandbox_id in self.waiting:
             self.waiting[sandbox_id].append(verdict)
             return
         self.waiting[sandbox_id] = [verdict]
         spawn(self.save(sandbox_id))
+
+    def _settle(self, sandbox_id: UUID, verdict: Verdict | None) -> None:
+        """Let the next frame show a verdict. None has the task judged again instead."""
+        sandbox = self.worker.sandboxes.get(sandbox_id)
+        if sandbox is None or sandbox.task is None:
+            return
+        if verdict is None:
+            sandbox.task.announced = None
+        else:
+            sandbox.task.settled = verdict
 
     async def save(self, sandbox_id: UUID) -> None:
         """Save all waiting verdicts, in order. One that cannot be saved is judged again later."""
@@ -53,13 +61,7 @@ class Verdicts:
             while waiting:
                 verdict = waiting.pop(0)
                 is_saved = await self.is_saved(sandbox_id, verdict)
-                sandbox = self.worker.sandboxes.get(sandbox_id)
-                if sandbox is None or sandbox.task is None:
-                    continue
-                if is_saved:
-                    sandbox.task.settled = verdict
-                else:
-                    sandbox.task.announced = None
+                self._settle(sandbox_id, verdict if is_saved else None)
         finally:
             self.waiting.pop(sandbox_id, None)
 

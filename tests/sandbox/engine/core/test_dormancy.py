@@ -2,6 +2,7 @@
 
 import asyncio
 import time
+from dataclasses import replace
 
 import pytest
 
@@ -11,6 +12,7 @@ from k8sarch.sandbox.engine.core import frames
 from k8sarch.sandbox.engine.core import worker as worker_module
 from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.delivery.connection import HIDDEN, MAP, Connection
+from k8sarch.sandbox.engine.delivery.verdicts import Verdicts
 from k8sarch.sandbox.engine.delivery.views import Views
 from k8sarch.sandbox.engine.host import host as host_module
 from k8sarch.sandbox.engine.host import saving
@@ -93,6 +95,17 @@ def test_verdict_for_a_page_that_joins_also_reaches_the_others():
 
     assert frames.build_projection(sandbox)["verdict"]["passed"]
     assert until_dormant(worker, sandbox)[0]["judged"]["passed"]
+
+
+def test_verdict_that_nobody_saves_ends_the_judging():
+    worker, sandbox = opened()
+    worker.watch_task(sandbox, replace(TASK, is_stepped=True))
+    sandbox.viewers = 1
+    [frame] = [message for message in until_dormant(worker, sandbox) if "judged" in message]
+    Verdicts(worker).add(sandbox.id, frame["judged"])
+
+    shown = until_dormant(worker, sandbox)[0]
+    assert frame["judging"] and not shown["judging"] and shown["verdict"] == frame["judged"]
 
 
 def test_scene_of_a_hidden_tab_is_computed_when_the_tab_is_shown():

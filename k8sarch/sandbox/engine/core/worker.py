@@ -269,7 +269,11 @@ class Worker:
         if len(branch.tape.lines) == branch.own_from + 1:  # a branch is named after its first command
             sandbox.output.notices.append(frames.describe_branches(sandbox))
         sandbox.acted_at = time.perf_counter()
-        sandbox.absorb()
+        try:
+            sandbox.absorb()
+        except BaseException:
+            sandbox.output.kubectl.pop(number, None)  # this error is its answer
+            raise
         sandbox.playback.start_again(cluster.now)
         if number in sandbox.output.kubectl and is_read_only(command.line()):  # it still runs
             sandbox.playback.let_answer(cluster.now)
@@ -641,6 +645,7 @@ class Worker:
                 sandbox.failed_at = place if has_moved or not sandbox.undone else None
             sandbox.stopped = UNDOING if sandbox.failed_at else stop_reason_for(error)
             sandbox.timeline.abandon_seek()
+            sandbox.abandon_lines(_(sandbox.stopped))
             raise RequestError(_(sandbox.stopped)) from error
 
     def run_guarded(self, sandbox: Sandbox, function: Callable[..., Any], *arguments: Any) -> None:
@@ -756,6 +761,7 @@ class Worker:
         if not sandbox.viewers or len(cluster.world.journal.fresh) > UNFOLDED_MAX:
             sandbox.absorb()
         if has_arrived and timeline.is_past and cluster.now >= branch.end:
+            sandbox.absorb()  # while it is the past, whose output is not printed again
             timeline.reach_end()
             sandbox.output.notices.append(frames.describe_branches(sandbox))
         elif has_arrived and playback.search is not None:

@@ -104,6 +104,15 @@ async def test_failure_in_the_past_costs_no_later_commands():
     assert not host.worker.sandboxes[record.id].stopped
 
 
+async def test_running_line_is_answered_when_the_cluster_stops():
+    sandbox = await host.open((await sandbox_of("a")).id)
+    await host.execute(sandbox.id, parse_command('shell "sleep 20"'), "line")
+
+    host.worker.run_guarded(sandbox, int, "x")
+
+    assert sandbox.output.notices[-1] == {"kind": "error", "message": sandbox.stopped, "id": "line"}
+
+
 async def test_failed_question_leaves_the_cluster_alone():
     sandbox = await host.open((await sandbox_of("a")).id)
     await host.execute(sandbox.id, parse_command(FIRST))

@@ -43,7 +43,7 @@ class PageModel:
         self.defects: list[str] = []
         self.is_ready = False  # this socket has brought the page up to date
         self.delayed: list[Content] | None = None  # what the server has sent while the network is stalled
-        self._last_print: int | None = None
+        self.last_print: int | None = None
         self._to_server: asyncio.Queue[Content] | None = None
         self._received_count = 0
         self._task: asyncio.Task[None] | None = None
@@ -71,7 +71,7 @@ class PageModel:
         self._task = asyncio.create_task(application(scope, to_server.get, on_event))
         to_server.put_nowait({"type": "websocket.connect"})
         since, stream = self.projection.get("number"), self.projection.get("stream")
-        self._send({"do": "hello", "since": since, "stream": stream, "printed": self._last_print})
+        self._send({"do": "hello", "since": since, "stream": stream, "printed": self.last_print})
 
     def disconnect(self) -> None:
         """Lose the socket, and stop waiting for answers."""
@@ -126,7 +126,7 @@ class PageModel:
             case "scene":
                 self._receive_scene(message)
             case "printed":
-                self._last_print = message["print"]
+                self.last_print = message["print"]
                 if not message.get("more"):
                     self._receive_answer(message)
             case "done" | "error":
@@ -134,7 +134,7 @@ class PageModel:
 
     def _receive_projection(self, message: Content) -> None:
         self.projection, self.is_seeking = {**self.projection, **message}, False
-        self._last_print = message.get("print", self._last_print)
+        self.last_print = message.get("print", self.last_print)
         if "rights" in message:
             self._adopt_socket()
 

@@ -565,22 +565,56 @@ def test_machine_sends_every_request():
     assert {do for group in REQUESTS.values() for do in group} == REQUEST_TYPES.keys() - sent_by_every_page
 
 
-@pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("name", ONCE_FAILED)
-def test_sequence_that_once_failed(name):
+@pytest.fixture
+def site(transactional_db):
+    """A site whose first sandbox is paused at 40 s. It is checked at the end of the test."""
     site = Site()
     try:
         site.open_pages(kind="sandbox")
         page = site.pages[0]
         page.request({"do": "run_until", "what": "instant", "at": 40 * SECOND})
         assert site.wait_until(lambda: page.projection["at"] == 40 * SECOND)
-        for requests in ONCE_FAILED[name]:
-            for request in requests:
-                page.request(request)
-            site.wait_for_answers(with_lines=False)
+        yield site
         site.check_health()
     finally:
         site.teardown()
+
+
+@pytest.mark.parametrize("name", ONCE_FAILED)
+def test_sequence_that_once_failed(site, name):
+    for requests in ONCE_FAILED[name]:
+        for request in requests:
+            site.pages[0].request(request)
+        site.wait_for_answers(with_lines=False)
+
+
+def test_seek_ends_although_all_pages_have_left(site):
+    timeline = host.worker.sandboxes[UUID(site.pages[0].projection["sandbox"])].timeline
+    site.change_load(reading_seconds=0.0017, thread_seconds=0.001)
+    site.pages[0].request({"do": "go", "at": 29 * SECOND})
+    assert site.wait_until(lambda: timeline.seek)
+
+    for page in site.pages:
+        page.disconnect()
+    site.loop.run(asyncio.sleep(ANSWER_TIMEOUT))
+
+    assert timeline.seek is None and timeline.now == 29 * SECOND
+
+
+def test_output_of_the_past_is_not_printed_again(site):
+    page = site.pages[0]
+    page.request({"do": "kubectl", "line": "kubectl get pods"})
+    site.wait_for_answers(with_lines=True)
+    last_print = page.last_print
+
+    for request in (BACK, {"do": "pace", "speed": 300}):
+        page.request(request)
+        site.wait_for_answers(with_lines=False)
+    page.request({"do": "play"})
+
+    assert site.wait_until(lambda: not page.projection["past"])
+    site.wait(0.1)
+    assert page.last_print == last_print
 
 
 @pytest.mark.django_db(transaction=True)

@@ -455,10 +455,11 @@ class Host:
     @property
     def _is_needed(self) -> bool:
         """Whether the clocks have to run: somebody watches or waits."""
-        is_moving = any(sandbox.is_moving or sandbox.failed_at for sandbox in self.worker.sandboxes.values())
-        return (
-            is_moving or bool(self.connections) or self.admission.has_waiting or bool(self.background_tasks)
+        has_work = any(
+            sandbox.is_moving or sandbox.failed_at or sandbox.timeline.seek
+            for sandbox in self.worker.sandboxes.values()
         )
+        return has_work or bool(self.connections) or self.admission.has_waiting or bool(self.background_tasks)
 
     def spawn_with_clocks(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
         """Spawn `work`, and keep the clocks running until it ends, even if no page is connected."""

@@ -7,7 +7,7 @@ A timeline is in one of four states. Only the methods in the table change it.
 | `LIVE`   | the end of the branch, where commands are run      | `depart` to a seek, `play` to a player   |
 | `Player` | that end too, but from a recording                 | `catch_up` to `LIVE`                     |
 | `PAST`   | an earlier instant                                 | `depart`; `reach_end`, `enter` to `LIVE` |
-| `Seek`   | the old instant, while the new one is replayed     | `depart` to another seek; `_arrive`      |
+| `Seek`   | nothing new, until the replay has arrived          | `depart` to another seek; `_arrive`      |
 
 Whatever replaces a seek is a seek, even if it leads back to the start. So every seek ends in `_arrive`, which
 tells the viewers, or else in a failure that stops the sandbox. A seek replays the tape from the nearest
@@ -104,11 +104,11 @@ class Timeline:
 
     @property
     def is_past(self) -> bool:
-        """Whether it has left the end of the branch, which `branch.end` then has."""
+        """Whether it is in the past or seeks. `branch.end` is then the end of the branch."""
         return self.state is PAST or isinstance(self.state, Seek)
 
     @property
-    def is_shown(self) -> bool:
+    def is_delivered(self) -> bool:
         """Whether the viewers have a projection that the next frame can build on."""
         return self.seek is None and not self.has_jumped
 
@@ -153,8 +153,8 @@ class Timeline:
 
     def depart(self, branch: Branch, at: int) -> bool:
         """Start a seek to the instant `at` of `branch`, or to its end if that is earlier. Replaces a seek
-        that is in progress. Returns whether it has already arrived. A live timeline that is asked for its
-        own end stays as it is."""
+        that is in progress. Returns whether it has arrived at once. A live timeline that is asked for its
+        own end starts no seek, and returns False."""
         if not self.is_past:
             if branch is self.branch and at >= self.now:
                 return False

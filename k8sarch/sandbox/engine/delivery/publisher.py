@@ -50,7 +50,7 @@ class Publisher:
     async def update_stream(self, sandbox: Sandbox) -> None:
         """Put what has changed into the stream now, instead of at the next tick. Call this before a page
         joins the stream, so that no earlier state can reach it afterwards."""
-        if sandbox.viewers and sandbox.timeline.is_shown:
+        if sandbox.viewers and sandbox.timeline.is_delivered:
             frame = self._worker.take_update(sandbox, time.perf_counter())
             if frame is not None:
                 await self.send_frame(sandbox.id, frame, time.monotonic())
@@ -67,7 +67,8 @@ class Publisher:
         await self._connections.send_notices(sandbox.id, notices, time.monotonic())
 
     async def confirm_after_arrival(self, sandbox_id: UUID, connection: Connection, request_id: str) -> None:
-        """Answer a move in time when the page has its destination, or makes the next move."""
+        """Answer a move in time once the page has its destination. An earlier move that still waits is
+        replaced by this one, and answered now."""
         await self._confirm_move(connection)
         self._moves[connection] = sandbox_id, request_id
 
@@ -80,7 +81,7 @@ class Publisher:
         for connection in list(self._moves):
             move = self._moves.get(connection)
             sandbox = move and self._worker.sandboxes.get(move[0])
-            if not sandbox or sandbox.stopped or sandbox.timeline.is_shown:
+            if not sandbox or sandbox.stopped or sandbox.timeline.is_delivered:
                 await self._confirm_move(connection)
 
     async def send_due(self, now: float) -> None:

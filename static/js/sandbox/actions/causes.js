@@ -37,10 +37,10 @@ function showConsequences(page, number) {
   const shown = page.causes.consequences;
   const consequences = { of: reference, answer: shown?.of === reference ? shown.answer : null };
   page.causes.consequences = consequences;
-  sendAndExpect(page, { do: 'caused', of: reference }, () => {
-    const isRefused = !consequences.answer && page.causes.consequences === consequences;
-    if (isRefused) page.causes.consequences = null;
-  });
+  const stopLoading = () => {
+    if (!consequences.answer && page.causes.consequences === consequences) page.causes.consequences = null;
+  };
+  if (!sendAndExpect(page, { do: 'caused', of: reference }, stopLoading)) stopLoading();
 }
 
 /**

@@ -9,6 +9,7 @@ import { t } from '../../shared/i18n.js';
 import { loadStylesheet } from '../../shared/stylesheets.js';
 import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
+import { sendAndExpect } from '../requests/send.js';
 import { MAP } from '../state/depths.js';
 import { crumbsOf } from './crumbs.js';
 
@@ -96,7 +97,9 @@ function showDepth(page, depth) {
   page.depths.current = depth;
   page.depths.componentView = null;
   page.redraw();
-  page.send(page.depths.request);
+  sendAndExpect(page, page.depths.request, ({ isRefused }) => {
+    if (isRefused && page.depths.current === depth) closeMessages(page);
+  });
   if (depth.level !== 'map' && !isLoadStarted) loadDrawingModule(page);
   drawDepth(page);
   if (depth.level !== 'map') page.part('depth').focus({ preventScroll: true });

@@ -268,8 +268,9 @@ function receiveError(page, { id, message }, effects) {
     const printed = entry.isDone ? '' : (entry.text ?? '');
     return receiveOutput(page, { id, line: '', text: printed + message });
   }
-  const isForOtherPage = id && !page.answers.receive(id);
-  if (isForOtherPage || !page.hasProjection) return;
+  // All pages get the error for a line, but only one waits for it.
+  const isAwaited = !id || page.answers.receive(id, { isRefused: true });
+  if (!isAwaited || !page.hasProjection) return;
   page.hasActed = false;
   effects.showError(message);
 }

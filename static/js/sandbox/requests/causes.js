@@ -22,9 +22,9 @@ export function requestCauses(page, reference, { unasked = false } = {}) {
   causes.at = page.projection.at;
   causes.change = findLastChange(page.projection, reference);
   const { requestedAt } = causes;
-  sendAndExpect(page, { do: 'why', of: reference, unasked }, () => {
-    const isRefused = !causes.answer && causes.requestedAt === requestedAt;
-    if (isRefused) causes.clear();
-  });
+  const stopLoading = () => {
+    if (!causes.answer && causes.requestedAt === requestedAt) causes.clear();
+  };
+  if (!sendAndExpect(page, { do: 'why', of: reference, unasked }, stopLoading)) stopLoading();
   page.redraw();
 }

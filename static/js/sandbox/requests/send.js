@@ -3,6 +3,7 @@ import { createRequestId } from '../state/answers.js';
 import { showToast } from '../state/toast.js';
 
 /** @import { Request } from '../../shared/protocol.js' */
+/** @import { Listener } from '../state/answers.js' */
 /** @import { Page } from '../state/page.js' */
 
 /**
@@ -43,7 +44,7 @@ export function send(page, request) {
  *
  * @param {Page} page
  * @param {Request} request
- * @param {() => void} onAnswer
+ * @param {Listener} onAnswer
  * @param {typeof send} sendRequest
  * @returns {boolean} Whether it was sent. If not, `onAnswer` is never called.
  */

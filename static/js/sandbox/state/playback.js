@@ -15,7 +15,7 @@ export class Playback {
    */
   requestedSeek = null;
   /**
-   * The instant that the server is replaying for any page, until its projection arrives.
+   * The instant that the server is replaying for any page, until the next projection or frame.
    *
    * @type {number | null}
    */

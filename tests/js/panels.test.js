@@ -8,7 +8,7 @@ import * as faultmenu from '../../static/js/sandbox/panels/faultmenu.js';
 import * as ideas from '../../static/js/sandbox/panels/ideas.js';
 import * as metrics from '../../static/js/sandbox/panels/metrics.js';
 import { commandsIn } from '../../static/js/sandbox/terminal/syntax.js';
-import { tag } from '../../static/js/shared/tag.js';
+import { tag, withCode } from '../../static/js/shared/tag.js';
 import { keysOf, textsOf } from './support.js';
 
 const withMetrics = (shop) => ({ tables: { metrics: { shop } }, at: 1, number: 1 });
@@ -151,4 +151,8 @@ spec:
     ['pod/web created', 0],
   ])
     test(answer, () => assert.equal(lineOfError(text, answer), line));
+});
+
+test('text in backticks becomes code', () => {
+  assert.deepEqual(withCode('Use `kubectl <x>`.'), ['Use ', tag('code', null, 'kubectl <x>'), '.']);
 });

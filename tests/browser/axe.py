@@ -5,7 +5,7 @@ from typing import Any
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page
 
-from tests.support import sampling
+from tests.support.sampling import sample
 
 # Without these, axe also describes the thousands of elements that pass, and computes a selector for each.
 ONLY_VIOLATIONS = {"resultTypes": ["violations"], "selectors": False}
@@ -15,6 +15,7 @@ ALL_RULES = {"rules": {"label-content-name-mismatch": {"enabled": True}}}
 COLOUR_RULES = {"runOnly": ["color-contrast", "link-in-text-block"]}
 # A narrow window hides labels, and makes parts of a page scroll.
 PHONE_RULES = {"runOnly": ["button-name", "link-name", "summary-name", "scrollable-region-focusable"]}
+THEMES = ("light", "dark")
 RUN = "async ([within, options]) => (await axe.run(within, options)).violations"
 
 
@@ -32,13 +33,12 @@ def run_axe(page: Page, rules: dict[str, Any], within: str = "html") -> list[str
     return descriptions
 
 
-def axe_violations(page: Page, within: str = "html", *, also_dark: bool = False) -> list[str]:
-    """Return the violations of any impact. With `--exhaustive`, the dark theme is always checked too."""
-    themes = {"light": ALL_RULES}
-    if also_dark or sampling.is_exhaustive:
-        themes["dark"] = COLOUR_RULES
+def axe_violations(page: Page, within: str = "html", *, in_both_themes: bool = False) -> list[str]:
+    """Return the violations of any impact, by default in a sample of the themes."""
+    themes = THEMES if in_both_themes else sample(THEMES, every=2)
     violations = []
-    for scheme, rules in themes.items():
-        page.emulate_media(color_scheme=scheme)
-        violations += [f"{scheme}: {violation}" for violation in run_axe(page, rules, within)]
+    for theme, rules in zip(themes, (ALL_RULES, COLOUR_RULES), strict=False):
+        page.emulate_media(color_scheme=theme)
+        violations += [f"{theme}: {violation}" for violation in run_axe(page, rules, within)]
+    page.emulate_media(color_scheme="light")
     return violations

@@ -141,15 +141,14 @@ def new_page(chromium: Browser) -> Iterator[Callable[..., Page]]:
     contexts = []
     errors = PageErrors()
 
-    def opened(**options: object) -> Page:
+    def open_page(**options: object) -> Page:
         context = chromium.new_context(**{"viewport": DESKTOP, "reduced_motion": "reduce", **options})
         contexts.append(context)
-        page = context.new_page()
-        page.set_default_timeout(1000 * TIMEOUT)
-        errors.watch(page)
-        return page
+        context.set_default_timeout(1000 * TIMEOUT)
+        context.on("page", errors.watch)
+        return context.new_page()
 
-    yield opened
+    yield open_page
     for context in contexts:
         context.close()
     assert not errors.seen, "\n".join(errors.seen)

@@ -9,16 +9,28 @@ from playwright.sync_api import APIResponse, Page, expect
 
 from tests.browser.stage import LESSON, Stage
 from tests.support.servers import Server
-from tests.support.timeouts import TIMEOUT
 
 
 def post(page: Page, url: str, **fields: object) -> APIResponse:
     """Send a form with the cookies of a page, and follow its redirect. That is much cheaper than filling it in."""
-    token = "t" * 32  # Django only compares it with the cookie
-    page.context.add_cookies([{"name": "k8sarch_csrf", "value": token, "url": urljoin(url, "/")}])
-    response = page.request.post(url, form={"csrfmiddlewaretoken": token, **fields})
+    response = page.request.post(url, form={**set_csrf_token(page, url), **fields})
     assert response.ok, f"{url} answers {response.status}"
     return response
+
+
+def post_file(page: Page, url: str, text: str, **fields: str) -> APIResponse:
+    """Like `post`, with `text` in the field "file"."""
+    file = {"name": "upload.txt", "mimeType": "text/plain", "buffer": text.encode()}
+    response = page.request.post(url, multipart={**set_csrf_token(page, url), "file": file, **fields})
+    assert response.ok, f"{url} answers {response.status}"
+    return response
+
+
+def set_csrf_token(page: Page, url: str) -> dict[str, str]:
+    """Set the cookie, and return the field of a form that matches it."""
+    token = "t" * 32  # Django only compares the two
+    page.context.add_cookies([{"name": "k8sarch_csrf", "value": token, "url": urljoin(url, "/")}])
+    return {"csrfmiddlewaretoken": token}
 
 
 def join(page: Page, site: Server, nickname: str) -> None:
@@ -68,7 +80,6 @@ class Classroom:
 
     def open_projector(self) -> Page:
         projector = self.console.context.new_page()
-        projector.set_default_timeout(1000 * TIMEOUT)
         projector.goto(f"{self.address}projector/")
         return projector
 
@@ -100,3 +111,12 @@ class Classroom:
     def press(self, name: str) -> None:
         """Click a button of the console."""
         self.console.get_by_role("button", name=name).click()
+
+    def submit(self, dialog: str, button: str, **fields: str) -> None:
+        """Open a dialog of the console by the name of its button, fill in its fields, and send it."""
+        self.press(dialog)
+        form = self.console.locator("dialog[open]")
+        for name, value in fields.items():
+            form.locator(f"[name={name}]").fill(value)
+        form.get_by_role("button", name=button).click()
+        expect(form).to_have_count(0)

@@ -8,6 +8,8 @@ import { measureLetters } from '../../static/js/sandbox/stage/letter_widths.js';
 import { matchesReference } from '../../static/js/shared/references.js';
 import { render } from '../../static/js/shared/svg.js';
 
+globalThis.render = render;
+
 const DESKTOP = 896; // px of width from which nothing may need scrolling
 const SLACK = 1.5; // px
 

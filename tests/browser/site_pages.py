@@ -8,7 +8,6 @@ from tests.support.access_world import url_patterns
 # Such as "sandboxes/<uuid:sandbox_id>/". Django's own pages are left out.
 PATTERNS = [route[1:] for _, route in url_patterns(get_resolver()) if not route.startswith("/admin/")]
 PLAIN_PATTERNS = [pattern for pattern in PATTERNS if "<" not in pattern]
-PATTERNS_WITH_PARAMETERS = [pattern for pattern in PATTERNS if "<" in pattern]
 
 
 def is_page(page: Page, address: str) -> bool:

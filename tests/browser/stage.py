@@ -1,6 +1,6 @@
-"""A page object for a live cluster.
+"""Page objects for the picture of a cluster, and for a live cluster. Only they know the markup of the scenes.
 
-Its methods wait for what is on the screen, never for a length of time. Instants are seconds of cluster time.
+Their methods wait for what is on the screen, never for a length of time. Instants are seconds of cluster time.
 """
 
 import re
@@ -11,12 +11,6 @@ from playwright.sync_api import FloatRect, Locator, Page, expect
 from tests.support.timeouts import TIMEOUT
 
 LESSON = "/lessons/a-worker-dies/node-failure-and-eviction/"
-# The number of the change of the latest command that the page knows, or 0.
-LAST_COMMAND = """() => {
-  const { projection } = document.querySelector('[data-stage]').stage;
-  const rows = Object.entries(projection.tables.turning_points);
-  return Math.max(0, ...rows.filter(([, row]) => row.event === 'command').map(([number]) => number));
-}"""
 CLICKS = 4  # when the picture changes its size under the pointer, a click is lost, and a person clicks again
 WITHOUT_POWER = re.compile("no power")  # in a machine's name; where letters are wide, its drawing says "off"
 IS_OVER = "document.querySelector('[data-live=over]') !== null"  # nothing more will happen by itself
@@ -26,6 +20,26 @@ PASTE = """(field, text) => {
     clipboardData.setData('text/plain', text);
     field.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
 }"""
+# Its reference and state, and whether it is drawn as lost. These do not depend on the size of the picture.
+SHAPE_STATES = """shapes => shapes.map((shape) =>
+  `${shape.dataset.see} ${shape.dataset.state ?? ''} ${shape.classList.contains('lost')}`).sort()"""
+SHAPE_NAMES = "shapes => shapes.map((shape) => `${shape.dataset.see} ${shape.ariaLabel}`).sort()"
+HAVE_OUTLINES = """frames => frames.map((frame) => getComputedStyle(frame))
+  .every((style) => style.stroke !== 'none' && style.stroke !== style.fill)"""
+POINT_ON_AN_ARROW = """paths => paths.flatMap((path) => [0.5, 0.25, 0.75]
+  .map((share) => path.getPointAtLength(share * path.getTotalLength()).matrixTransform(path.getScreenCTM()))
+  .filter(({ x, y }) => document.elementFromPoint(x, y) === path)
+  .map(({ x, y }) => [x, y]))[0]"""
+TEXTS_UNDER_CAPTION = """texts => {
+  const caption = document.querySelector('.turning').getBoundingClientRect();
+  const view = document.querySelector('.scroller').getBoundingClientRect();
+  return texts.filter((text) => {
+    const box = text.getBoundingClientRect();
+    return box.top < view.bottom && box.left < caption.right && caption.left < box.right
+      && box.top < caption.bottom && caption.top < Math.min(box.bottom, view.bottom);
+  }).map((text) => text.textContent);
+}"""
+TITLE_OF_MACHINE = {"x": 20, "y": 10}  # other shapes cover the rest of a machine
 
 
 def box_of(element: Locator) -> FloatRect:
@@ -35,12 +49,105 @@ def box_of(element: Locator) -> FloatRect:
     return box
 
 
-class Stage:
+class Picture:
+    """A drawn cluster inside `root`: a stage, one half of a comparison, or the player of a lesson."""
+
+    def __init__(self, root: Locator) -> None:
+        self.root = root
+        self.drawing = root.locator(".things")
+        self.machines = root.locator("[data-see^='machines/']")
+        self.workers = root.locator(".host")  # also in a tour, where they cannot be clicked
+        self.moving_dots = root.locator(".flow-dot")
+        self.step_numbers = root.locator(".things .marker")
+        self.refused_requests = root.locator(".request.waiting.tone-fail")
+
+    def thing(self, reference: str) -> Locator:
+        """The shape of a reference such as "pods/shop/web-x". In a control plane that is drawn as one machine,
+        one shape stands for a component on all machines."""
+        return self.root.locator(f"[data-see='{reference}'], [data-see][data-aliases~='{reference}']").first
+
+    def things(self, prefix: str) -> Locator:
+        """The shapes whose references begin with `prefix`."""
+        return self.root.locator(f"[data-see^='{prefix}']")
+
+    def machine(self, name: str) -> Locator:
+        return self.thing(f"machines/{name}")
+
+    def click_machine(self, name: str) -> None:
+        self.machine(name).locator(".frame").click(position=TITLE_OF_MACHINE)
+
+    def hover_machine(self, name: str) -> None:
+        self.machine(name).hover(position=TITLE_OF_MACHINE)
+
+    def click_arrow(self) -> None:
+        """Click the first arrow that has messages and is not covered."""
+        arrows = self.root.locator(".arrow[data-act] .hit")
+        expect(arrows.first).to_be_attached()
+        self.root.page.mouse.click(*arrows.evaluate_all(POINT_ON_AN_ARROW))
+
+    def expect_off(self, machine: str) -> None:
+        expect(self.machine(machine)).to_have_accessible_name(WITHOUT_POWER)
+
+    def expect_on(self, machine: str) -> None:
+        expect(self.machine(machine)).not_to_have_accessible_name(WITHOUT_POWER)
+
+    def expect_isolated(self, machine: str) -> None:
+        expect(self.machine(machine)).to_contain_text("no network")
+
+    def expect_connected(self, machine: str) -> None:
+        expect(self.machine(machine)).not_to_contain_text("no network")
+
+    def expect_ready(self, worker: str) -> None:
+        expect(self.machine(worker)).to_have_attribute("aria-label", f"{worker} Ready, worker machine")
+
+    def expect_belief(self, worker: str, ready: str) -> None:
+        """Wait until the Node of a worker that has failed is drawn with this status of its condition Ready."""
+        expect(self.root.locator(f"[data-belief='{worker}']")).to_have_attribute("data-ready", ready)
+
+    def expect_marked(self, reference: str, mark: str) -> None:
+        """Wait until a shape is "lit", "picked", "selected", or "named" by the caption."""
+        expect(self.thing(reference)).to_have_class(re.compile(rf"\b{mark}\b"))
+
+    @property
+    def pods(self) -> dict[str, str]:
+        """The state of each drawn pod, by its reference."""
+        return dict(
+            self.things("pods/").evaluate_all("all => all.map(one => [one.dataset.see, one.dataset.state])")
+        )
+
+    def pods_on(self, machine: str) -> set[str]:
+        """The references of the pods on a machine, according to their accessible names."""
+        return set(
+            self.root.locator(f"[data-see^='pods/'][aria-label*=' on {machine}']").evaluate_all(
+                "all => all.map(one => one.dataset.see)"
+            )
+        )
+
+    def read_pod_names(self) -> set[str]:
+        return set(self.things("pods/").locator("> title").all_text_contents())
+
+    def read_states(self) -> list[str]:
+        """Return the state of each shape, which is the same in a picture of any size."""
+        return self.drawing.locator("[data-see]").evaluate_all(SHAPE_STATES)
+
+    def read_names(self) -> list[str]:
+        """Return the accessible name of each shape, which contains its visible text."""
+        return self.drawing.locator("[data-see]").evaluate_all(SHAPE_NAMES)
+
+    def has_outlines(self) -> bool:
+        """Whether machines and pods can be told from their background."""
+        return self.root.locator(":is(.host, .pod) > .frame").evaluate_all(HAVE_OUTLINES)
+
+    def find_texts_under_caption(self) -> list[str]:
+        return self.drawing.locator("text").evaluate_all(TEXTS_UNDER_CAPTION)
+
+
+class Stage(Picture):
     """The cluster on a page."""
 
     def __init__(self, page: Page) -> None:
+        super().__init__(page.locator("[data-stage]"))
         self.page = page
-        self.root = page.locator("[data-stage]")
         self.point = ""  # the turning point seen last
 
     def wait_until_live(self) -> "Stage":
@@ -60,6 +167,14 @@ class Stage:
     def wait_for_time(self, at: float) -> None:
         """Return when the clock shows `at` or later."""
         self.until("at => Number(document.querySelector('[data-clock]').dataset.at) >= at", round(at * 1e6))
+
+    def wait_for_instant(self, at: float) -> None:
+        """Return when the clock shows exactly `at`."""
+        expect(self.root.locator("[data-clock]")).to_have_attribute("data-at", str(round(at * 1e6)))
+
+    def part(self, name: str) -> Locator:
+        """A part of the page, such as "toast", "because" or "connection"."""
+        return self.root.locator(f"[data-part='{name}']")
 
     def until(self, condition: str, given: object = None) -> object:
         """Wait until the JavaScript expression or function `condition` is true in the page. Returns its value."""
@@ -155,6 +270,11 @@ class Stage:
         self.wait_for_time(at)
         self.root.locator("[data-act='play']").first.wait_for(state="attached")
 
+    def seek(self, at: float) -> None:
+        """Go to an instant that has passed."""
+        self.send(do="go", at=round(at * 1e6))
+        self.wait_for_instant(at)
+
     def arrive(self, or_until: str = "false") -> str:
         """Wait until the clock stops at the next turning point, and return its sentence. Returns "" as soon
         as the JavaScript expression `or_until` is true."""
@@ -179,24 +299,13 @@ class Stage:
             self.press("next")
         return self.arrive(or_until)
 
-    def go_on_until(self, condition: str) -> None:
-        """Let time pass at each turning point until the JavaScript expression `condition` is true."""
-        message = self.arrive(condition)
-        while message:
-            message = self.go_on(condition)
-
-    def thing(self, reference: str) -> Locator:
-        """The shape of a reference such as "pods/shop/web-x". In a control plane that is drawn as one machine,
-        one shape stands for a component on all machines."""
-        return self.root.locator(f"[data-see='{reference}'], [data-see][data-aliases~='{reference}']").first
-
     def menu(self, machine: str) -> Locator:
         """Open the fault menu of a machine by clicking its title."""
         menu = self.root.locator("[data-part='menu']")
-        if not self.thing(f"machines/{machine}").count():
+        if not self.machine(machine).count():
             self.act("scene:cluster:machines/worker-*")
         for _ in range(CLICKS):
-            self.thing(f"machines/{machine}").locator(".frame").click(position={"x": 20, "y": 10})
+            self.click_machine(machine)
             with suppress(AssertionError):
                 expect(menu).to_be_visible(timeout=1000 * TIMEOUT / CLICKS)
                 break
@@ -207,50 +316,22 @@ class Stage:
         """Inject a fault into a machine or a process ("cp-1:scheduler") through the machine's menu."""
         self.menu(machine.partition(":")[0]).locator(f"[data-act='inject:{fault}:{machine}']").click()
 
-    def heal(self, machine: str, words: str) -> None:
-        """Heal what the menu of a machine names, and wait until that is drawn. Until then the old caption is shown
-        again, which `arrive` could take for the next one."""
-        menu = self.menu(machine)
-        before = self.page.evaluate(LAST_COMMAND)
-        menu.locator(".heal", has_text=re.compile(words)).click()
-        self.until(
-            f"""before => {{
-              const command = ({LAST_COMMAND})();
-              const {{ point }} = document.querySelector("[data-part='turning']").dataset;
-              return command > before && (!point || Number(point) > command);
-            }}""",
-            before,
-        )
-
-    def belief(self, machine: str) -> Locator:
-        """The label with what the cluster believes of a worker, shown while that differs from reality."""
-        return self.root.locator(f"[data-belief='{machine}']")
-
     def metric(self, name: str) -> Locator:
         """A figure of the metrics strip."""
         return self.root.locator(f"[data-metric='{name}']")
 
     @property
-    def pods(self) -> dict[str, str]:
-        """The state of each drawn pod, by its reference."""
-        return dict(
-            self.root.locator("[data-see^='pods/']").evaluate_all(
-                "all => all.map(one => [one.dataset.see, one.dataset.state])"
-            )
-        )
-
-    def pods_on(self, machine: str) -> set[str]:
-        """The references of the pods on a machine, according to their accessible names."""
-        return set(
-            self.root.locator(f"[data-see^='pods/'][aria-label*=' on {machine}']").evaluate_all(
-                "all => all.map(one => one.dataset.see)"
-            )
-        )
-
-    @property
     def because(self) -> Locator:
         """The links of the chain that is shown."""
         return self.root.locator("[data-part='because'] [data-link]")
+
+    def ask_why(self, reference: str) -> None:
+        """Click a shape, and wait for its causes."""
+        if reference.startswith("machines/"):
+            self.menu(reference.removeprefix("machines/")).get_by_role("menuitem", name="Why?").click()
+        else:
+            self.thing(reference).click()
+        self.root.locator(f"[data-because='{reference}']").wait_for()
 
     def run_to(self, event: str) -> None:
         """Let time pass until a turning point whose sentence contains `event`."""

@@ -1,74 +1,58 @@
 """No page has axe violations of any impact in either theme, or is wider than a phone.
 
 The pages are taken from the URL configuration, so a new page is checked automatically. A URL with parameters
-needs a value in `find_names`, or an entry in `ELSEWHERE` or `UNCHECKED`; otherwise the test fails. Without
-`--exhaustive`, the main pages and every eighth other page of a visitor are checked.
+needs a value in `find_names`, or an entry in `ELSEWHERE` or `UNCHECKED`; otherwise the test fails.
 """
 
 import re
+from http import HTTPStatus
 
-import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.axe import ALL_RULES, axe_violations, run_axe
+from tests.browser.axe import axe_violations
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.layout import NARROWEST, find_narrow_problems, find_overflow, find_rtl_problems, resize
 from tests.browser.people import Classroom
-from tests.browser.sandboxes import open_new
-from tests.browser.site_pages import PATTERNS_WITH_PARAMETERS, PLAIN_PATTERNS, is_page
+from tests.browser.sandboxes import open_tape
+from tests.browser.site_pages import PATTERNS, PLAIN_PATTERNS, is_page
 from tests.browser.stage import LESSON, Stage
-from tests.support import sampling
+from tests.support.sampling import sample
 from tests.support.servers import Server
 
-pytestmark = pytest.mark.browser
-# Pages that need a longer set-up, and the file that checks each.
+CLASS = "teach/classes/<int:class_id>/"
+EXAM = f"{CLASS}exams/<int:assignment_id>/"
+SANDBOX = "sandboxes/<uuid:sandbox_id>/"
+REPORT = f"{SANDBOX}report/<int:branch_id>-<int:commands>-<int:at>/"
+# Pages that need a longer set-up, by the file whose journeys check them.
 ELSEWHERE = {
-    "sandboxes/<uuid:sandbox_id>/": "test_accessibility",
-    **{
-        f"sandboxes/<uuid:sandbox_id>/report/{page}": "test_report"
-        for page in (
-            "",
-            *(f"<int:branch_id>-<int:commands>-<int:at>/{end}" for end in ("", "file/", "watch/")),
-        )
-    },
-    "lessons/<slug:module>/<slug:slug>/": "test_headline",
-    "practice/tasks/<slug:exercise>/": "test_exercise",
-    "teach/classes/<int:class_id>/gradebook/": "test_gradebook",
-    "teach/classes/<int:class_id>/sessions/<int:session_id>/": "test_lecture",
-    "class/lectures/<int:lecture_id>/": "test_lecture",
-    "teach/classes/<int:class_id>/exams/new/": "test_class_exam",
-    "components/<slug:component>/": "test_course",
-    "accounts/oidc/<slug:provider_id>/login/": "test_other_sites",
-    "accounts/oidc/<slug:provider_id>/login/callback/": "test_other_sites",
-    "operators/lms/<int:platform_id>/": "test_other_sites",
-    "lti/register/<str:token>/": "test_other_sites",
-    **{
-        f"teach/exercises/<slug:authored>/{page}": "test_authoring"
-        for page in ("", "sandbox/", "task/", "text/")
-    },
-    "teach/exercises/<slug:authored>/file/": "test_authoring",  # a download
-    "designs/<str:token>/": "test_experiments",
-    "sliders/<slug:name>/": "test_experiments",
-    "exams/<int:assignment_id>/": "test_class_exam",
-    "teach/classes/<int:class_id>/exams/<int:assignment_id>/": "test_class_exam",
-    "teach/classes/<int:class_id>/exams/<int:assignment_id>/edit/": "test_class_exam",
-    "teach/classes/<int:class_id>/exams/<int:assignment_id>/sittings/": "test_class_exam",
-    "teach/classes/<int:class_id>/exams/<int:assignment_id>/act/": "test_class_exam",
-    "teach/classes/<int:class_id>/exams/<int:assignment_id>/members/<int:member_id>/": "test_class_exam",
-    "teach/classes/<int:class_id>/exams/<int:assignment_id>/tapes/<int:submission_id>/": "test_class_exam",
-    "teach/classes/<int:class_id>/exams/<int:assignment_id>/tapes/<int:submission_id>/file/": "test_class_exam",
-    "practice/exams/<int:exam_id>/": "test_exercise",
-    "practice/exams/<int:exam_id>/questions/<int:number>/": "test_class_exam",
-    "invitations/<str:link_token>/": "test_people",
-    "lessons/<slug:module>/<slug:slug>/post-mortem/": "test_lessons_as_written",
-    "teach/classes/<int:class_id>/help/<int:help_id>/": "test_help",
-    "teach/classes/<int:class_id>/faults/<int:fault_id>/": "test_class_fault",
+    "test_accessibility.py": (SANDBOX,),
+    "test_authoring.py": tuple(
+        f"teach/exercises/<slug:authored>/{end}" for end in ("", "sandbox/", "task/", "text/", "file/")
+    ),
+    "test_exams.py": (
+        f"{CLASS}exams/new/",
+        *(f"{EXAM}{end}" for end in ("", "edit/", "sittings/", "act/", "members/<int:member_id>/")),
+        *(f"{EXAM}tapes/<int:submission_id>/{end}" for end in ("", "file/")),
+        "exams/<int:assignment_id>/",
+        "practice/exams/<int:exam_id>/questions/<int:number>/",
+    ),
+    "test_first_visit.py": ("components/<slug:component>/",),
+    "test_lecture.py": (f"{CLASS}sessions/<int:session_id>/", "class/lectures/<int:lecture_id>/"),
+    "test_lesson.py": ("lessons/<slug:module>/<slug:slug>/",),
+    "test_lesson_forms.py": ("designs/<str:token>/", "sliders/<slug:name>/"),
+    "test_lessons_as_written.py": ("lessons/<slug:module>/<slug:slug>/post-mortem/",),
+    "test_practice.py": ("practice/tasks/<slug:exercise>/", "practice/exams/<int:exam_id>/"),
+    "test_report.py": (f"{SANDBOX}report/", REPORT, f"{REPORT}file/", f"{REPORT}watch/"),
+    "test_school_systems.py": (
+        "accounts/oidc/<slug:provider_id>/login/",
+        "accounts/oidc/<slug:provider_id>/login/callback/",
+        "operators/lms/<int:platform_id>/",
+        "lti/register/<str:token>/",
+    ),
+    "test_term.py": (f"{CLASS}gradebook/", "invitations/<str:link_token>/"),
 }
 # Pages with the same layout as their neighbours, whose set-up would cost more than the check is worth.
-UNCHECKED = (
-    "password/new/<uidb64>/<token>/",
-    "certificates/<str:token>/",
-)
+UNCHECKED = ("password/new/<uidb64>/<token>/",)
 # The ends of URLs that are files, parts of a page, or redirects.
 NO_PAGES = (
     *("tape/", "recording/", "frames/", "picture/", "graph/", ".csv", ".xlsx"),
@@ -76,13 +60,7 @@ NO_PAGES = (
     *("steps/", "answers/"),
     *("delete/", "start-over/", "joining/", "predict/", "explain/", "hint/", "continue/", "play/"),
 )
-
-
 MAIN_PAGES = ("", "lessons/", LESSON[1:])
-
-
-def is_in_sample(index: int) -> bool:
-    return sampling.is_exhaustive or index % 8 == 0
 
 
 def visit(page: Page, address: str) -> None:
@@ -92,19 +70,26 @@ def visit(page: Page, address: str) -> None:
         Stage(page).wait_until_live()
 
 
-def test_pages_of_a_visitor_are_accessible(site: Server, page: Page):
-    paths = [path for path in PLAIN_PATTERNS if is_page(page, f"{site.address}/{path}")]
+def test_main_pages_are_accessible_also_from_right_to_left(site: Server, page: Page):
     problems = []
-    for index, path in enumerate(("no-such-page/", *paths, LESSON[1:])):
-        is_main_page = path in MAIN_PAGES
-        if not (is_main_page or is_in_sample(index)):
-            continue
+    for path in MAIN_PAGES:
         visit(page, f"{site.address}/{path}")
-        problems += axe_violations(page, also_dark=is_main_page) + find_narrow_problems(page, NARROWEST)
-        if is_main_page:
-            problems += find_rtl_problems(page)
+        problems += axe_violations(page, in_both_themes=True)
+        problems += find_narrow_problems(page, NARROWEST) + find_rtl_problems(page)
 
-    assert {"", "lessons/", "join/"} <= set(paths)
+    assert not problems, "\n".join(problems)
+
+
+def test_other_pages_of_a_visitor_are_accessible(site: Server, page: Page):
+    paths = [
+        path for path in PLAIN_PATTERNS if path not in MAIN_PAGES and is_page(page, f"{site.address}/{path}")
+    ]
+    problems = []
+    for path in sample(["no-such-page/", *paths], every=5):
+        visit(page, f"{site.address}/{path}")
+        problems += axe_violations(page) + find_narrow_problems(page, NARROWEST)
+
+    assert "join/" in paths
     assert not problems, "\n".join(problems)
 
 
@@ -138,40 +123,48 @@ def find_names(classroom: Classroom, learner: Stage) -> dict[str, str]:
     }
 
 
-@pytest.mark.exhaustive
-@pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_pages_of_a_class_and_a_moment_are_accessible(
-    scheme: str, site: Server, classroom: Classroom, new_page
-):
+def build_address(site: Server, pattern: str, names: dict[str, str]) -> str:
+    address = f"{site.address}/{pattern}"
+    for name, value in names.items():
+        address = address.replace(name, value)
+    return re.sub(r"<int:\w+>", "1", address)
+
+
+def list_patterns_to_check(site: Server, visitor: Page) -> list[str]:
+    """Return the patterns that no other test checks."""
+    left_out = {*UNCHECKED, *(pattern for patterns in ELSEWHERE.values() for pattern in patterns)}
+    left_out |= {pattern for pattern in PLAIN_PATTERNS if is_page(visitor, f"{site.address}/{pattern}")}
+    return [pattern for pattern in PATTERNS if pattern not in left_out and not pattern.endswith(NO_PAGES)]
+
+
+def find_problems(page: Page, address: str) -> list[str]:
+    visit(page, address)
+    problems = axe_violations(page)
+    resize(page, **PHONE)
+    problems += find_overflow(page)
+    page.goto("about:blank")  # a running cluster would go on drawing
+    page.set_viewport_size(DESKTOP)
+    return problems
+
+
+def test_pages_of_a_class_and_a_moment_are_accessible(site: Server, classroom: Classroom, new_page):
     classroom.plan_term()
-    learner, instructor, visitor = classroom.open_lesson().page, classroom.console, new_page()
-    stage = open_new(learner, site)
+    learner = classroom.open_lesson().page
+    stage = open_tape(learner, site, {}, until=40)
     learner.locator(".toolbar [data-act='moment']").click()
     names = find_names(classroom, stage)
-    problems, unchecked = axe_violations(learner, "dialog[open]"), []
+    problems = axe_violations(learner, "dialog[open]")
 
-    for pattern in (*PLAIN_PATTERNS, *PATTERNS_WITH_PARAMETERS):
-        if pattern in ELSEWHERE or pattern in UNCHECKED or pattern.endswith(NO_PAGES):
-            continue
-        address = f"{site.address}/{pattern}"
-        for name, value in names.items():
-            address = address.replace(name, value)
-        address = re.sub(r"<int:\w+>", "1", address)
-        if pattern in PLAIN_PATTERNS and is_page(visitor, address):
-            continue
+    visits = []
+    for pattern in list_patterns_to_check(site, new_page()):
+        address = build_address(site, pattern, names)
         is_for_teachers = pattern.startswith(("teach/", "password/")) or re.search("notes/$|handout", pattern)
-        page = instructor if is_for_teachers else learner
+        page = classroom.console if is_for_teachers else learner
         if is_page(page, address):
-            page.emulate_media(color_scheme=scheme)
-            visit(page, address)
-            problems += run_axe(page, ALL_RULES)
-            resize(page, **PHONE)
-            problems += find_overflow(page)
-            page.goto("about:blank")  # a running cluster would go on drawing
-            page.set_viewport_size(DESKTOP)
-        elif (
-            pattern in PATTERNS_WITH_PARAMETERS and page.request.get(address).status != 405
-        ):  # 405: it accepts only POST
-            unchecked.append(pattern)
+            visits.append((page, address))
+        elif "<" in pattern and page.request.get(address).status != HTTPStatus.METHOD_NOT_ALLOWED:
+            problems.append(f"No test checks {pattern}.")
+    for page, address in sample(visits, every=5):
+        problems += find_problems(page, address)
 
-    assert (problems, unchecked) == ([], [])
+    assert not problems, "\n".join(problems)

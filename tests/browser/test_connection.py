@@ -1,91 +1,161 @@
-"""How pages show a full, dead or unresponsive server, and that they recover without a reload."""
+"""A page loses its connection, or its server is full, dead or frozen. It recovers without a reload."""
 
 import json
 import signal
 from collections.abc import Callable, Iterator
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page, WebSocketRoute, expect
 
-from tests.browser.layout import NEXT_FRAME
 from tests.browser.people import Classroom
-from tests.browser.sandboxes import open_new
+from tests.browser.sandboxes import CUT_AT, open_after_power_cut, open_new
 from tests.browser.stage import LESSON, Stage
 from tests.support.servers import Server
 
 CLOCK_KEPT = 2  # seconds: the clock's position is written down once a second
+SET_HIDDEN = """isHidden => {
+  Object.defineProperty(document, 'hidden', { configurable: true, value: isHidden });
+  document.dispatchEvent(new Event('visibilitychange'));
+}"""
 
 
-@pytest.fixture(scope="module")
-def small_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+class SocketProxy:
+    """Records the WebSocket messages of a page, and can cut its connection."""
+
+    def __init__(self, page: Page) -> None:
+        self.is_cut = False
+        self.received: list[dict] = []
+        self.sent: list[dict] = []
+        self.ends: list[WebSocketRoute] = []
+        page.route_web_socket("**/ws/**", self.opened)
+
+    def opened(self, socket: WebSocketRoute) -> None:
+        """The page opens a socket."""
+        if self.is_cut:
+            socket.close(code=1011)
+            return
+        server = socket.connect_to_server()
+        self.ends = [socket, server]
+
+        def from_server(text: str) -> None:
+            self.received.append(json.loads(text))
+            socket.send(text)
+
+        def from_page(text: str) -> None:
+            self.sent.append(json.loads(text))
+            server.send(text)
+
+        server.on_message(from_server)
+        socket.on_message(from_page)
+
+    def cut(self) -> None:
+        """Close the socket and refuse new ones."""
+        self.is_cut = True
+        page_end, server_end = self.ends
+        page_end.close(code=1011)
+        server_end.close()
+
+    def restore(self) -> None:
+        """Accept new sockets again."""
+        self.is_cut = False
+        self.received.clear()
+
+
+def read_event_numbers(stage: Stage) -> list[str]:
+    """Open the drawer of events, and return their sequence numbers."""
+    stage.open_tab("events")
+    stage.root.locator("[data-event]").first.wait_for()
+    return stage.root.locator("[data-event]").evaluate_all("all => all.map(one => one.dataset.event)")
+
+
+def test_reconnect_neither_loses_nor_duplicates_events(site: Server, page: Page):
+    proxy = SocketProxy(page)
+    stage = open_after_power_cut(page, site, after=5)
+    other_page = page.context.new_page()
+    other_page.goto(page.url)
+    other = Stage(other_page).wait_until_live()
+
+    proxy.cut()
+    expect(stage.part("connection")).to_contain_text("Connection lost")
+    other.stand_at(CUT_AT + 65)
+    proxy.restore()
+
+    expect(stage.part("connection")).to_contain_text("Caught up")
+    stage.expect_belief("worker-2", "Unknown")
+    stage.wait_for_instant(other.now)
+    assert "resumed" in proxy.received[0], "the server sends the gap, and not the whole picture"
+    numbers = read_event_numbers(stage)
+    assert numbers == read_event_numbers(other)
+    assert len(set(numbers)) == len(numbers)
+    assert stage.read_states() == other.read_states()
+
+
+def test_page_acknowledges_messages_and_reports_its_visibility(site: Server, page: Page):
+    proxy = SocketProxy(page)
+    stage = open_new(page, site, workers=2, zones=1)
+    stage.run_at(10)
+    while not any(message["do"] == "seen" for message in proxy.sent):
+        stage.wait_for_time(stage.now + 5)
+
+    for is_hidden in (True, False):
+        page.evaluate(SET_HIDDEN, is_hidden)
+    stage.thing("components/cp-1/etcd").click()
+    expect(stage.because.first).to_be_visible()
+
+    levels = [message["level"] for message in proxy.sent if message["do"] == "attend"]
+    assert levels[:3] == ["hidden", "map", "closer"]
+    counts = [message["number"] for message in proxy.sent if message["do"] == "seen"]
+    assert counts == sorted(set(counts))
+    assert counts[-1] <= len(proxy.received)
+
+
+@pytest.fixture
+def small_site(tmp_path, monkeypatch) -> Iterator[Server]:
     """A server that runs one cluster."""
-    with pytest.MonkeyPatch.context() as patch:
+    with monkeypatch.context() as patch:
         patch.setenv("K8SARCH_CLUSTERS", "1")
-        server = Server(tmp_path_factory.mktemp("small")).start()
-    yield server
+        server = Server(tmp_path).start()
+        yield server
     server.stop()
 
 
-@pytest.mark.exhaustive
-def test_full_server_shows_the_queue_and_admits_the_next_page(
-    small_site: Server, new_page: Callable[..., Page]
-):
+def test_pages_wait_for_a_full_and_for_a_killed_server(small_site: Server, new_page: Callable[..., Page]):
     first, second = new_page(), new_page()
-    first.goto(small_site.address)
-    expect(first.locator("[data-stage]:not(.loading)")).to_be_visible()
+    stage = open_new(first, small_site)
 
-    second.goto(small_site.address)
-    waiting = second.locator("[data-part=connection]")
-    expect(waiting).to_contain_text("This server is full. You are number 1 in the queue.")
-    expect(second.locator("[data-see='machines/cp-1']")).to_have_text("cp-1")  # nothing is known about it yet
-    second.get_by_role("button", name="Cut the power").click()
-    expect(second.locator("[data-part=toast]")).to_contain_text("your cluster has not started yet")
+    continue_after_a_kill(stage, small_site)
+    wait_in_the_queue(second, small_site)
     first.close()
 
-    expect(second.locator("[data-stage]:not(.loading)")).to_be_visible()
-    expect(waiting).to_be_hidden()
+    expect(Stage(second).wait_until_live().part("connection")).to_be_hidden()
 
 
-@pytest.mark.exhaustive  # test_websocket.py cuts the connection, and tests/system/test_restart.py kills
-def test_page_reconnects_after_its_server_is_killed(small_site: Server, page: Page, take_pictures):
-    sent: list[dict] = []
-    page.on(
-        "websocket",
-        lambda socket: socket.on("framesent", lambda text: sent.append(json.loads(text))),
-    )
-    stage = open_new(page, small_site)
+def continue_after_a_kill(stage: Stage, server: Server) -> None:
+    banner = stage.part("connection")
     stage.inject("power_off", "worker-2")
     stage.open_tab("events")
     expect(stage.root.locator("li.act", has_text="You cut the power of worker-2")).to_have_count(1)
-    acts, shown = stage.acts, stage.now
+    acts, shown_at = stage.acts, stage.now
 
-    sent.clear()
-    small_site.kill()
-    banner = stage.root.locator("[data-part='connection']")
+    server.kill()
     expect(banner).to_contain_text("Connection lost")
     expect(banner).to_contain_text("The picture shows")
-    take_pictures(page, "sandbox-lost-connection")
     stage.press("speed:60")
-    expect(stage.root.locator("[data-part='toast']")).to_contain_text("nothing was done")
-    small_site.start()
-    expect(banner).to_contain_text("Caught up")
+    expect(stage.part("toast")).to_contain_text("nothing was done")
+    server.start()
 
-    hellos = [message["since"] for message in sent if message["do"] == "hello"]
-    assert len(hellos) == 1 and hellos[0] > 0, "the last change that was shown is named"
-    assert stage.now > shown - CLOCK_KEPT, (
-        "no change is taken back, and no more of the clock than is not kept"
-    )
+    expect(banner).to_contain_text("Caught up")
+    assert stage.now > shown_at - CLOCK_KEPT
     assert stage.acts == acts
-    stage.pause()
-    fresh = page.context.new_page()
-    fresh.goto(page.url)
-    other = Stage(fresh).wait_until_live()
-    other.root.locator("[data-act='play']").wait_for()
-    other.open_tab("events")  # a narrower picture has shorter labels
-    fresh.evaluate(NEXT_FRAME)
-    labels = "all => all.map(one => one.getAttribute('aria-label')).sort()"
-    shown_labels = [each.root.locator("[data-see]").evaluate_all(labels) for each in (stage, other)]
-    assert shown_labels[0] == shown_labels[1], "a page that went on sees what a new page sees"
+
+
+def wait_in_the_queue(page: Page, server: Server) -> None:
+    page.goto(server.address)
+    stage = Stage(page)
+    expect(stage.part("connection")).to_contain_text("This server is full. You are number 1 in the queue.")
+    expect(stage.machine("cp-1")).to_have_text("cp-1")  # nothing is known about it yet
+    page.get_by_role("button", name="Cut the power").click()
+    expect(stage.part("toast")).to_contain_text("your cluster has not started yet")
 
 
 @pytest.fixture

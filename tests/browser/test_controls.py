@@ -2,31 +2,29 @@
 
 controls.py finds the controls, and the pages come from the URL configuration, so new ones are covered without a
 change here. Add a `View` for a state that no press leads to while the cluster stands still.
-
-They take many minutes, so they run only with `--exhaustive`.
 """
 
 import re
-import sqlite3
 from collections.abc import Callable, Iterator
-from contextlib import closing
 from functools import cache, partial
+from itertools import count, product
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page
 
-from k8sarch.cli import backup
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.controls import Crawler, View
+from tests.browser.database import run_sql
 from tests.browser.lessons import Lesson
-from tests.browser.people import post, sign_in
+from tests.browser.people import Classroom, post, sign_in
 from tests.browser.sandboxes import open_new
-from tests.browser.site_pages import PATTERNS_WITH_PARAMETERS, PLAIN_PATTERNS, is_page
+from tests.browser.site_pages import PATTERNS, PLAIN_PATTERNS, is_page
 from tests.browser.stage import LESSON, Stage
+from tests.support.sampling import sample
 from tests.support.servers import Server
 
-pytestmark = [pytest.mark.browser, pytest.mark.exhaustive]
-
+VIEWPORTS = {"desktop": DESKTOP, "phone": PHONE}
+NICKNAME_NUMBERS = count(1)
 INCIDENT = "/lessons/on-call/the-names-are-gone/"
 CLASS = "teach/classes/<int:class_id>/"
 MINUTE = 60_000_000  # microseconds
@@ -40,15 +38,14 @@ LESSON_CHANGES = "[action$='/begin/'] *, [action$='/end/'] *"  # they replace th
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     """A server of their own, because these tests press Delete too. The instructor is an operator."""
     server = Server(tmp_path_factory.mktemp("controls")).start()
-    with closing(sqlite3.connect(server.data / backup.DATABASE, timeout=20)) as database:
-        database.executescript("UPDATE auth_user SET is_staff = 1")
+    run_sql(server, "UPDATE auth_user SET is_staff = 1")
     yield server
     server.stop()
 
 
-@pytest.fixture(params=[DESKTOP, PHONE], ids=["desktop", "phone"])
+@pytest.fixture(params=sample(VIEWPORTS, every=2))
 def crawler(request: pytest.FixtureRequest, new_page: Callable[..., Page]) -> Crawler:
-    return Crawler(new_page(viewport=request.param))
+    return Crawler(new_page(viewport=VIEWPORTS[request.param]))
 
 
 def send(page: Page, *requests: dict) -> int:
@@ -107,11 +104,13 @@ def fork(page: Page, address: str) -> None:
     page.locator("[data-act='side-by-side']").first.wait_for(state="attached")
 
 
-def explore_pages(crawler: Crawler, site: Server, paths: list[str], set_up=lambda: None) -> None:
-    """Explore those of the paths that are pages for this person."""
-    for path in paths:
-        if is_page(crawler.page, f"{site.address}/{path}"):
-            crawler.explore(View(f"/{path}", f"{site.address}/{path}", set_up))
+def explore_pages(
+    crawler: Crawler, site: Server, paths: list[str], set_up=lambda: None, every: int = 1
+) -> None:
+    """Explore a sample of those paths that are pages for this person."""
+    pages = [path for path in paths if is_page(crawler.page, f"{site.address}/{path}")]
+    for path in sample(pages, every=every):
+        crawler.explore(View(f"/{path}", f"{site.address}/{path}", set_up))
 
 
 def assert_sound(crawler: Crawler, *pressed: str) -> None:
@@ -141,44 +140,18 @@ def test_crawler_finds_a_dead_control_and_a_menu_outside_the_window(page: Page, 
     ]
 
 
-def test_page_without_a_cluster(page: Page, site: Server):
-    crawler = Crawler(page)
-    explore_pages(crawler, site, ["join/"])
-
-    assert_sound(crawler, "/join/", "/sign-in/")
-
-
-def test_page_with_a_cluster(page: Page, site: Server):
-    crawler, address = Crawler(page), site.address + LESSON
-    crawler.explore(View("lesson", address, partial(restart, page, address), skip=COMMANDS))
-
-    assert_sound(crawler, "/predict/", "scene etcd")
-
-
-def test_bar_and_wall_of_the_console(classroom):
-    classroom.add_learner()
-    crawler = Crawler(classroom.console)
-    crawler.explore(
-        View("console", f"{classroom.address}live/", within=".console-bar, .wall-area", skip=LESSON_CHANGES)
-    )
-
-    assert_sound(crawler, "before", "Break all")
-
-
-def test_pages_of_a_visitor(crawler: Crawler, site: Server):
+def explore_home_page(crawler: Crawler, site: Server) -> None:
     page, home = crawler.page, f"{site.address}/"
     crawler.explore(View("home", home, partial(restart, page, home), skip=COMMANDS))
     skip = f"{COMMANDS}, [data-scrub]"  # the middle of the timeline is still the future
     crawler.explore(View("home at a turning point", home, partial(cut_the_power, page, home), skip=skip))
     at_the_end = partial(cut_the_power, page, home, "shop_complete")
     crawler.explore(View("home with the answer", home, at_the_end, within=".home-text"))
-    others = ["search/?q=etcd", "skip/etcd/", "handouts/etcd/"]
-    explore_pages(crawler, site, [*filter(None, PLAIN_PATTERNS), *others])
 
-    assert_sound(crawler, "scene etcd", "/join/", "/sign-in/", "/search/")
+    assert_sound(crawler, "scene etcd", "/join/", "/sign-in/")
 
 
-def test_sandbox(crawler: Crawler, site: Server):
+def explore_sandbox(crawler: Crawler, site: Server) -> None:
     page = crawler.page
     open_new(page, site)
     address = page.url
@@ -187,10 +160,12 @@ def test_sandbox(crawler: Crawler, site: Server):
     crawler.explore(View("tabs", address, partial(restart, page, address), ".tabs, [data-act=terminal]"))
     crawler.explore(View("sandbox", address, partial(restart, page, address), skip=skip))
 
-    assert_sound(crawler, "tab raft", "scene etcd", "dialog.moment", *([] if skip else ["inject power_off"]))
+    assert_sound(
+        crawler, "tab timers", "scene etcd", "dialog.moment", *([] if skip else ["inject power_off"])
+    )
 
 
-def test_sandbox_with_a_history_and_its_moment(crawler: Crawler, site: Server):
+def explore_history_and_moment(crawler: Crawler, site: Server) -> None:
     page = crawler.page
     open_new(page, site)
     address = page.url
@@ -211,7 +186,7 @@ def test_sandbox_with_a_history_and_its_moment(crawler: Crawler, site: Server):
     assert_sound(crawler, "/continue/", "/delete/", "tab because")
 
 
-def test_lesson_at_each_step(crawler: Crawler, site: Server):
+def explore_lesson(crawler: Crawler, site: Server) -> None:
     page, address = crawler.page, site.address + LESSON
     crawler.explore(View("predict", address, partial(restart, page, address), skip=COMMANDS))
     crawler.explore(
@@ -227,13 +202,12 @@ def test_lesson_at_each_step(crawler: Crawler, site: Server):
     crawler.explore(View("explain", f"{address}#cards", **text, skip="[type=submit], [data-main-button]"))
     Lesson(page, site, LESSON).finish()
     crawler.explore(View("end", f"{address}#end", **text))
-    crawler.explore(View("again", f"{address}again/", within=".frame-text"))
-    explore_pages(crawler, site, ["review/", "certificates/"])
+    explore_pages(crawler, site, ["review/"])
 
     assert_sound(crawler, "/predict/", "gloss", "scene etcd", "card")
 
 
-def test_incident(crawler: Crawler, site: Server):
+def explore_incident(crawler: Crawler, site: Server) -> None:
     address = site.address + INCIDENT
     terminal = ".frame-text, .views, .side"
     crawler.explore(View("incident", address, partial(restart, crawler.page, address), within=terminal))
@@ -241,72 +215,96 @@ def test_incident(crawler: Crawler, site: Server):
     assert_sound(crawler, "tab events")
 
 
-class Classroom:
-    """A new class with one learner, who has opened a lesson and raised a hand."""
+EXPLORATIONS = (
+    explore_home_page,
+    explore_sandbox,
+    explore_history_and_moment,
+    explore_lesson,
+    explore_incident,
+)
+CASES = list(product(VIEWPORTS, EXPLORATIONS))
 
-    def __init__(self, site: Server, teacher: Page, learner: Page) -> None:
-        self.site, self.teacher, self.learner = site, teacher, learner
-        sign_in(teacher, site)
-        teacher.goto(f"{site.address}/teach/classes/new/")
-        teacher.get_by_label("Name of the class").fill("Controls")
-        teacher.get_by_role("button", name="Create the class").click()
-        self.code = teacher.locator(".code").first.inner_text()
-        self.address = teacher.url.partition("?")[0]
-        post(teacher, f"{self.address}live/begin/", lesson="6.1", is_alone="on")
-        teacher.goto(f"{self.address}live/")
-        self.joined = 0
-        self.stay_in_class()
-        Lesson(learner, site, LESSON).wait_until_live()
-        learner.locator(".raise-hand summary").click()
-        learner.keyboard.press("Enter")
-        teacher.locator("#wall [data-learner]").wait_for()
 
-    def stay_in_class(self) -> None:
-        learner = self.learner
-        if "raise-hand" in learner.request.get(f"{self.site.address}/lessons/").text():
-            return
-        self.joined += 1
-        learner.goto(f"{self.site.address}/join/")
-        learner.get_by_label("Join code").fill(self.code)
-        learner.get_by_label("Nickname").fill(f"Amara {self.joined}")
-        learner.get_by_role("button", name="Join", exact=True).click()
-        expect(learner.locator(".notice.success")).to_contain_text("Amara")
+@pytest.mark.parametrize(("viewport", "explore"), sample(CASES, every=len(CASES)))
+def test_pages_with_a_cluster(
+    viewport: str, explore: Callable[[Crawler, Server], None], site: Server, new_page
+):
+    explore(Crawler(new_page(viewport=VIEWPORTS[viewport])), site)
 
-    def stay_signed_in(self) -> None:
-        if not is_page(self.teacher, self.address):
-            sign_in(self.teacher, self.site)
+
+def test_pages_of_a_visitor(crawler: Crawler, site: Server):
+    paths = [*filter(None, PLAIN_PATTERNS), "search/?q=etcd", "skip/etcd/", "handouts/etcd/"]
+
+    explore_pages(crawler, site, paths, every=5)
+
+    assert_sound(crawler, "/lessons/")
+
+
+def open_class(site: Server, teacher: Page, learner: Page) -> Classroom:
+    """Return a new class with one learner, who has opened a lesson and raised a hand."""
+    classroom = Classroom(site, lambda: teacher, "Controls", lesson="6.1")
+    classroom.open_console()
+    stay_in_class(classroom, learner)
+    Lesson(learner, site, LESSON).wait_until_live()
+    learner.locator(".raise-hand summary").click()
+    learner.keyboard.press("Enter")
+    teacher.locator("#wall [data-learner]").wait_for()
+    return classroom
+
+
+def stay_in_class(classroom: Classroom, learner: Page) -> None:
+    address = classroom.site.address
+    if "raise-hand" not in learner.request.get(f"{address}/lessons/").text():
+        post(learner, f"{address}/join/", code=classroom.code, nickname=f"Amara {next(NICKNAME_NUMBERS)}")
+
+
+def stay_signed_in(classroom: Classroom) -> None:
+    if not is_page(classroom.console, classroom.address):
+        sign_in(classroom.console, classroom.site)
+
+
+def test_console(crawler: Crawler, site: Server, new_page):
+    classroom = open_class(site, crawler.page, new_page())
+    learner = crawler.page.locator("#wall [data-learner]").get_attribute("data-learner")
+    # The demo starts learners who never stand still; test_term.py presses its button.
+    options = {
+        "set_up": partial(stay_signed_in, classroom),
+        "skip": f"[action$='/demo/'] *, {LESSON_CHANGES}",
+    }
+
+    crawler.explore(
+        View("a learner in the console", f"{classroom.address}live/?learner={learner}", **options)
+    )
+    crawler.explore(View("console", f"{classroom.address}live/", **options))
+
+    assert_sound(crawler, "before", "Break all")
 
 
 def test_pages_of_an_instructor(crawler: Crawler, site: Server, new_page):
-    classroom = Classroom(site, crawler.page, new_page())
+    classroom = open_class(site, crawler.page, new_page())
     path = classroom.address.removeprefix(f"{site.address}/")
-    member = crawler.page.request.get(f"{classroom.address}people/").text()
-    # The demo starts learners who never stand still; tests/courses/rehearsal/ covers it.
-    console = {"set_up": classroom.stay_signed_in, "skip": f"[action$='/demo/'] *, {LESSON_CHANGES}"}
-    learner = crawler.page.locator("#wall [data-learner]").get_attribute("data-learner")
-    crawler.explore(
-        View("a learner in the console", f"{classroom.address}live/?learner={learner}", **console)
-    )
-    crawler.explore(View("console", f"{classroom.address}live/", **console))
-    of_the_class = [each.replace(CLASS, path) for each in PATTERNS_WITH_PARAMETERS if each.startswith(CLASS)]
+    people = crawler.page.request.get(f"{classroom.address}people/").text()
+    of_the_class = [pattern.replace(CLASS, path) for pattern in PATTERNS if pattern.startswith(CLASS)]
     paths = [
-        *(each for each in of_the_class if "<" not in each and not each.endswith("/live/")),
+        *(page for page in of_the_class if "<" not in page and not page.endswith("/live/")),
         f"{path}plans/two-hours/",
-        *re.findall(rf"{path}members/\d+/(?=\")", member),
+        *re.findall(rf"{path}members/\d+/(?=\")", people),
         f"{LESSON[1:]}notes/",
-        *(each for each in PLAIN_PATTERNS if each.startswith(("teach/", "password/", "operators/", "me/"))),
+        *(page for page in PLAIN_PATTERNS if page.startswith(("teach/", "password/", "operators/", "me/"))),
     ]
-    explore_pages(crawler, site, paths, classroom.stay_signed_in)
 
-    assert_sound(crawler, "before", "Break all", "/term/assign/", "/people/add/", "/sign-out/")
+    explore_pages(crawler, site, paths, partial(stay_signed_in, classroom), every=7)
+
+    assert_sound(crawler, "/sign-out/")
 
 
 def test_pages_of_a_learner_in_a_class(crawler: Crawler, site: Server, new_page):
-    classroom = Classroom(site, new_page(), crawler.page)
+    classroom = open_class(site, new_page(), crawler.page)
     address = site.address + LESSON
+
     crawler.explore(
         View("class bar", address, partial(pause, crawler.page, address), within=".head, .under-head")
     )
-    explore_pages(crawler, site, ["join/", "me/"], classroom.stay_in_class)
+    explore_pages(crawler, site, ["join/", "me/"], partial(stay_in_class, classroom, crawler.page))
 
     assert_sound(crawler, "raise-hand", "/join/leave/")

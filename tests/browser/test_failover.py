@@ -1,9 +1,6 @@
-"""One of two servers is killed while pages are open: of a live class, an exam, and an embed.
+"""One of two servers dies while pages are open. `tests/system/test_failover.py` has the rules of the takeover."""
 
-In CI, tests/system/test_failover.py tests the takeover, and test_connection.py that pages reconnect.
-"""
-
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from types import SimpleNamespace
 
 import pytest
@@ -11,26 +8,34 @@ from django.test import override_settings
 from playwright.sync_api import Page, Route, expect
 
 from courses.shards import EMBED_URL, resolve_shard
+from tests.browser.axe import axe_violations
+from tests.browser.conftest import PHONE
+from tests.browser.database import run_sql
+from tests.browser.layout import find_narrow_problems
 from tests.browser.people import join, post, sign_in
 from tests.browser.sandboxes import open_after_power_cut, read_moment_link
-from tests.browser.stage import LESSON, WITHOUT_POWER, Stage
-from tests.support.servers import fill
+from tests.browser.stage import LESSON, Stage
+from tests.support.servers import Server, fill
 from tests.support.shared_site import SharedSite
 from tests.support.timeouts import BACKGROUND_TIMEOUT_MS
 
-pytestmark = [pytest.mark.needs("PostgreSQL", "Redis", "Caddy"), pytest.mark.exhaustive]
-SETS_EXAM = """
+# Makes a second class with an exam.
+SET_EXAM = """
 import django; django.setup()
+from courses.classroom import classes
 from courses.models import AuthoredExercise, ClassExam, Classroom
 from courses.term.assignments import assign
 from tests.support.exams import EXERCISE
-room = Classroom.objects.get()
+room = classes.create(instructor=Classroom.objects.get().lead, name="Examined")
 exercise = AuthoredExercise.objects.create(author=room.lead)
 exercise.versions.create(number=1, text=EXERCISE)
 assignment = assign(classroom=room, by=room.lead, title="Midterm")
 exam = ClassExam.objects.create(assignment=assignment, pool={exercise.slug: 1}, tasks=1)
-print(exam.url, exam.results_url)
+print(room.pk, room.join_code, exam.url, exam.results_url)
 """
+SITTINGS = "select id, ends_at - time_added from courses_sitting"
+# Only the first projection on a socket has `rights`.
+RECORD_RECONNECT = "root => root.stage.on('projection', ({ rights }) => (window.isBack ||= rights))"
 
 
 @pytest.fixture
@@ -53,123 +58,147 @@ def as_server(site: SharedSite) -> SimpleNamespace:
     )
 
 
-def stop_and_await_reconnect(owner, stage: Stage) -> None:
-    """Stop a server, and wait until the page has reconnected. The page may never show "Connection lost"."""
-    # Only the first projection on a socket has `rights`.
-    stage.root.evaluate("root => root.stage.on('projection', ({ rights }) => (window.isBack ||= rights))")
-    owner.stop()
-    stage.page.wait_for_function("() => window.isBack", polling=100, timeout=BACKGROUND_TIMEOUT_MS)
+class LiveClass:
+    """A learner in a lesson and the console, both served by the first server."""
+
+    def __init__(self, site: SharedSite, learner: Page, console: Page) -> None:
+        owner = site.servers[0]
+        site.place("class/1", owner)
+        join(learner, as_server(site), "Iris")
+        sign_in(console, as_server(site))
+        console_url = f"{console.url}live/"
+        post(console, f"{console_url}begin/", lesson="6.1", is_alone="on")
+        console.goto(console_url)
+        learner.wait_for_url(f"**{LESSON}*")
+        self.site, self.learner, self.console = site, learner, console
+        self.stage = Stage(learner).wait_until_live()
+        self.stage.send(do="inject", fault="power_off", machine="worker-2")
+        self.stage.expect_off("worker-2")
+        expect(console.locator("#wall")).to_contain_text("Iris")
+        self.expect_server(owner.name)
+        console.evaluate("window.isFirstLoad = true")
+
+    def expect_server(self, name: str) -> None:
+        for page in (self.learner, self.console):
+            expect(page.locator(".served-by")).to_have_text(f"Served by {name}")
+
+    def resume(self) -> None:
+        expect(self.console.locator("[data-connection-state]")).to_be_empty()
+        self.stage.send(do="inject", fault="power_off", machine="worker-3")
+        self.stage.expect_off("worker-3")
+        self.stage.expect_off("worker-2")
+        self.expect_server(self.site.servers[1].name)
+        assert self.console.evaluate("window.isFirstLoad")
 
 
-def test_pages_continue_without_a_reload_after_failover(
-    two_servers: SharedSite, new_page: Callable[..., Page], take_pictures: Callable[..., None]
-):
-    owner, survivor = two_servers.servers
+class Exam:
+    """A learner who has solved the task of an exam on the first server."""
+
+    def __init__(self, site: SharedSite, learner: Page) -> None:
+        class_id, code, entrance, self.results = site.python("-c", SET_EXAM).split()
+        site.place(f"class/{class_id}", site.servers[0])
+        post(learner, f"{site.address}/join/", code=code, nickname="Jonas")
+        learner.goto(site.address + entrance)
+        learner.get_by_role("button", name="Start the exam").click(timeout=BACKGROUND_TIMEOUT_MS)
+        learner.locator(".lesson-title").click()
+        self.site, self.stage = site, Stage(learner).wait_until_live()
+        self.namespace = learner.locator(".exercise-goal code").inner_text()
+        expect(self.stage.type(f"kubectl create ns {self.namespace}")).to_contain_text("created")
+        self.sittings = site.postgresql.rows(SITTINGS)
+        assert site.owner_of(f"class/{class_id}") is site.servers[0]
+
+    def resume(self) -> None:
+        expect(self.stage.type(f"kubectl get ns {self.namespace}")).to_contain_text("Active")
+        assert self.site.postgresql.rows(SITTINGS) == self.sittings
+
+    def collect(self, instructor: Page) -> None:
+        instructor.goto(self.site.address + self.results)
+        instructor.get_by_label("Stop everybody").check()
+        instructor.get_by_role("button", name="Collect all work now").click()
+        expect(instructor.get_by_text("All work is checked.")).to_be_visible(timeout=BACKGROUND_TIMEOUT_MS)
+        handed_in = self.stage.page.get_by_text("Your work is handed in.")
+        expect(handed_in).to_be_visible(timeout=BACKGROUND_TIMEOUT_MS)
+        instructor.locator("[id^=exam-work-]").click()
+        expect(instructor.locator(".exam-commands li")).to_have_count(2)
+        assert self.site.postgresql.rows("select share from courses_sitting") == [(1,)]
+
+
+class Embed:
+    """A visitor without cookies, who tries an embedded moment on the first server."""
+
+    def __init__(self, site: SharedSite, author: Page, visitor: Page) -> None:
+        open_after_power_cut(author, site)
+        visitor.goto(f"{read_moment_link(author)}embed/")
+        author.close()
+        self.site, self.stage = site, Stage(visitor).wait_until_live()
+        # The scripts wait until the visit belongs to the first server. Only then does its socket open.
+        held: list[Route] = []
+        visitor.route("**/*.js", lambda route: held.append(route))
+        with visitor.expect_response("**/embed/live/") as live:
+            visitor.get_by_role("link", name="Try it").click()
+        with override_settings(SECRET_KEY=site.environment["K8SARCH_SECRET_KEY"]):
+            self.shard = resolve_shard({"path": EMBED_URL.search(live.value.text())[0]}).shard
+        site.place(self.shard, site.servers[0])
+        visitor.route("**/*.js", lambda route: route.continue_())
+        for route in held:
+            route.continue_()
+        visitor.locator("[data-stage]:not(.loading, [data-still])").wait_for()
+        self.stage.send(do="inject", fault="power_off", machine="worker-3")
+        self.stage.expect_off("worker-3")
+        assert site.owner_of(self.shard) is site.servers[0]
+
+    def resume(self) -> None:
+        self.stage.send(do="inject", fault="power_off", machine="worker-1")
+        for machine in ("worker-1", "worker-2", "worker-3"):
+            self.stage.expect_off(machine)
+        assert self.site.owner_of(self.shard) is self.site.servers[1]
+        assert self.stage.page.context.cookies() == []
+
+
+def stop_the_first_server(site: SharedSite, stages: list[Stage]) -> None:
+    """Return when all stages have reconnected. They may never show "Connection lost"."""
+    for stage in stages:
+        stage.root.evaluate(RECORD_RECONNECT)
+    site.servers[0].stop()
+    for stage in stages:
+        stage.page.wait_for_function("() => window.isBack", polling=100, timeout=BACKGROUND_TIMEOUT_MS)
+
+
+@pytest.mark.needs("PostgreSQL", "Redis", "Caddy")
+def test_class_exam_and_embed_continue_on_the_second_server(two_servers: SharedSite, new_page):
     two_servers.postgresql.rows("update auth_user set is_staff = true")
-    two_servers.place("class/1", owner)
-    site = as_server(two_servers)
-    learner, instructor = new_page(), new_page()
-    join(learner, site, "Iris")
-    sign_in(instructor, site)
-    console = f"{instructor.url}live/"
-    post(instructor, f"{console}begin/", lesson="6.1", is_alone="on")
-    instructor.goto(console)
-    learner.wait_for_url(f"**{LESSON}*")
-    learner.goto(site.address)
-    stage = Stage(learner).wait_until_live()
-    stage.send(do="inject", fault="power_off", machine="worker-2")
-    expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
-    operator = instructor.context.new_page()
-    operator.goto(f"{site.address}/operators/")
-    expect(instructor.locator("#wall")).to_contain_text("Iris")
-    lesson = learner.context.new_page()
-    lesson.goto(site.address + LESSON)
-    pages = {"lesson": lesson, "console": instructor}
-    for page in pages.values():
-        expect(page.locator(".served-by")).to_have_text(f"Served by {owner.name}")
-    instructor.evaluate("window.isFirstLoad = true")
+    live_class = LiveClass(two_servers, new_page(), new_page())
+    exam = Exam(two_servers, new_page())
+    embed = Embed(two_servers, new_page(), new_page())
+    operator = live_class.console.context.new_page()
+    operator.goto(f"{two_servers.address}/operators/")
 
-    stop_and_await_reconnect(owner, stage)
+    stop_the_first_server(two_servers, [live_class.stage, exam.stage, embed.stage])
 
-    expect(operator.get_by_role("rowheader")).to_contain_text([survivor.name])
+    expect(operator.get_by_role("rowheader")).to_contain_text([two_servers.servers[1].name])
     expect(operator.get_by_role("rowheader")).to_have_count(1)
-    take_pictures(operator, "operators-after-a-kill")
-    expect(instructor.locator("[data-connection-state]")).to_be_empty()
-    stage.send(do="inject", fault="power_off", machine="worker-3")
-    for machine in ("worker-2", "worker-3"):
-        expect(stage.thing(f"machines/{machine}")).to_have_accessible_name(WITHOUT_POWER)
-    assert instructor.evaluate("window.isFirstLoad")
-    for name, page in pages.items():
-        expect(page.locator(".served-by")).to_have_text(f"Served by {survivor.name}")
-        page.locator(".served-by").scroll_into_view_if_needed()
-        take_pictures(page, f"served-by-{name}", phone_at=".served-by")
+    live_class.resume()
+    embed.resume()
+    exam.resume()
+    exam.collect(operator)
+    assert not two_servers.errors()
 
 
-def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, take_pictures):
-    owner, rows = two_servers.servers[0], two_servers.postgresql.rows
-    site, learner, instructor = as_server(two_servers), new_page(), new_page()
-    entrance, results = two_servers.python("-c", SETS_EXAM).split()
-    two_servers.place("class/1", owner)
-    join(learner, site, "Iris")
-    learner.goto(site.address + entrance)
-    learner.get_by_role("button", name="Start the exam").click(timeout=BACKGROUND_TIMEOUT_MS)
-    learner.locator(".lesson-title").click()
-    name, stage = learner.locator(".exercise-goal code").inner_text(), Stage(learner).wait_until_live()
-    expect(stage.type(f"kubectl create ns {name}")).to_contain_text("created")
-    sitting = rows("select id, ends_at - time_added from courses_sitting")
-    assert two_servers.owner_of("class/1") is owner
-
-    stop_and_await_reconnect(owner, stage)
-
-    expect(stage.type(f"kubectl get ns {name}")).to_contain_text("Active")
-    assert rows("select id, ends_at - time_added from courses_sitting") == sitting
-    sign_in(instructor, site)
-    instructor.goto(site.address + results)
-    instructor.get_by_label("Stop everybody").check()
-    instructor.get_by_role("button", name="Collect all work now").click()
-    expect(instructor.get_by_text("All work is checked.")).to_be_visible(timeout=BACKGROUND_TIMEOUT_MS)
-    expect(learner.get_by_text("Your work is handed in.")).to_be_visible(timeout=BACKGROUND_TIMEOUT_MS)
-    instructor.locator("[id^=exam-work-]").click()
-    expect(instructor.locator(".exam-commands li")).to_have_count(2)
-    assert rows("select share from courses_sitting") == [(1,)] and not two_servers.errors()
-
-    instructor.goto(site.address + results)
-    instructor.locator("#id_minutes").fill("30")
-    instructor.get_by_role("button", name="Reopen").click()
-    expect(instructor.get_by_text("Writing until")).to_be_visible()
-    instructor.locator("[id^=exam-work-]").click()
-    instructor.get_by_text("Verdict before it was reopened").click()
-    expect(instructor.get_by_text("It exists.")).to_be_visible()
-    take_pictures(instructor, "class-exam-reopened")
+@pytest.fixture
+def operator(site: Server, classroom) -> Iterator[Page]:
+    """The page of an instructor who is an operator during the test."""
+    run_sql(site, "UPDATE auth_user SET is_staff = 1")
+    yield classroom.console
+    run_sql(site, "UPDATE auth_user SET is_staff = 0")
 
 
-def test_live_embed_reaches_its_server_and_survives_it(two_servers: SharedSite, new_page):
-    (owner, survivor), author, visitor = two_servers.servers, new_page(), new_page()
-    open_after_power_cut(author, two_servers)
-    visitor.goto(f"{read_moment_link(author)}embed/")
-    author.goto("about:blank")
-    # The scripts wait until the visit belongs to the other server. Only then does its socket open.
-    Stage(visitor).wait_until_live()
-    held: list[Route] = []
-    visitor.route("**/*.js", lambda route: held.append(route))
-    with visitor.expect_response("**/embed/live/") as live:
-        visitor.get_by_role("link", name="Try it").click()
-    with override_settings(SECRET_KEY=two_servers.environment["K8SARCH_SECRET_KEY"]):
-        shard = resolve_shard({"path": EMBED_URL.search(live.value.text())[0]}).shard
-    two_servers.place(shard, owner)
-    visitor.route("**/*.js", lambda route: route.continue_())
-    for route in held:
-        route.continue_()
-    visitor.locator("[data-stage]:not(.loading, [data-still])").wait_for()
-    stage = Stage(visitor)
-    stage.send(do="inject", fault="power_off", machine="worker-3")
-    expect(stage.thing("machines/worker-3")).to_have_accessible_name(WITHOUT_POWER)
-    assert two_servers.owner_of(shard) is owner
+def test_page_of_the_operators_says_when_it_is_out_of_date(site: Server, operator: Page, take_pictures):
+    operator.goto(f"{site.address}/operators/")
+    expect(operator.get_by_role("row").last).to_contain_text("Ready")
+    assert axe_violations(operator) + find_narrow_problems(operator, PHONE) == []
+    take_pictures(operator, "operators")
 
-    stop_and_await_reconnect(owner, stage)
-
-    stage.send(do="inject", fault="power_off", machine="worker-1")
-    for machine in ("worker-1", "worker-2", "worker-3"):
-        expect(stage.thing(f"machines/{machine}")).to_have_accessible_name(WITHOUT_POWER)
-    assert two_servers.owner_of(shard) is survivor
-    assert visitor.context.cookies() == [] and not two_servers.errors()
+    operator.route("**/operators/state/", lambda route: route.abort())
+    expect(operator.get_by_text("Connection lost.")).to_be_visible()
+    operator.unroute("**/operators/state/")
+    expect(operator.get_by_text("Connection lost.")).to_be_hidden()

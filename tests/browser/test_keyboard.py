@@ -1,14 +1,16 @@
-"""The headline experiment with the keyboard alone, and what a screen reader is told."""
+"""A person uses only the keyboard, or a screen reader."""
 
-import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.sandboxes import open_new
-from tests.browser.stage import WITHOUT_POWER, Stage
-from tests.support.servers import Server
+from tests.browser.conftest import ROOT
+from tests.browser.lessons import Lesson, find_lesson
+from tests.browser.sandboxes import open_after_power_cut
+from tests.browser.stage import Stage
 
-pytestmark = pytest.mark.browser
-
+BOUND_KEYS = """async (path) => {
+  const { ACTIONS_BY_KEY, SHORTCUTS_BY_KEY } = await import(path);
+  return Object.keys({ ...ACTIONS_BY_KEY, ...SHORTCUTS_BY_KEY });
+}"""
 REACHED = """async () => {
   const all = [...document.querySelectorAll('.stage [data-see]')], reached = new Set(), waiting = [all.find((one) => one.tabIndex === 0)];
   while (waiting.length) {
@@ -58,88 +60,125 @@ def walk_to(page: Page, reference: str) -> None:
     raise AssertionError(f"the arrows do not lead to {reference}")
 
 
-def test_headline_experiment_works_by_keyboard(site: Server, page: Page):
+def test_power_cut_is_made_explained_and_undone_by_keyboard(site, page):
     page.goto(f"{site.address}/sandboxes/")
     tab_to(page, "form.machines button")
     page.keyboard.press("Enter")
     stage = Stage(page).wait_until_live()
 
-    # Cut the power.
+    cut_the_power(stage)
+    speed_up_until_the_cluster_notices(stage)
+    follow_the_causes_to_before_the_command(stage)
+    inject_another_fault_instead(stage)
+
+
+def cut_the_power(stage: Stage) -> None:
+    page = stage.page
     tab_to(page, ".stage [data-see]")
     walk_to(page, "machines/worker-2")
     page.keyboard.press("f")
-    expect(stage.root.locator("[data-part='menu'] [role='menuitem']").first).to_be_focused()
+    expect(stage.part("menu").get_by_role("menuitem").first).to_be_focused()
     page.keyboard.press("Enter")
-    expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
+    stage.expect_off("worker-2")
 
-    # See Unknown.
+
+def speed_up_until_the_cluster_notices(stage: Stage) -> None:
     for speed in (10, 60):
-        page.keyboard.press("=")
+        stage.page.keyboard.press("=")
         expect(stage.root.locator(f"[data-act='speed:{speed}']")).to_have_attribute("aria-pressed", "true")
-    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
-    expect(stage.root.locator("[data-part='narration']")).to_contain_text("worker-2")
-    page.keyboard.press("Space")
+    stage.expect_belief("worker-2", "Unknown")
+    expect(stage.part("narration")).to_contain_text("worker-2")
+    stage.page.keyboard.press("Space")
     stage.root.locator("[data-act='play']").wait_for()
 
-    # Read the chain back to the act.
+
+def follow_the_causes_to_before_the_command(stage: Stage) -> None:
+    page, noticed_at = stage.page, stage.now
     walk_to(page, "nodes/worker-2")
     page.keyboard.press("b")
     expect(stage.because.last).to_contain_text("You cut the power of worker-2", use_inner_text=True)
-    unknown = stage.now
-
-    # Go back to before it, and do something else: a second branch.
     tab_to(page, "[data-undo]")
     page.keyboard.press("Enter")
-    expect(stage.thing("machines/worker-2")).not_to_have_accessible_name(WITHOUT_POWER)
-    assert stage.now < unknown - 30
+    stage.expect_on("worker-2")
+    assert stage.now < noticed_at - 30
+
+
+def inject_another_fault_instead(stage: Stage) -> None:
+    page = stage.page
     tab_to(page, ".stage [data-see]", "Shift+Tab")
     walk_to(page, "machines/worker-2")
-    page.keyboard.press("f")
-    page.keyboard.press("ArrowDown")
-    page.keyboard.press("Enter")
+    for key in ("f", "ArrowDown", "Enter"):
+        page.keyboard.press(key)
     stage.expect_branch("B")
-    expect(stage.thing("machines/worker-2")).not_to_have_accessible_name(WITHOUT_POWER)
+    stage.expect_on("worker-2")
 
 
-def test_arrow_keys_reach_every_shape_and_the_table_names_every_pod(site: Server, page: Page):
-    stage = open_new(page, site)
-    stage.inject("power_off", "worker-2")
-    stage.stand_at(stage.now + 60)
-    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
-    assert page.evaluate(REACHED) == []
+def test_picture_is_read_without_seeing_it(site, page, static_address):
+    bound_keys = read_bound_keys(page, static_address)
+    stage = open_after_power_cut(page, site)
+    stage.expect_belief("worker-2", "Unknown")
 
+    assert page.evaluate(REACHED) == [], "the arrow keys reach every shape"
+    stage.machine("worker-1").press("r")
+    expect(stage.root.get_by_role("alert")).to_contain_text(" s")
+    read_the_table(stage)
+    find_in_the_list_of_shortcuts(stage, bound_keys)
+    switch_off_the_letter_keys(stage)
+    find_the_letter_keys_off_after_a_reload(stage)
+
+
+def read_bound_keys(page: Page, static_address: str) -> set[str]:
+    [keymap] = ROOT.glob("static/js/**/keymap.js")
+    page.goto(f"{static_address}/static/")  # the site serves only the bundles
+    return {key.upper() for key in page.evaluate(BOUND_KEYS, f"/{keymap.relative_to(ROOT).as_posix()}")}
+
+
+def find_in_the_list_of_shortcuts(stage: Stage, keys: set[str]) -> None:
+    stage.machine("worker-1").press("?")
+    dialog = stage.page.get_by_role("dialog", name="Keyboard shortcuts")
+    expect(dialog).to_be_visible()
+    assert keys <= set(dialog.locator("kbd").all_inner_texts())
+
+
+def read_the_table(stage: Stage) -> None:
     stage.open_tab("table")
-    row = stage.root.locator("[data-twin='machines'] tr", has=page.get_by_role("rowheader", name="worker-2"))
+    header = stage.page.get_by_role("rowheader", name="worker-2")
+    row = stage.root.locator("[data-twin='machines'] tr", has=header)
     expect(row).to_contain_text("no power")
     expect(row).to_contain_text("Ready=Unknown")
-    named = set(stage.root.locator("[data-twin='pods'] tbody th").all_inner_texts())
-    assert named == set(stage.root.locator("[data-see^='pods/'] > title").all_text_contents())
+    assert set(stage.root.locator("[data-twin='pods'] tbody th").all_inner_texts()) == stage.read_pod_names()
 
 
-@pytest.mark.exhaustive
-def test_narration_is_throttled_and_available_on_request(site: Server, page: Page):
-    stage = open_new(page, site)
-    page.evaluate(
-        """() => {
-          globalThis.announcements = [];
-          const place = document.querySelector("[data-part='narration']");
-          new MutationObserver(() => announcements.push([performance.now(), place.textContent])).observe(place, { childList: true, characterData: true, subtree: true });
-        }"""
-    )
-    stage.inject("power_off", "worker-2")
-    stage.act("speed:60")  # using the menu could take long enough for another announcement
-    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
-    stage.until("() => announcements.length >= 2")
-    stage.pause()
-    announcements = page.evaluate("() => announcements")
+def switch_off_the_letter_keys(stage: Stage) -> None:
+    keys, dialog = stage.page.keyboard, stage.page.get_by_role("dialog", name="Keyboard shortcuts")
+    dialog.get_by_role("checkbox").uncheck()
+    keys.press("Escape")
+    expect(dialog).to_be_hidden()
+    expect(stage.machine("worker-1")).to_be_focused()
+    keys.press("?")
+    keys.press("/")
+    expect(dialog).to_be_hidden()
+    expect(stage.root.locator(".terminal-pane")).to_have_count(0)
 
-    assert all(
-        later[0] - sooner[0] > 3500 for sooner, later in zip(announcements, announcements[1:], strict=False)
-    ), announcements
-    assert "Unknown" in announcements[0][1] or "Unknown" in announcements[1][1], (
-        "what is amiss is said before what is not"
-    )
-    assert all("; and " in words or ";" not in words for _, words in announcements), announcements
-    stage.thing("machines/worker-1").focus()
-    page.keyboard.press("r")
-    expect(stage.root.get_by_role("alert")).to_contain_text(" s")
+
+def find_the_letter_keys_off_after_a_reload(stage: Stage) -> None:
+    stage.page.reload()
+    stage.wait_until_live().expect_off("worker-2")
+    stage.machine("worker-1").press("?")
+    stage.page.keyboard.press("Space")
+    stage.root.locator("[data-act='pause']").wait_for()
+    expect(stage.page.get_by_role("dialog", name="Keyboard shortcuts")).to_be_hidden()
+
+
+def test_lesson_can_be_followed_by_keyboard_without_losing_the_focus(site, page):
+    lesson = Lesson(page, site, find_lesson("0.3").url).wait_until_live()
+    lesson.button.press("Enter")
+    lesson.step.get_by_role("radio").first.press("Space")
+    page.keyboard.press("Enter")
+    lesson.expect_step("part-1")
+
+    while lesson.address != "result":
+        state = lesson.wait_for_change()
+        expect(lesson.button).to_be_focused()
+        page.keyboard.press("Enter")
+        lesson.wait_for_change(state)

@@ -1,4 +1,4 @@
-"""The mode "Follow me" on a console, a projector and a phone."""
+"""An instructor leads a lecture, which a phone and the projector follow."""
 
 import re
 
@@ -9,8 +9,9 @@ from tests.browser.conftest import PHONE
 from tests.browser.layout import expect_to_fit, find_overflow
 from tests.browser.lessons import PRESS_IF_UNCHANGED, PRESSES_MAX, Lesson
 from tests.browser.people import Classroom
-from tests.browser.stage import LESSON, WITHOUT_POWER, Stage
+from tests.browser.stage import LESSON, Stage
 
+OWN_ANSWER = ".own-answer:not([hidden])"
 FONT_SIZE = "element => parseFloat(getComputedStyle(element).fontSize)"
 
 
@@ -28,14 +29,33 @@ def lead(console: Lesson, follower: Page, *, until_button: str) -> None:
 
 def test_class_follows_the_main_button_and_then_works_alone(site, new_page):
     classroom = Classroom(site, new_page)
-    phone, page = classroom.add_learner(viewport=PHONE), classroom.open_console()
+    phone = classroom.add_learner(viewport=PHONE)
     phone.goto(f"{site.address}/lessons/")
+
+    console, projector = choose_the_lesson(classroom), classroom.open_projector()
+    phone.wait_for_url("**/lectures/*/")
+    collect_a_prediction(console, phone, projector)
+    lead(console, phone, until_button="Let time pass")
+    Stage(phone).expect_off("worker-2")
+    Stage(projector).expect_off("worker-2")
+    reload_the_console(console, phone)
+    click_four_times_for_one_step(console)
+    lead(console, phone, until_button="Reveal the answer")
+    end = console.stage.now
+    reveal_the_answer(console, phone, projector)
+    let_them_work_alone(classroom, phone, end)
+    end_the_class(classroom)
+
+
+def choose_the_lesson(classroom: Classroom) -> Lesson:
+    page = classroom.open_console()
     page.get_by_text("Choose a lesson", exact=True).click()
     page.locator(".lesson-menu [value='6.1']").first.click()
-    console, projector = Lesson(page).wait_until_live(), classroom.open_projector()
-    phone.wait_for_url("**/lectures/*/")
-    own_answer = phone.locator(".own-answer:not([hidden])")
+    return Lesson(page).wait_until_live()
 
+
+def collect_a_prediction(console: Lesson, phone: Page, projector: Page) -> None:
+    own_answer = phone.locator(OWN_ANSWER)
     lead(console, phone, until_button="Ask for predictions")
     console.press()
     expect(projector.locator("#slide")).to_have_attribute("data-kind", "predict")
@@ -46,39 +66,43 @@ def test_class_follows_the_main_button_and_then_works_alone(site, new_page):
     phone.get_by_role("button", name="Send my answer").click()
     expect(own_answer).to_have_text(re.compile(r"^\s*You said: [^.]+\.\s*$"))
     expect(projector.locator("#projector-shown")).to_contain_text("1 of 1 have answered")
-    expect(page.locator("#console-answers")).to_contain_text("1 answered")
-    assert axe_violations(page) == []
+    expect(console.page.locator("#console-answers")).to_contain_text("1 answered")
+    assert axe_violations(console.page) == []
 
-    lead(console, phone, until_button="Let time pass")
-    for screen in (phone, projector):
-        expect(Stage(screen).thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
+
+def reload_the_console(console: Lesson, phone: Page) -> None:
     step, at = console.address, console.stage.now
-    page.reload()
+    console.page.reload()
     lead(console.wait_until_live(), phone, until_button="Let time pass")
     assert (console.address, console.stage.now) == (step, at)
 
-    state = console.wait_for_change()
+
+def click_four_times_for_one_step(console: Lesson) -> None:
+    state, step = console.wait_for_change(), console.address
     console.button.evaluate("button => { for (let i = 0; i < 4; i++) button.click(); }")
     console.wait_for_change(state)
-    reached = console.address
-    page.get_by_role("button", name="Back", exact=True).click()
-    assert reached != step
-    console.expect_step(step)  # so the other clicks did nothing
+    assert console.address != step
+    console.page.get_by_role("button", name="Back", exact=True).click()
+    console.expect_step(step)
 
-    lead(console, phone, until_button="Reveal the answer")
-    end = console.stage.now
+
+def reveal_the_answer(console: Lesson, phone: Page, projector: Page) -> None:
     expect(phone.locator("#own-answers")).not_to_contain_text("Right.")
     console.press()
-    expect(own_answer).to_contain_text("Right.")
+    expect(phone.locator(OWN_ANSWER)).to_contain_text("Right.")
     expect(projector.locator("#slide")).to_contain_text("Right: 1 of 1")
 
+
+def let_them_work_alone(classroom: Classroom, phone: Page, at: float) -> None:
     classroom.press("Work alone")
     phone.wait_for_url(f"**{LESSON}#cards")  # the first thing that the class has not done
-    Stage(phone).wait_for_time(end)
-    assert Stage(phone).now == end
+    Stage(phone).wait_for_instant(at)
     expect(phone.locator("[data-live]")).to_have_text("Paused")
-    expect(page.locator(".tile")).to_contain_text("Amara")
+    expect(classroom.console.locator(".tile")).to_contain_text("Amara")
 
+
+def end_the_class(classroom: Classroom) -> None:
+    page = classroom.console
     classroom.press("End the class")
     classroom.press("End it")
     page.locator(".console-start li a").click()

@@ -1,18 +1,17 @@
-"""The lesson frame: its steps, its terminal, its layout, and the lesson as one page.
-
-`test_headline.py` follows a whole lesson."""
+"""A learner follows a lesson in steps, leaves its path, or reads it as one page."""
 
 import re
-from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
+from tests.browser.axe import axe_violations
 from tests.browser.conftest import PHONE, DelayedResponses
 from tests.browser.lessons import CAUSES, Lesson, find_lesson
-from tests.browser.stage import LESSON, WITHOUT_POWER, box_of
-from tests.support.servers import Server
+from tests.browser.stage import LESSON, box_of
 
+GRACE = (40, 62)  # seconds from the cut to Ready=Unknown: 50 s after the last news, checked every 5 s
+TOLERATION = 300
 LAPTOP = {"width": 1366, "height": 650}
 CONTROLS_MAX = 15
 # The visible controls outside the picture. A word in the text is not counted.
@@ -20,10 +19,184 @@ COUNT_CONTROLS = """() => [...document.querySelectorAll('a, button, summary, inp
   .filter((control) => control.checkVisibility() && !control.closest('svg.picture, .skip, .prose')).length"""
 
 
-@pytest.fixture
-def open_lesson(page: Page, site: Server) -> Callable[[str], Lesson]:
-    """Opens the lesson with that number, and waits for its cluster."""
-    return lambda number: Lesson(page, site, find_lesson(number).url).wait_until_live()
+def test_learner_cuts_the_power_and_explains_the_recovery(site, classroom, take_pictures):
+    learner, console = classroom.add_learner(), classroom.open_console()
+    lesson, tile = Lesson(learner, site, LESSON).wait_until_live(), console.locator(".tile")
+    expect(tile).to_contain_text("Predict")
+
+    hover_over_a_word_and_its_shape(lesson)
+    lesson.press("Start")
+    expect(lesson.step.locator("input:invalid"), "the page makes no guess of its own").to_be_visible()
+    lesson.predict(350)
+    expect(tile).to_contain_text("Act")
+
+    cut_at, lost_pods = lesson.stage.now, lesson.stage.pods_on("worker-2")
+    cut_the_power(lesson)
+    see_the_cluster_notice(lesson, cut_at)
+    take_pictures(learner, "lesson-unknown")
+    new_pods = wait_for_the_replacements(lesson, lost_pods)
+    read_the_result_and_ask_why(lesson, min(new_pods))
+    take_pictures(learner, "lesson-because")
+
+    lesson.go_to("cards")
+    drag_a_wrong_card_into_the_chain(lesson)
+    follow_the_mistake_to_its_moment(lesson)
+    lesson.put_in_order(CAUSES)
+    lesson.press()
+    lesson.go_to("Lesson complete")
+
+    assert lesson.marks() == {"predicted", "experiment checked", "explained"}
+    expect(tile.locator(".tile-step")).to_contain_text("Done")
+    take_pictures(console, "class", phone_at="#wall")
+
+
+def hover_over_a_word_and_its_shape(lesson: Lesson) -> None:
+    word = lesson.step.locator("[data-shape='machines/worker-2']").first
+    word.hover()
+    lesson.stage.expect_marked("machines/worker-2", "lit")
+    lesson.stage.hover_machine("worker-2")
+    expect(word).to_have_class(re.compile(r"\blit\b"))
+
+
+def cut_the_power(lesson: Lesson) -> None:
+    stage = lesson.stage
+    lesson.press("Cut the power")
+    stage.expect_off("worker-2")
+    lesson.press("Let time pass")
+    stage.expect_belief("worker-2", "True")
+    expect(stage.part("counter")).to_contain_text("got an error")
+    expect(stage.part("timeline")).to_contain_text("you said 5 min 50 s")
+
+
+def see_the_cluster_notice(lesson: Lesson, cut_at: float) -> None:
+    stage = lesson.stage
+    lesson.press("Let time pass")
+    expect(stage.part("turning")).to_contain_text("Unknown")
+    stage.expect_belief("worker-2", "Unknown")
+    assert GRACE[0] <= stage.now - cut_at <= GRACE[1]
+    lesson.step.get_by_role("button", name="kubectl get nodes").click()
+    expect(lesson.terminal.locator("mark")).to_have_text(re.compile("worker-2 +NotReady"))
+    assert axe_violations(lesson.page) == []
+
+
+def wait_for_the_replacements(lesson: Lesson, lost_pods: set[str]) -> set[str]:
+    """Return the new pods."""
+    stage = lesson.stage
+    noticed_at, old_pods = stage.now, set(stage.pods)
+    while stage.now < noticed_at + TOLERATION:
+        assert set(stage.pods) == old_pods, "nothing is replaced before its toleration ends"
+        lesson.press()
+    lesson.go_to("part-4")
+    new_pods = set(stage.pods) - old_pods
+    assert {stage.pods[pod] for pod in lost_pods} == {"ending"}
+    assert len(new_pods) == len(lost_pods)
+    assert not new_pods & stage.pods_on("worker-2")
+    return new_pods
+
+
+def read_the_result_and_ask_why(lesson: Lesson, pod: str) -> None:
+    stage = lesson.stage
+    lesson.go_to("result")
+    expect(lesson.step.locator(".headline")).to_contain_text(
+        re.compile(r"5\smin \d+\ss\.\s+You said\s+5\smin 50\ss")
+    )
+    stage.expect_off("worker-2")  # the picture shows the moment that decided it
+    stage.thing(pod).click()
+    expect(stage.because.last).to_contain_text("You cut the power of worker-2")
+    expect(stage.because.last).to_be_visible()
+
+
+def drag_a_wrong_card_into_the_chain(lesson: Lesson) -> None:
+    lesson.put_in_order(CAUSES)
+    cards = lesson.step.locator(".card")
+    place, wrong = cards.nth(4), cards.filter(has_text="saw that the node was Unknown")
+    wrong.press("ArrowUp")
+    expect(wrong).to_be_focused()
+    wrong.drag_to(place, target_position={"x": 4, "y": 4})
+    expect(place).to_have_text(wrong.inner_text())
+    arranged = cards.all_inner_texts()
+    lesson.page.reload()
+    expect(cards).to_have_text(arranged)
+
+
+def follow_the_mistake_to_its_moment(lesson: Lesson) -> None:
+    lesson.press("Check")
+    mistake = lesson.step.locator(".cards .misread")
+    expect(mistake).to_contain_text(re.compile(r"The node became Unknown at \+\d\d s"))
+    assert lesson.step.get_by_role("button", name="Show the answer").count() == 0
+    moment = mistake.locator("[data-go]").first
+    moment.click()
+    lesson.stage.wait_for_instant(int(moment.get_attribute("data-go")) / 1e6)
+    lesson.expect_step("cards")
+
+
+def test_learner_leaves_the_path_and_finds_back(site, page):
+    lesson = Lesson(page, site, LESSON).wait_until_live()
+
+    lose_the_request_of_a_prediction(lesson)
+    pull_a_cable_before_the_response_arrives(lesson)
+    undo_the_wrong_command(lesson)
+    lesson.go_to("event-")
+    address, instant = lesson.address, lesson.stage.now
+    change_the_overdue_prediction(lesson)
+    go_back_and_reload(lesson, address, instant)
+    go_back_to_before_the_command(lesson)
+
+
+def lose_the_request_of_a_prediction(lesson: Lesson) -> None:
+    lesson.go_to("predict")
+    lesson.step.locator("input[type=range]").fill("30")
+    lesson.page.route("**/predict/", lambda route: route.abort(), times=1)
+    lesson.button.press("Enter")
+    expect(lesson.step).to_contain_text("Your answer is still here")
+
+
+def pull_a_cable_before_the_response_arrives(lesson: Lesson) -> None:
+    lesson.page.route("**/predict/", response := DelayedResponses(lesson.page), times=1)
+    lesson.button.press("Enter")
+    response.wait()  # the server must have the prediction before the first command
+    lesson.stage.inject("isolate", "worker-2")  # the page asks for the steps again
+    response.release()
+    expect(lesson.strip.locator("#predict")).to_contain_text(re.compile(r"You said:?\s+30\ss"))
+    assert lesson.marks() == {"predicted"}
+
+
+def undo_the_wrong_command(lesson: Lesson) -> None:
+    lesson.expect_step(r"event-\d+")  # until then the clock runs, and the main button is disabled
+    expect(lesson.status).to_contain_text("You pulled the cable of worker-2.")
+    lesson.page.get_by_role("button", name="Go back to before it").click()
+    expect(lesson.button).to_have_text("Cut the power")
+    expect(lesson.status).to_be_hidden()
+
+
+def change_the_overdue_prediction(lesson: Lesson) -> None:
+    change = lesson.strip.locator("[data-change]:visible")
+    assert change.count() == 0
+    lesson.press("Let time pass")
+    expect(change).to_contain_text(re.compile(r"30\ss\.\s+It is \d\d\ss now, and nothing is replaced yet\."))
+    change.get_by_text("Change my prediction").click()
+    change.locator("input[type=range]").fill("320")
+    change.get_by_role("button", name="Change", exact=True).click()
+    expect(lesson.strip.locator("#predict")).to_contain_text("30 s, then 5 min 20 s")
+    expect(change).to_have_count(0)
+
+
+def go_back_and_reload(lesson: Lesson, address: str, instant: float) -> None:
+    lesson.page.get_by_role("button", name="Back", exact=True).click()
+    lesson.expect_step(address)
+    lesson.stage.wait_for_instant(instant)
+    lesson.page.reload()
+    lesson.wait_for_change()
+    assert (lesson.address, lesson.stage.now) == (address, instant)
+
+
+def go_back_to_before_the_command(lesson: Lesson) -> None:
+    for _ in range(2):
+        lesson.page.keyboard.press("ArrowLeft")
+    lesson.expect_step("part-1")
+    lesson.stage.expect_on("worker-2")
+    lesson.press("Next")
+    lesson.stage.expect_off("worker-2")
 
 
 @pytest.mark.parametrize("viewport", [LAPTOP, PHONE], ids=["laptop", "phone"])
@@ -47,143 +220,6 @@ def test_output_appears_in_the_step_and_moves_nothing(new_page, site, viewport):
     assert [box_of(part) for part in fixed_parts] == boxes
     expect(lesson.button).to_be_in_viewport(ratio=1)
     assert page.evaluate("[document.body.scrollWidth, document.body.scrollHeight]") == [*viewport.values()]
-
-
-def test_back_and_reload_keep_text_and_cluster_together(open_lesson):
-    lesson = open_lesson("6.1")
-    page, stage = lesson.page, lesson.stage
-    clock = stage.root.locator("[data-clock]")
-    lesson.go_to("event-")
-    address, instant = lesson.address, clock.get_attribute("data-at")
-    lesson.press("Let time pass")
-
-    page.get_by_role("button", name="Back").click()
-    lesson.expect_step(address)
-    expect(clock).to_have_attribute("data-at", instant)
-    page.reload()
-    lesson.wait_for_change()
-    assert (lesson.address, clock.get_attribute("data-at")) == (address, instant)
-
-    for _ in range(2):
-        page.keyboard.press("ArrowLeft")
-    lesson.expect_step("part-1")
-    expect(stage.thing("machines/worker-2")).not_to_have_accessible_name(WITHOUT_POWER)
-    lesson.press("Next")
-    expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
-
-
-def test_wrong_command_is_explained_and_can_be_undone(open_lesson):
-    lesson = open_lesson("6.1")
-    lesson.predict()
-    expect(lesson.status).to_be_hidden()
-
-    lesson.stage.inject("isolate", "worker-2")
-    lesson.expect_step(r"event-\d+")  # until then the clock runs, and the main button is disabled
-    expect(lesson.status).to_contain_text("You pulled the cable of worker-2.")
-    lesson.page.get_by_role("button", name="Go back to before it").click()
-
-    expect(lesson.button).to_have_text("Cut the power")
-    expect(lesson.status).to_be_hidden()
-
-
-def test_overdue_prediction_can_be_changed_and_keeps_its_first_value(open_lesson):
-    lesson = open_lesson("6.1")
-    lesson.predict(30)
-    change = lesson.strip.locator("[data-change]:visible")
-    lesson.go_to("event-")
-    assert change.count() == 0
-
-    lesson.press("Let time pass")
-    expect(change).to_contain_text(re.compile(r"30\ss\.\s+It is \d\d\ss now, and nothing is replaced yet\."))
-    change.get_by_text("Change my prediction").click()
-    change.locator("input[type=range]").fill("320")
-    change.get_by_role("button", name="Change", exact=True).click()
-
-    expect(lesson.strip.locator("#predict")).to_contain_text("30 s, then 5 min 20 s")
-    expect(change).to_have_count(0)
-
-
-def test_answer_survives_a_lost_request_and_a_late_response(open_lesson):
-    lesson = open_lesson("6.1")
-    page = lesson.page
-    lesson.go_to("predict")
-    lesson.step.locator("input[type=range]").fill("350")
-    page.route("**/predict/", lambda route: route.abort(), times=1)
-    lesson.button.press("Enter")
-    expect(lesson.step).to_contain_text("Your answer is still here")
-
-    page.route("**/predict/", response := DelayedResponses(page))
-    lesson.button.press("Enter")
-    response.wait()  # the server must have the prediction before the first command
-    lesson.stage.inject("power_off", "worker-2")  # the page asks for the steps again
-    response.release()
-
-    expect(lesson.strip.locator("#predict")).to_contain_text("5 min 50 s")
-    assert lesson.marks() == {"predicted"}
-
-
-def test_lesson_can_be_followed_by_keyboard_without_losing_the_focus(open_lesson):
-    lesson = open_lesson("0.3")
-    page = lesson.page
-    lesson.button.press("Enter")
-    lesson.step.get_by_role("radio").first.press("Space")
-    page.keyboard.press("Enter")
-    lesson.expect_step("part-1")
-
-    while lesson.address != "result":
-        state = lesson.wait_for_change()
-        expect(lesson.button).to_be_focused()
-        page.keyboard.press("Enter")
-        lesson.wait_for_change(state)
-
-
-def test_cards_can_be_dragged_survive_a_reload_and_are_checked(open_lesson):
-    lesson = open_lesson("6.1")
-    step, stage = lesson.step, lesson.stage
-    lesson.go_to("cards")
-    lesson.put_in_order(CAUSES)
-    cards = step.locator(".card")
-    place, wrong = cards.nth(4), cards.filter(has_text="saw that the node was Unknown")
-
-    wrong.press("ArrowUp")
-    expect(wrong).to_be_focused()
-    wrong.drag_to(place, target_position={"x": 4, "y": 4})
-    expect(place).to_have_text(wrong.inner_text())
-    arranged = cards.all_inner_texts()
-    lesson.page.reload()
-    expect(cards).to_have_text(arranged)
-
-    lesson.press("Check")
-    mistake = step.locator(".cards .misread")
-    expect(mistake).to_contain_text(re.compile(r"The node became Unknown at \+\d\d s"))
-    assert step.get_by_role("button", name="Show the answer").count() == 0
-    moment = mistake.locator("[data-go]").first
-    moment.click()
-    expect(stage.root.locator("[data-clock]")).to_have_attribute("data-at", moment.get_attribute("data-go"))
-    lesson.expect_step("cards")
-
-
-def test_click_in_the_picture_answers_the_prediction(open_lesson):
-    lesson = open_lesson("3.1")
-    lesson.go_to("predict")
-    box = lesson.stage.thing("machines/worker-2")
-
-    box.click(position={"x": 20, "y": 10})
-
-    expect(lesson.step.locator("select, :checked").first).to_have_value(box.get_attribute("data-see"))
-    expect(box).to_have_class(re.compile("picked"))
-    expect(lesson.stage.root.locator("[data-part=menu]")).to_be_hidden()
-
-
-def test_hovering_highlights_both_word_and_shape(open_lesson):
-    lesson = open_lesson("6.1")
-    word = lesson.step.locator("[data-shape='machines/worker-2']").first
-    box = lesson.stage.thing("machines/worker-2")
-
-    word.hover()
-    expect(box).to_have_class(re.compile(r"\blit\b"))
-    box.hover(position={"x": 20, "y": 10})
-    expect(word).to_have_class(re.compile(r"\blit\b"))
 
 
 def test_lesson_is_one_page_without_javascript_and_in_print(new_page, site):

@@ -1,4 +1,4 @@
-"""Follows every lesson by its main button, until all its marks are earned."""
+"""A learner follows a lesson by its main button, until all its marks are earned."""
 
 import re
 from itertools import groupby
@@ -11,13 +11,12 @@ from courses.models import MarkKind
 from k8sarch.cluster import extract_typed_text, parse_duration, parse_spec
 from tests.browser.axe import axe_violations
 from tests.browser.lessons import Lesson, find_lesson
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 from tests.support.servers import Server
 
-pytestmark = pytest.mark.browser
-
-WITH_TASK = [lesson.number for lesson in catalogue.current().lessons if lesson.task and lesson.task.answer]
-SAMPLE = ("8.1",)  # an incident; other files play experiments
+WITH_TASK = [lesson for lesson in catalogue.current().lessons if lesson.task and lesson.task.answer]
+EXPERIMENTS = [lesson.number for lesson in WITH_TASK if not lesson.variant]
+EXERCISES = [lesson.number for lesson in WITH_TASK if lesson.variant]
 WITH_STOP_FOR_DETOUR = ("0.4", "0.5", "3.1")
 RECORD_OUTPUTS = """() => {
   window.outputs = [];
@@ -74,22 +73,34 @@ def read_report(lesson: Lesson) -> None:
     assert axe_violations(page) == []
 
 
-@pytest.mark.parametrize("number", sampled(WITH_TASK, SAMPLE))
-def test_lesson_can_be_completed_as_written(page: Page, site: Server, number: str):
+def finish_with_all_marks(lesson: Lesson) -> None:
+    lesson.finish()
+    assert lesson.marks() == {str(MarkKind(kind).label) for kind in lesson.written.marks}
+
+
+@pytest.mark.parametrize("number", sample(EXPERIMENTS, every=20))
+def test_experiment_can_be_completed_as_written(page: Page, site: Server, number: str):
     written = find_lesson(number)
     lesson = Lesson(page, site, written.url).wait_until_live()
 
-    if written.variant:
-        solve(lesson)
-    elif number == "6.2":
+    if number == "6.2":
         diagnose_three_silences(lesson)
     else:
         lesson.go_to("result" if written.predict else "explanation")
         titles = {re.sub(r"[`*]", "", stop.title) for stop in written.task.told_stops}
         unseen = titles - set(lesson.headings)
         assert len(unseen) == (number in WITH_STOP_FOR_DETOUR), "the main button passes every turning point"
-    lesson.finish()
 
-    assert lesson.marks() == {str(MarkKind(kind).label) for kind in written.marks}
+    finish_with_all_marks(lesson)
+
+
+@pytest.mark.parametrize("number", sample(EXERCISES, every=len(EXERCISES)))
+def test_exercise_can_be_completed_as_written(page: Page, site: Server, number: str):
+    written = find_lesson(number)
+    lesson = Lesson(page, site, written.url).wait_until_live()
+
+    solve(lesson)
+
+    finish_with_all_marks(lesson)
     if written.incident:
         read_report(lesson)

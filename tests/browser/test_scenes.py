@@ -1,4 +1,4 @@
-"""The scenes: at every stop of every lesson, and on a page with their tabs, captions and motion."""
+"""What is drawn: the scenes at every stop of a lesson, their captions and motion, and the figures."""
 
 import fnmatch
 import json
@@ -11,25 +11,18 @@ from playwright.sync_api import Browser, Page, expect
 
 from courses import catalogue
 from k8sarch import frontend
-from k8sarch.explain.scenes import SCENES
+from k8sarch.diagrams import FIGURES, figure_svg
 from k8sarch.sandbox.checks import NEW
 from tests.browser.conftest import PHONE, ROOT
 from tests.browser.layout import resize
-from tests.browser.sandboxes import open_new
-from tests.support.sampling import sampled
-from tests.support.scenes import lesson_stops, recorded_steps, sample
+from tests.browser.sandboxes import CUT_AT, open_new, open_tape
+from tests.browser.stage import Stage
+from tests.support import scenes
+from tests.support.sampling import sample
+from tests.support.scenes import lesson_stops, recorded_steps
 
-pytestmark = pytest.mark.browser
 WITH_ANSWERS = [lesson.number for lesson in catalogue.current().lessons if lesson.task and lesson.task.answer]
 TOURS = [lesson.number for lesson in catalogue.current().lessons if lesson.form == "tour"]
-ONE_FOR_EACH_SCENE = {
-    "cluster": "1.1",
-    "objects": "0.3",
-    "etcd": "2.1",
-    "scheduler": "3.3",
-    "node": "5.2",
-    "network": "5.9",
-}
 # The picture of a lesson on a phone, at 1366x650 and at 1920x1080.
 SIZES = [(390, 320), (896, 490), (1320, 920)]
 BUNDLE = """
@@ -39,14 +32,40 @@ const { outputFiles } = require('esbuild').buildSync({
 process.stdout.write(outputFiles[0].text);
 """
 CLICKABLE = "[...document.querySelectorAll('[data-see]')].map((each) => each.dataset.see)"
-COVERED = """() => {
-  const caption = document.querySelector('.turning').getBoundingClientRect();
-  const view = document.querySelector('.scroller').getBoundingClientRect();
-  return [...document.querySelectorAll('.things text')].filter((text) => {
-    const box = text.getBoundingClientRect();
-    return box.top < view.bottom && box.left < caption.right && caption.left < box.right
-      && box.top < caption.bottom && caption.top < Math.min(box.bottom, view.bottom);
-  }).map((text) => text.textContent);
+TEXTS_OUTSIDE = """async (figures) => {
+  document.body.innerHTML = figures;
+  await document.fonts.load('600 13px Inter');
+  return [...document.querySelectorAll('.figure text')]
+    .filter((text) => {
+      const frame = text.closest('.node')?.querySelector('rect') ?? text.closest('svg');
+      const [inner, outer] = [text, frame].map((each) => each.getBoundingClientRect());
+      return inner.left < outer.left - 1 || inner.right > outer.right + 1;
+    })
+    .map((text) => text.textContent);
+}"""
+COUNT_RESTING_FRAMES = """() => {
+  const frame = requestAnimationFrame.bind(globalThis);
+  globalThis.restingFrames = 0; // since the page last asked for a frame
+  globalThis.requestAnimationFrame = (draw) => { restingFrames = 0; return frame(draw); };
+  const count = () => { restingFrames += 1; frame(count); };
+  count();
+}"""
+RECORD_NEEDLESS_RESIZES = """picture => {
+  globalThis.wasResizedInVain = false;
+  new MutationObserver(([{ oldValue }]) => {
+    wasResizedInVain ||= oldValue === picture.getAttribute('viewBox');
+  }).observe(picture, { attributeFilter: ['viewBox'], attributeOldValue: true });
+}"""
+RECORD_LABELS = """layer => {
+  globalThis.labels = [];
+  new MutationObserver(() => labels.push(layer.textContent)).observe(layer, { childList: true });
+}"""
+RECORD_GLIDE = """pod => {
+  const animate = pod.animate.bind(pod);
+  pod.animate = (frames, options) => {
+    globalThis.glided ||= 'transform' in frames;
+    return animate(frames, options);
+  };
 }"""
 
 
@@ -67,12 +86,12 @@ def bare(chromium: Browser) -> Iterator[Page]:
     context.close()
 
 
-@pytest.mark.parametrize("number", sampled(WITH_ANSWERS, ONE_FOR_EACH_SCENE.values()))
+@pytest.mark.parametrize("number", sample(WITH_ANSWERS, every=8))
 def test_every_stop_is_readable_and_shows_what_it_names(number, bare: Page):
     problems = []
     for trial, point in lesson_stops(number):
         named = [name.replace(NEW, "pods/*") for name in point.get("names") or [point["of"]]]
-        shown = sample(trial, point.get("scene") or "cluster", point.get("focus", ""))
+        shown = scenes.sample(trial, point.get("scene") or "cluster", point.get("focus", ""))
         given = json.dumps({**shown, "named": list(filter(None, named))})
         for width, height in SIZES:
             found = bare.evaluate("([s, w, h]) => sceneProblems(JSON.parse(s), w, h)", [given, width, height])
@@ -83,7 +102,7 @@ def test_every_stop_is_readable_and_shows_what_it_names(number, bare: Page):
     assert not problems, "\n".join(problems)
 
 
-@pytest.mark.parametrize("number", sampled(TOURS, ["0.0"]))
+@pytest.mark.parametrize("number", sample(TOURS, every=5))
 def test_every_step_of_a_tour_is_readable_and_shows_what_it_names(number, bare: Page):
     problems, introduced = [], []
     for step, recorded in recorded_steps(number):
@@ -96,15 +115,9 @@ def test_every_step_of_a_tour_is_readable_and_shows_what_it_names(number, bare: 
     assert not problems, "\n".join(problems)
 
 
-def test_sample_has_a_lesson_for_each_scene():
-    assert ONE_FOR_EACH_SCENE.keys() == set(SCENES)
-    for scene, number in ONE_FOR_EACH_SCENE.items():
-        assert scene in {point.scene for point in catalogue.current().numbered(number).task.turning_points}
-
-
 def test_check_finds_text_that_is_too_long(bare: Page):
     trial, _ = next(lesson_stops("0.1"))
-    given = json.dumps({**sample(trial, "cluster"), "named": ["pods/shop/nothing"]})
+    given = json.dumps({**scenes.sample(trial, "cluster"), "named": ["pods/shop/nothing"]})
 
     assert bare.evaluate("s => sceneProblems(JSON.parse(s), 960, 710)", given) == [
         "pods/shop/nothing is not drawn"
@@ -113,48 +126,80 @@ def test_check_finds_text_that_is_too_long(bare: Page):
     assert "leaves its shape" in " ".join(bare.evaluate("textProblems(document.querySelector('svg'))"))
 
 
+def test_render_touches_only_what_has_changed(bare: Page):
+    changes = bare.evaluate(
+        """() => {
+        const item = (key, x) => ({ tag: 'g', key, attributes: { 'data-x': x }, children: [`item ${key}`] });
+        const list = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+        render(list, [item('a', 1), item('b', 1), item('c', 1)]);
+        const [a, b, c] = list.children;
+        const observer = new MutationObserver(() => {});
+        observer.observe(list, { childList: true, attributes: true, characterData: true, subtree: true });
+        render(list, [item('a', 1), item('b', 1), item('c', 1)]);
+        const idle = observer.takeRecords().length;
+        render(list, [null, item('b', 1), false, item('c', 2)]);
+        const changed = observer.takeRecords().length;
+        return [idle, changed, list.children[0] === b, list.children[1] === c, list.contains(a)];
+    }"""
+    )
+
+    assert changes == [0, 2, True, True, False]
+
+
 def test_caption_covers_nothing_and_its_subject_is_in_view(site, page):
-    stage = open_new(page, site)
-    stage.inject("power_off", "worker-4")
+    stage = open_tape(page, site, {CUT_AT: "fault power_off machine=worker-4"}, until=CUT_AT + 30)
     stage.run_to("Unknown")
-    assert page.evaluate(COVERED) == []
+    assert stage.find_texts_under_caption() == []
 
     resize(page, **PHONE)
 
-    expect(stage.root.locator(".named[data-see='machines/worker-4']")).to_be_in_viewport()
-    assert page.evaluate(COVERED) == []
+    stage.expect_marked("machines/worker-4", "named")
+    expect(stage.machine("worker-4")).to_be_in_viewport()
+    assert stage.find_texts_under_caption() == []
 
 
-def test_pod_glides_to_its_place_in_the_next_scene(site, new_page):
-    page = new_page(reduced_motion="no-preference")
-    stage = open_new(page, site)
-    stage.pause()
-    pod = stage.root.locator("[data-see^='pods/shop/db-']")
-    pod.click()
-    pod.evaluate(
-        """pod => {
-          const animate = pod.animate.bind(pod);
-          pod.animate = (frames, options) => {
-            globalThis.glided ||= 'transform' in frames;
-            return animate(frames, options);
-          };
-        }"""
+def test_picture_moves_only_while_something_happens(site, new_page):
+    stage = open_new(new_page(reduced_motion="no-preference"), site)
+
+    watch_the_dots_move_without_a_layout(stage)
+    watch_a_request_travel_with_its_label(stage)
+    pause_and_see_no_frames_drawn(stage)
+    watch_a_pod_glide_into_the_next_scene(stage)
+
+
+def watch_the_dots_move_without_a_layout(stage: Stage) -> None:
+    expect(stage.moving_dots.first).to_be_attached()
+    stage.part("picture").evaluate(RECORD_NEEDLESS_RESIZES)
+    stage.wait_for_time(stage.now + 1)
+    assert not stage.page.evaluate("wasResizedInVain")
+    stage.until(
+        "() => !document.querySelector('[data-part=picture]').getAnimations({ subtree: true }).length"
     )
-    stage.press("scene:objects")
 
+
+def watch_a_request_travel_with_its_label(stage: Stage) -> None:
+    stage.part("messages").evaluate(RECORD_LABELS)
+    stage.send(do="kubectl", id="", line="create configmap greeting")
+    stage.until("() => labels.some((text) => text.includes('create configmaps'))")
+    expect(stage.drawing).to_contain_text("create ConfigMap")
+
+
+def pause_and_see_no_frames_drawn(stage: Stage) -> None:
+    stage.pause()
+    stage.page.evaluate(COUNT_RESTING_FRAMES)
+    stage.until("() => restingFrames >= 60 && !document.getAnimations().length")
+
+
+def watch_a_pod_glide_into_the_next_scene(stage: Stage) -> None:
+    pod = stage.things("pods/shop/db-")
+    pod.click()
+    pod.evaluate(RECORD_GLIDE)
+    stage.press("scene:objects")
     stage.until("() => globalThis.glided")
 
 
-def test_request_of_kubectl_travels_with_a_label(site, new_page):
-    page = new_page(reduced_motion="no-preference")
-    stage = open_new(page, site)
-    stage.root.locator("[data-part='messages']").evaluate(
-        """layer => {
-          globalThis.labels = [];
-          new MutationObserver(() => labels.push(layer.textContent)).observe(layer, { childList: true });
-        }"""
-    )
-    stage.send(do="kubectl", id="", line="create configmap greeting")
+def test_no_text_of_a_figure_is_wider_than_its_box(site, page):
+    """Graphviz cannot measure the font of the page."""
+    page.goto(f"{site.address}/sign-in/")
 
-    stage.until("() => labels.some((text) => text.includes('create configmaps'))")
-    expect(stage.root.locator(".things")).to_contain_text("create ConfigMap")
+    assert page.evaluate(TEXTS_OUTSIDE, "".join(map(figure_svg, FIGURES))) == []

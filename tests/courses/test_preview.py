@@ -1,4 +1,4 @@
-"""The preview of a lesson follows its file. tests/browser/test_preview.py tests the command and the page."""
+"""The preview of a lesson follows its file. tests/browser/test_authoring.py tests its command and page."""
 
 import shutil
 

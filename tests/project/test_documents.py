@@ -103,7 +103,8 @@ def test_every_name_in_a_document_about_the_code_is_defined(document):
 
 
 @pytest.mark.slow
-def test_every_pitfall_of_lti_names_tests_that_exist():
-    quoted, _paths = words_of("docs/explanation/lti.md")
+@pytest.mark.parametrize("document", ["docs/explanation/lti.md", "docs/explanation/testing.md"])
+def test_every_test_in_a_document_exists(document):
+    quoted, _paths = words_of(document)
 
     assert not sorted({word for word in quoted if word.startswith("test_")} - defined_names())

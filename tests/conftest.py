@@ -55,13 +55,17 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     )
 
 
+@pytest.hookimpl(tryfirst=True)  # before the plugin of Hypothesis reads its seed
 def pytest_configure(config: pytest.Config) -> None:
-    """Hypothesis tries new examples only with --exhaustive, and never fails because the machine is busy."""
+    """The offset is the seed of Hypothesis, except with --exhaustive, which tries new examples each time.
+    Hypothesis never fails because the machine is busy."""
     sampling.is_exhaustive = config.getoption("--exhaustive")
     sampling.offset = config.getoption("--sample-offset")
+    if not sampling.is_exhaustive and config.option.hypothesis_seed is None:
+        config.option.hypothesis_seed = sampling.offset
     hypothesis.settings.register_profile(
         "k8sarch",
-        derandomize=not sampling.is_exhaustive,
+        derandomize=False,  # its default with CI=true would override the seed
         deadline=None,
         suppress_health_check=[hypothesis.HealthCheck.too_slow],
     )

@@ -15,7 +15,7 @@ jobs:
     container:
       image: debian:12
       options: --init --shm-size=2g
-    timeout-minutes: 40
+    timeout-minutes: 60 # the budget of .ci/run is 40
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates python3
       - uses: actions/checkout@v4

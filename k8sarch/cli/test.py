@@ -3,7 +3,7 @@
     python3 manage.py test                               the quick tests, which need only Python
     python3 manage.py test --all                         also the slow tests, lint and PostgreSQL
     python3 manage.py test --slow                        only what --all adds
-    python3 manage.py test --exhaustive                  like --all, with all cases instead of fixed samples
+    python3 manage.py test --exhaustive                  like --all, with all cases instead of samples
     python3 manage.py test --postgresql                  the tests that depend on the database, on PostgreSQL
     python3 manage.py test k8sarch/cluster/etcd/raft.py  the tests of a source file or folder
 

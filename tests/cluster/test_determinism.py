@@ -14,7 +14,7 @@ from k8sarch.cluster.kernel.clock import minutes, ms, seconds
 from k8sarch.cluster.kernel.journal import Change, Journal
 from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.cluster.tape import Tape, parse_tape
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 
 ROOT = Path(__file__).parents[2]
 SPEC = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)
@@ -37,8 +37,10 @@ BUSY = Tape(
     ),
 )
 BUSY_END = minutes(3)
-CHECKPOINTS = (ms(930), seconds(50) + ms(1), seconds(100) + ms(3), seconds(125))
-MORE_CHECKPOINTS = (ms(1), seconds(4), seconds(31), seconds(101))
+CHECKPOINTS = (
+    *(ms(1), ms(930), seconds(4), seconds(31)),
+    *(seconds(50) + ms(1), seconds(100) + ms(3), seconds(101), seconds(125)),
+)
 IN_ANOTHER_PROCESS = """
 import sys
 from k8sarch.cluster.tape import parse_tape
@@ -93,13 +95,13 @@ def before_each_command() -> list[bytes]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("hash_seed", sampled(("0", "1", "4242"), ("0", "1")))
+@pytest.mark.parametrize("hash_seed", sample(("0", "1", "4242"), every=3))
 def test_digest_is_independent_of_the_hash_seed(hash_seed, busy):
     assert digest_elsewhere(BUSY, BUSY_END, hash_seed) == busy[1]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("at", sampled(CHECKPOINTS + MORE_CHECKPOINTS, CHECKPOINTS))
+@pytest.mark.parametrize("at", sample(CHECKPOINTS, every=3))
 def test_run_from_a_checkpoint_equals_an_uninterrupted_run(at, busy):
     cluster = Cluster.from_checkpoint(BUSY.play(at).checkpoint())
 
@@ -127,7 +129,7 @@ def test_digest_depends_on_the_seed(busy):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("place", sampled(range(len(BUSY.lines)), (7,)))
+@pytest.mark.parametrize("place", sample(range(len(BUSY.lines)), every=10))
 def test_digest_depends_on_every_command(place, busy, before_each_command):
     without = Tape(SPEC, BUSY.lines[:place] + BUSY.lines[place + 1 :])
     cluster = Cluster.from_checkpoint(before_each_command[place])

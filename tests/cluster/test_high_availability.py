@@ -14,7 +14,7 @@ from k8sarch.cluster.commands import parse_command
 from k8sarch.cluster.kernel.clock import Duration, minutes, seconds
 from tests.support.clusters import started_cluster
 from tests.support.invariants.availability import DEPLOYED_WITHIN, EXCEPTIONS, SETTLED_WITHIN
-from tests.support.sampling import sampled
+from tests.support.sampling import mark_slow, sample
 
 SPEC = ClusterSpec(control_planes=3, workers=2, zones=1, seed=9, rate=0)
 START = seconds(40)
@@ -80,17 +80,10 @@ def take_writes(cluster: Cluster) -> list[ObjectStored]:
 
 
 QUICK = [f"kill_process machine={LEADER} process=etcd", f"freeze machine={LEADER} process=api-server"]
-SLOW = [line for line in list_faults() if line.split()[1] in (f"machine={LEADER}", "machine=worker-1")][::6]
+SLOW = [line for line in list_faults() if line not in QUICK]
 
 
-@pytest.mark.parametrize(
-    "fault",
-    [
-        *QUICK,
-        *(pytest.param(line, marks=pytest.mark.slow) for line in SLOW if line not in QUICK),
-        *sampled([line for line in list_faults() if line not in (*QUICK, *SLOW)], ()),
-    ],
-)
+@pytest.mark.parametrize("fault", [*QUICK, *mark_slow(sample(SLOW, every=17))])
 def test_one_fault_does_not_harm_the_other_nodes(fault):
     outcome = play_fault(fault)
 

@@ -12,12 +12,12 @@ from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.explain.script import PLACEHOLDER
 from k8sarch.explain.view import ClusterView
 from tests.support.invariants.cluster import Invariants
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 
 pytestmark = pytest.mark.slow
 
 SETTLED = seconds(60)
-SEEDS = sampled((1, 5, 9), (1,))
+SEEDS = sample((1, 5, 9), every=3)
 
 
 class Played:

@@ -26,9 +26,8 @@ def test_planted_bug_is_found(bug, monkeypatch):
 
 @pytest.mark.parametrize(
     ("seed", "storm", "recovery"),
-    sorted({(bug.seeds[0], bug.storm, bug.recovery) for bug in BUGS if not bug.kinds}),
+    sample(sorted({(bug.seeds[0], bug.storm, bug.recovery) for bug in BUGS if not bug.kinds}), every=3),
 )
-@pytest.mark.exhaustive
 def test_run_without_a_planted_bug_has_no_violations(seed, storm, recovery):
     """The runs with workloads are among those of test_swarm.py."""
     assert run(seed, storm, recovery).violations == []

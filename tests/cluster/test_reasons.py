@@ -1,7 +1,7 @@
 """Every pod that is created or deleted in the swarm's tapes has a command as its cause, and does not come or
 go at that instant without this command.
 
-By default only a few seeds and samples run. `--seeds 24` is the whole measurement: 500 pod events, each
+By default only a few pod events are replayed. `--seeds 24` is the whole measurement: 500 pod events, each
 replayed without its command and, for comparison, without another line. See tests/support/reasons.py.
 """
 
@@ -11,12 +11,13 @@ import pytest
 
 from k8sarch.cluster.tape import Tape
 from tests.support.reasons import PodEvent, another_line, draw_sample, outcome, pod_events_of, storm_of
+from tests.support.sampling import sample
 from tests.support.swarm import start_pool
 
 pytestmark = pytest.mark.slow
 
 DEFAULT_SEEDS = (6, 8)
-DEFAULT_DRAWS, DRAWS = 10, 500
+DRAWS_PER_DEFAULT_SEED, DRAWS = 6, 500
 GONE_LEAST = 0.98
 
 # Pod events that stand without the command that their chain names, and why that is as it should be:
@@ -40,17 +41,22 @@ def compared(event: PodEvent, tape: Tape, has_control: bool) -> tuple[PodEvent, 
     )
 
 
-@pytest.mark.exhaustive
 def test_pod_changes_disappear_without_the_command_named_as_their_cause(request, capsys):
     requested = request.config.getoption("--seeds")
-    seeds = range(1, requested + 1) if requested else DEFAULT_SEEDS
+    seeds = range(1, requested + 1) if requested else sample(DEFAULT_SEEDS, every=2)
     with start_pool(4 if requested else 1) as pool:
         runs = list(pool.map(measured, seeds))
         tapes = {seed: tape for seed, tape, _ in runs}
         events = [event for _, _, found in runs for event in found]
-        sample = draw_sample(events, DRAWS if requested else DEFAULT_DRAWS)
+        if requested:
+            drawn = draw_sample(events, DRAWS)
+        else:
+            drawn = [
+                event for _, _, of_seed in runs for event in draw_sample(of_seed, DRAWS_PER_DEFAULT_SEED)
+            ]
+            drawn = sample(drawn, every=3, within=2)
         compare = partial(compared, has_control=bool(requested))  # the control is only printed
-        results = list(pool.map(compare, sample, [tapes[event.seed] for event in sample], chunksize=2))
+        results = list(pool.map(compare, drawn, [tapes[event.seed] for event in drawn], chunksize=2))
 
     without_command = [each for each in events if each.line == -2]
     late = [each for each in events if each.line == -1 and each.at > tapes[each.seed].lines[0][0]]

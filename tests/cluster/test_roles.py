@@ -9,7 +9,7 @@ from k8sarch.cluster import Cluster, ClusterSpec, CommandError, SpecError, parse
 from k8sarch.explain import ClusterView
 from k8sarch.explain.scenes import node
 from k8sarch.explain.scenes.role import build_role_tables
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 
 pytestmark = pytest.mark.slow
 
@@ -116,7 +116,7 @@ def test_component_decides_nothing_while_the_learner_thinks(name):
     assert next_move(cluster) == expected
 
 
-@pytest.mark.parametrize("name", sampled(CLUSTERS, [KUBELET]))
+@pytest.mark.parametrize("name", sample(CLUSTERS, every=4))
 def test_every_move_is_wrong_or_leads_to_the_end(name):
     for _, saved in turns(name):
         cluster = Cluster.from_checkpoint(saved)

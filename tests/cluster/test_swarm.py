@@ -10,24 +10,30 @@ from collections import Counter
 import pytest
 
 from k8sarch.cluster.kernel.clock import minutes
-from tests.support import sampling
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 from tests.support.swarm import RECOVERY, STORM, run, start_pool
 from tests.support.workloads import KINDS
 
 pytestmark = pytest.mark.slow
 
 # A minute of computing. With the two kinds of storms below, these are enough for everything rare to happen,
-# most of it more than once. CI plays the first.
+# most of it more than once.
 DEFAULT_SEEDS = (8, 10, 15, 19, 21, 40)
-# Seeds of shorter storms with workloads of all kinds. Together every controller has something to do. CI
-# plays the first.
+# Seeds of shorter storms with workloads of all kinds. Together every controller has something to do.
 WORKLOAD_SEEDS, WORKLOAD_STORM = (2, 29), minutes(8)
 NO_KUBELETS_SEED, NO_KUBELETS_STORM = 32, minutes(6)  # with impairments, during which no node is ready
 LONG_RECOVERY = minutes(20)  # of a hunt: longer than every back-off
 STRIDE = 32  # of a hunt: a third faster than a check after every event, and it finds every planted bug
-# Seeds whose failure no story repeats → the minutes of storm that it needs. Each was a pod without a cause.
-FOUND = {1370: 2, 1412: 14, 1424: 7, 1481: 33, 1639: 33}
+# Seeds whose failure no story repeats → the run that shows it. Each was a pod without a cause.
+FOUND = {
+    1370: {"storm": minutes(2)},
+    1412: {"storm": minutes(14)},
+    1424: {"storm": minutes(7)},
+    1481: {"storm": minutes(33)},
+    1639: {"storm": minutes(33)},
+    # The Job of a CronJob, after the only API server restarted
+    93: {"recovery": LONG_RECOVERY, "impairs": True},
+}
 REPORTED_MAX = 5  # failures that are reported in full
 
 # What happened in no run was tested by no run. (A snapshot is installed in none of these: no storm keeps a
@@ -89,14 +95,16 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
     requested, first = request.config.getoption("--seeds"), request.config.getoption("--first-seed")
     storm = minutes(request.config.getoption("--minutes"))
     if requested:
+        has_all_seeds = requested >= max(DEFAULT_SEEDS)
         runs = [
             (seed, storm, LONG_RECOVERY, tuple(KINDS), STRIDE, True, True)
             for seed in range(first, first + requested)
         ]
     else:
-        seeds = DEFAULT_SEEDS if sampling.is_exhaustive else DEFAULT_SEEDS[:1]
+        seeds = sample(DEFAULT_SEEDS, every=6)
+        has_all_seeds = len(seeds) == len(DEFAULT_SEEDS)
         runs = [(seed, storm, RECOVERY, (), 1, False, True) for seed in seeds]
-        seeds = WORKLOAD_SEEDS if sampling.is_exhaustive else WORKLOAD_SEEDS[:1]
+        seeds = sample(WORKLOAD_SEEDS, every=2)
         runs += [
             (seed, min(storm, WORKLOAD_STORM), RECOVERY, tuple(KINDS), 1, False, False) for seed in seeds
         ]
@@ -116,21 +124,15 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
     assert not failures, f"{len(failures)} of {len(runs)} seeds break:\n" + "\n".join(
         each.report() for each in failures[:REPORTED_MAX]
     )
-    has_all_seeds = requested >= max(DEFAULT_SEEDS) if requested else sampling.is_exhaustive
     if storm >= STORM and has_all_seeds:
         assert not [name for name in RARE + RARE_WITH_WORKLOADS if not ledger[name]], (
             "these never happened: draw storms in which they do"
         )
 
 
-@pytest.mark.parametrize("seed", sampled(FOUND, (1370,)))
+@pytest.mark.parametrize("seed", sample(FOUND, every=6))
 def test_seed_that_once_failed_passes(seed):
-    assert run(seed, minutes(FOUND[seed]), RECOVERY, tuple(KINDS), STRIDE).violations == []
-
-
-@pytest.mark.exhaustive
-def test_job_of_a_cron_job_has_a_cause_after_the_only_api_server_restarted():
-    assert run(93, STORM, LONG_RECOVERY, tuple(KINDS), STRIDE, impairs=True).violations == []
+    assert run(seed, kinds=tuple(KINDS), stride=STRIDE, **FOUND[seed]).violations == []
 
 
 def test_invariants_hold_on_impaired_machines():

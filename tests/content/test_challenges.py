@@ -13,7 +13,7 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks.experiments import Metric, Recording
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage.cache import cache
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 from tests.support.sandboxes import wait_for_jobs
 
 NUMBERS = [lesson.number for lesson in catalogue.current().lessons if challenge_of(lesson)]
@@ -27,10 +27,13 @@ def test_every_module_ends_with_a_challenge():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", sampled(NUMBERS, ("1.7", "3.5", "9.6")))
+@pytest.mark.parametrize("number", NUMBERS)
 def test_reference_passes_while_nothing_a_wrong_design_and_a_cheat_fail(number):
+    """The right designs are always played, and the others for a sample of the challenges."""
     challenge = challenge_of(catalogue.current().numbered(number))
-    names = {"solution", "cheat", "nothing", "wrong"}
+    names = {"solution"}
+    if number in sample(NUMBERS, every=3):
+        names |= {"cheat", "nothing", "wrong"}
 
     results = prove(challenge.variant, {*names, "another"}, challenge)
 

@@ -1,7 +1,6 @@
 """Every exercise: its solutions pass, and doing nothing and a plausible wrong repair fail.
 
-By default the first cause of every exercise is played, and the later causes of some. `--exhaustive` plays all
-causes, also with other values, and plays the general shortcuts in every exercise.
+Every cause is always played. Variants with other values, and the general shortcuts, are sampled.
 """
 
 import pytest
@@ -9,17 +8,16 @@ import pytest
 from courses import catalogue
 from courses.catalogue import exercises
 from courses.catalogue.document import LessonError
-from courses.catalogue.proofs import find_problems, prove
+from courses.catalogue.proofs import find_problems
 from courses.catalogue.variant import VARIANTS
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.projection import why
-from tests.support import sampling
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 
 IN_LESSONS = {each.number: each.task for each in catalogue.current().lessons if each.variant}
-WITH_SHORTCUTS = ("publish-on-a-port", "restore-etcd", "rights-for-a-program", "service-does-not-answer")
-WITH_LATER_CAUSES = (*WITH_SHORTCUTS, "pod-does-not-start", "node-not-ready", "8.1", "8.5", "8.10")
+# By the slug of a practice task or the number of a lesson
+EXERCISES = {**exercises.practice(), **{number: task.exercise for number, task in IN_LESSONS.items()}}
 SMALL = """
 cluster: {workers: 1}
 values: {name: [first, second]}
@@ -34,34 +32,27 @@ solution: [kubectl label configmap <name> a=b]
 """
 
 
-def practice_cases():
-    """Yield the slug and the number of each variant to play."""
-    for slug, exercise in exercises.practice().items():
-        for number in exercise.samples:
-            is_in_sample = number == 0 or (slug in WITH_LATER_CAUSES and number < len(exercise.causes))
-            yield pytest.param(slug, number, marks=() if is_in_sample else pytest.mark.exhaustive)
+def list_variants() -> list[tuple[str, int]]:
+    """Return the name of the exercise and the number of each variant to play."""
+    variants = []
+    for name, exercise in EXERCISES.items():
+        numbers = {*exercise.samples, 4, 5} if name in IN_LESSONS else exercise.samples
+        variants += [(name, number) for number in sorted(numbers)]
+    return variants
 
 
-def lesson_cases():
-    """Yield the number of the lesson and of each variant to play. tests/content/test_lessons.py plays variant
-    0, but not its shortcuts."""
-    for lesson_number, task in IN_LESSONS.items():
-        for number in sorted({*task.exercise.samples, 4, 5}):
-            is_in_sample = lesson_number in WITH_LATER_CAUSES and 0 < number < len(task.exercise.causes)
-            yield pytest.param(lesson_number, number, marks=() if is_in_sample else pytest.mark.exhaustive)
-
-
-def prove_sample(variant, *, plays_shortcuts: bool) -> list[str]:
-    """Return the problems of a variant. Without --exhaustive, a later cause plays only its solution."""
-    if sampling.is_exhaustive or variant.number == 0:
-        return find_problems(variant, plays_shortcuts=plays_shortcuts or sampling.is_exhaustive)
-    return [str(result) for result in prove(variant, ["solution"]) if not result.is_expected]
+ALL_VARIANTS = list_variants()
+CAUSES = [(name, number) for name, number in ALL_VARIANTS if number < max(1, len(EXERCISES[name].causes))]
+WITH_OTHER_VALUES = sample([variant for variant in ALL_VARIANTS if variant not in CAUSES], every=7)
+WITH_SHORTCUTS = sample(ALL_VARIANTS, every=45)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("slug", "number"), list(practice_cases()))
-def test_only_a_real_solution_passes_a_practice_task(slug, number):
-    assert prove_sample(exercises.find(slug).variant(number), plays_shortcuts=slug in WITH_SHORTCUTS) == []
+@pytest.mark.parametrize(("name", "number"), sorted({*CAUSES, *WITH_OTHER_VALUES, *WITH_SHORTCUTS}))
+def test_only_a_real_solution_passes(name, number):
+    variant = EXERCISES[name].variant(number)
+
+    assert find_problems(variant, plays_shortcuts=(name, number) in WITH_SHORTCUTS) == []
 
 
 def test_every_practice_task_is_complete_and_has_variants():
@@ -87,15 +78,7 @@ def test_at_least_20_practice_tasks_have_a_second_solution():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("lesson_number", "number"), list(lesson_cases()))
-def test_only_a_real_solution_passes_the_exercise_of_a_lesson(lesson_number, number):
-    variant = IN_LESSONS[lesson_number].exercise.variant(number)
-
-    assert prove_sample(variant, plays_shortcuts=False) == []
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("number", sampled(IN_LESSONS, ("8.1", "8.9", "8.12")))
+@pytest.mark.parametrize("number", sample(IN_LESSONS, every=4))
 def test_exercise_of_a_lesson_stays_open_and_can_be_solved_late_and_after_detours(number):
     variant = IN_LESSONS[number].variant
     detours = ("kubectl create namespace mine", "kubectl delete pod typo", "run 330s")

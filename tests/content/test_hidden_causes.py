@@ -32,11 +32,11 @@ from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 from tests.courses.sockets import open_socket
-from tests.support import sampling
 from tests.support.access import MESSAGES, OF_REPORT, PAGES, SOCKETS, Page
 from tests.support.access_world import World, copy_client, create_world, fill_route, url_patterns
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.gateway import fetch_kubeconfig, request
+from tests.support.sampling import sample
 from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -135,6 +135,7 @@ def told(text: str, lessons: list[Lesson]) -> list[str]:
 def page_leaks(world: World, records: dict[Lesson, SandboxRecord]) -> Iterator[str]:
     """Ask for every URL as the learner, and for those of lessons also as a learner with an account."""
     hidden = hidden_lessons()
+    read_with_account = sample(hidden, every=4)
     for verb in ("get", "post"):  # some forms close the sandbox
         for name, route in url_patterns(get_resolver()):
             page = PAGES.get(name)
@@ -145,7 +146,7 @@ def page_leaks(world: World, records: dict[Lesson, SandboxRecord]) -> Iterator[s
             for lesson in hidden if is_of_text else records if is_of_lesson else [world.lesson]:
                 of_lesson = replace(world, lesson=lesson, module=lesson.module_slug)
                 of_lesson.sandbox = records.get(lesson, world.sandbox)
-                with_account = is_of_text and (lesson in records or sampling.is_exhaustive)
+                with_account = is_of_text and lesson in read_with_account
                 for person in ("learner", "account") if with_account else ("learner",):
                     with transaction.atomic():
                         # Without its own `fills`, which would solve the incident.

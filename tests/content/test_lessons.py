@@ -1,5 +1,5 @@
 """Every lesson is played: its answer passes, doing nothing does not, and its wrong answer fails with a
-reason. Without `--exhaustive`, the last two are played for some lessons.
+reason. The last two need runs of their own, and are played for a sample of the lessons.
 
 The tests also check its predictions, its causal chain, the shapes and hints that it names, and the durations
 in its text. They share the runs of a lesson, so another question costs nothing, but another way does.
@@ -36,7 +36,7 @@ from k8sarch.sandbox.projection.commands import is_offered
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.protocol.commands import build_command
 from k8sarch.sandbox.protocol.requests import RunLine
-from tests.support.sampling import sampled
+from tests.support.sampling import mark_slow, sample
 
 LESSONS = catalogue.current().lessons
 WITH_ANSWER = [lesson for lesson in LESSONS if lesson.task and lesson.task.answer]
@@ -47,7 +47,7 @@ CASES = [
     for lesson in WITH_ANSWER
 ]
 IDLE = ("run 120s",)
-for_some_lessons = pytest.mark.lesson_sample(*QUICK, *NUMBERS[::4])  # these tests need a run of their own
+SOME_NUMBERS = [*QUICK, *mark_slow(sample([number for number in NUMBERS if number not in QUICK], every=4))]
 SEED = "a" * 32
 
 
@@ -207,19 +207,30 @@ def test_answer_passes(lesson):
     assert instants == sorted(instants) and len(instants) == len(lesson.task.parts)
 
 
-@for_some_lessons
-def test_doing_nothing_completes_no_part(lesson):
-    [first] = played(lesson, IDLE)["parts"]
+@pytest.mark.parametrize("number", SOME_NUMBERS)
+def test_doing_nothing_achieves_nothing(number):
+    lesson = catalogue.current().numbered(number)
 
+    verdict = played(lesson, IDLE)
+
+    [first] = verdict["parts"]
     assert first["state"] in ("todo", "working") and first["message"] and first["at"] is None
+    if lesson.predict:
+        assert verdict["measured"] == {}
+    if lesson.explain and lesson.module_slug != "on-call":  # there the fault is older than the learner
+        assert cards_of(lesson, IDLE) is None
 
 
-@for_some_lessons
-def test_wrong_answer_fails_with_a_reason(lesson):
+@pytest.mark.parametrize("number", SOME_NUMBERS)
+def test_wrong_answer_fails_with_a_reason(number):
+    lesson = catalogue.current().numbered(number)
+
     verdict = played(lesson, lesson.task.wrong)
 
     assert not verdict["passed"]
     assert len(verdict["parts"][-1]["message"].split()) >= 3
+    if lesson.predict:
+        assert "number" not in verdict["measured"]
 
 
 @pytest.mark.lesson_has("incident")
@@ -230,7 +241,7 @@ def test_incident_answer_earns_every_mark(lesson):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", sampled(NUMBERS, NUMBERS[::12]))
+@pytest.mark.parametrize("number", sample(NUMBERS, every=12))
 def test_answer_without_its_last_command_fails(number):
     lesson = catalogue.current().numbered(number)
     acts = [index for index, line in enumerate(lesson.task.answer) if not line.startswith("run ")]
@@ -238,12 +249,6 @@ def test_answer_without_its_last_command_fails(number):
     shorter = ("solved",) if lesson.variant else lesson.task.answer[: acts[-1]]
 
     assert not played(lesson, shorter)["passed"]
-
-
-@for_some_lessons
-@pytest.mark.lesson_has("predict")
-def test_doing_nothing_measures_no_prediction(lesson):
-    assert played(lesson, IDLE)["measured"] == {}
 
 
 @pytest.mark.lesson_has("predict")
@@ -284,14 +289,6 @@ def test_every_duration_in_a_lesson_without_an_answer_has_a_source():
     for lesson in LESSONS:
         if lesson not in WITH_ANSWER:
             assert find_unproven(lesson, ()) == [], lesson.number
-
-
-@for_some_lessons
-@pytest.mark.lesson_has("predict")
-def test_wrong_answer_measures_no_number(lesson):
-    measured = played(lesson, lesson.task.wrong)["measured"]
-
-    assert "number" not in measured, measured
 
 
 @pytest.mark.slow
@@ -496,13 +493,6 @@ def test_cards_use_short_names_of_pods(lesson):
 @pytest.mark.lesson_has("explain")
 def test_cards_are_stable_per_learner(lesson):
     assert cards_of(lesson, lesson.task.answer) == cards_of(lesson, lesson.task.answer)
-
-
-@for_some_lessons
-@pytest.mark.lesson_has("explain")
-def test_cards_need_an_experiment(lesson):
-    if lesson.module_slug != "on-call":  # there the fault is older than the learner
-        assert cards_of(lesson, IDLE) is None
 
 
 def test_card_order_differs_between_learners():

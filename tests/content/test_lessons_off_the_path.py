@@ -4,8 +4,8 @@ Each action comes too early, too late, twice and at every stop. The learner also
 the lesson names, and causes an unrelated fault in each part. Every status line on the way must be true, and
 every run must end with the task done, after going back if the page offers that.
 
-By default a fixed sample of the lessons and of their deviations is played. `--exhaustive` plays everything.
-An exercise has no path to leave; see tests/content/test_exercises.py.
+Both the lessons and their deviations are sampled. An exercise has no path to leave; see
+tests/content/test_exercises.py.
 """
 
 import pytest
@@ -13,15 +13,12 @@ import pytest
 from courses import catalogue
 from courses.learning.consumers import questions_of
 from tests.support.learner import DeadEnd, Learner, is_wait
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 from tests.support.status_lines import Truth, false_sentence
 
-EVERY = 37  # the sample has one deviation in so many
 LESSONS = [
     each for each in catalogue.current().lessons if each.task and each.task.answer and not each.variant
 ]
-SAMPLE_NUMBERS = "0.1 1.1 1.2 1.5 2.1 2.2 3.4 4.1 5.1 5.2 5.7 6.1 6.2 7.1 9.3"
-SAMPLE = [lesson for lesson in LESSONS if lesson.number in SAMPLE_NUMBERS.split()]
 
 
 def read_status_line(learner: Learner, state: dict) -> None:
@@ -31,13 +28,6 @@ def read_status_line(learner: Learner, state: dict) -> None:
         raise DeadEnd(f"step {len(learner.passed) + 1} at {learner.now / 1e6:.3f} s is not true: {false}")
     if state["state"] == "missed" and (state["at"] is None or "You " not in state["message"]):
         raise DeadEnd(f"it does not say what the learner did: {state}")
-
-
-def test_sample_uses_every_check():
-    """Each check writes its own status lines."""
-    sampled_checks = {part.check for lesson in SAMPLE for part in lesson.task.judged}
-
-    assert sampled_checks == {part.check for lesson in LESSONS for part in lesson.task.judged}
 
 
 @pytest.mark.parametrize(
@@ -58,12 +48,10 @@ def test_false_or_unknown_sentence_is_noticed(sentence):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("lesson", sampled(LESSONS, SAMPLE), ids=lambda lesson: lesson.number)
-def test_every_path_ends_well(lesson, request):
+@pytest.mark.parametrize("lesson", sample(LESSONS, every=4), ids=lambda lesson: lesson.number)
+def test_every_path_ends_well(lesson):
     learner = Learner(lesson, read_status_line)
-    deviations = list(learner.deviations())
-    if not request.config.getoption("--exhaustive"):
-        deviations = deviations[LESSONS.index(lesson) % EVERY :: EVERY]
+    deviations = sample(learner.deviations(), every=37, within=4, shift=LESSONS.index(lesson))
     problems = []
 
     for deviation in deviations:
@@ -76,7 +64,7 @@ def test_every_path_ends_well(lesson, request):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("lesson", sampled(LESSONS, SAMPLE[::3]), ids=lambda lesson: lesson.number)
+@pytest.mark.parametrize("lesson", sample(LESSONS, every=10), ids=lambda lesson: lesson.number)
 def test_learner_who_acts_at_the_first_stop_gets_the_result_and_the_cards(lesson):
     """The clock stays paused after the last stop, so everything must have been measured by then."""
     learner = Learner(lesson, read_status_line)

@@ -9,11 +9,14 @@ from courses.catalogue.lesson_file import read_block
 from k8sarch.cluster import Cluster
 from k8sarch.sandbox.limits import RUN_FRAMES_MAX
 from k8sarch.sandbox.storage.cache import cache
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 
 SLIDERS = {each.name: (lesson, each) for lesson in catalogue.current().lessons for each in lesson.sliders}
 CASES = [" ".join((name, *position)) for name, (_, each) in SLIDERS.items() for position in each.positions]
-SAMPLE = [" ".join((name, *each.solutions[0])) for name, (_, each) in SLIDERS.items()]
+SOLUTIONS = [
+    " ".join((name, *position)) for name, (_, each) in SLIDERS.items() for position in each.solutions
+]
+OTHER_POSITIONS = [case for case in CASES if case not in SOLUTIONS]
 ADDRESS = "/sliders/limit-and-cache/"
 SMALLEST = """\
 ask: How many?
@@ -29,7 +32,7 @@ because: Two.
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("case", sampled(CASES, SAMPLE))
+@pytest.mark.parametrize("case", [*SOLUTIONS, *sample(OTHER_POSITIONS, every=33)])
 def test_run_shows_what_the_lesson_claims(case):
     name, *position = case.split()
     lesson, slider = SLIDERS[name]

@@ -57,6 +57,7 @@ from k8sarch.explain.script import parse_step
 from k8sarch.sandbox.engine.host.host import host
 from tests.support.exams import EXERCISE
 from tests.support.lms import Visitor
+from tests.support.sampling import only_if_exhaustive
 
 pytestmark = pytest.mark.django_db(transaction=True)
 FIRST_CLASS = datetime(2025, 10, 6, 10, tzinfo=ZoneInfo("Europe/Berlin"))  # summer time ends in week 3
@@ -323,8 +324,7 @@ class Term:
         assert list(map(count, urls)) == of_all and all(of_all)
 
 
-@pytest.mark.exhaustive
-@pytest.mark.parametrize("case", CASES)
+@pytest.mark.parametrize("case", ["small", *only_if_exhaustive(["large", "complete"])])
 async def test_a_term_ends_with_the_same_grades_in_the_export_and_in_the_lms(case, lms, monkeypatch):
     monkeypatch.setattr(timezone, "datetime", Clock)
     Clock.shown = FIRST_CLASS - DAY

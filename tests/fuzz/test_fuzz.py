@@ -12,7 +12,7 @@ from random import Random
 
 import pytest
 
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 
 from .cases import CASES
 from .entrances import ENTRANCES
@@ -22,11 +22,12 @@ pytestmark = pytest.mark.slow
 
 BYTES_MAX = 200_000_000
 
-SLOWEST_CASES = {
+SLOWEST_CASES = (
     "statefulset_with_two_billion_replicas",
     "endless_hooks_in_many_containers",
     "pod_and_many_large_selectors",
-}
+)
+OTHER_CASES = [name for name in CASES if name not in SLOWEST_CASES]
 
 
 def survives(attack: Callable[[Target], None]) -> None:
@@ -46,13 +47,12 @@ def survives(attack: Callable[[Target], None]) -> None:
     assert peak <= BYTES_MAX
 
 
-@pytest.mark.parametrize("name", sampled(CASES, CASES.keys() - SLOWEST_CASES))
+@pytest.mark.parametrize("name", [*OTHER_CASES, *sample(SLOWEST_CASES, every=3)])
 def test_known_hostile_input_is_harmless(name):
     survives(CASES[name])
 
 
 @pytest.mark.parametrize("name", ENTRANCES)
-@pytest.mark.exhaustive
-@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.parametrize("seed", sample(range(5), every=5))
 def test_mutated_input_is_harmless(name, seed):
     survives(partial(ENTRANCES[name], random=Random(seed)))

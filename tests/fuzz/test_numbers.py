@@ -7,7 +7,7 @@ from contextlib import closing
 import pytest
 
 from k8sarch.cluster.terminal.tools import ON_MACHINES
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 
 from .corpus import ETCD_ACCESS
 from .target import STEP_COST_MAX, Target
@@ -66,7 +66,7 @@ def list_declared_calls(name: str) -> str:
 LINES = [*CALLS, *map(list_declared_calls, ON_MACHINES)]
 
 
-@pytest.mark.parametrize("line", sampled(LINES, LINES[:3]), ids=lambda line: re.sub(r"\W+", "-", line)[:50])
+@pytest.mark.parametrize("line", sample(LINES, every=32), ids=lambda line: re.sub(r"\W+", "-", line)[:50])
 def test_extreme_number_is_harmless(line):
     with closing(Target()) as target:
         for number in NUMBERS:

@@ -16,10 +16,9 @@ from django.http import HttpRequest
 from django.test import Client
 from django.urls import get_resolver
 
-from tests.support import sampling
 from tests.support.access import PAGES, PERSONS, YES, Page, Who
 from tests.support.access_world import PASSWORD, World, copy_client, create_world, fill_route, url_patterns
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 
 pytestmark = pytest.mark.slow
 
@@ -51,7 +50,7 @@ def odd_requests(route: str, page: Page, world: World, names: list[str]) -> Iter
     """Yield (URL, data). A form stops at an invalid field, so some requests keep the usual fields valid."""
     address = fill_route(route, page, world)
     sends = {"username": "ines", "password": PASSWORD} if route == "/sign-in/" else page.sends
-    for value in ODD if sampling.is_exhaustive else ODD[len(route) % 4 :: 4]:
+    for value in sample(ODD, every=4, within=2, shift=len(route)):
         everywhere = dict.fromkeys(names, value)
         yield address, everywhere
         if sends:
@@ -103,7 +102,7 @@ def test_reading_the_data_of_a_request_is_noticed(rf):
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("rights", sampled(["fewest", "most"], {"fewest"}))
+@pytest.mark.parametrize("rights", sample(["fewest", "most"], every=2))
 async def test_odd_values_cause_no_server_error(caplog, rights):
     caplog.set_level(logging.CRITICAL, "django.request")
     world = await create_world()

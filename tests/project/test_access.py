@@ -2,7 +2,7 @@
 
 import asyncio
 import logging
-from collections.abc import Callable, Iterator
+from collections.abc import Container, Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from typing import Any
 
@@ -18,7 +18,7 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox import routing as sandbox_routing
 from k8sarch.sandbox.protocol.requests import REQUEST_TYPES
 from tests.courses.sockets import open_socket
-from tests.support import access, sampling
+from tests.support import access
 from tests.support.access import (
     CLOSED,
     DRIVE,
@@ -42,7 +42,7 @@ from tests.support.access_world import (
     url_patterns,
 )
 from tests.support.communicators import WebsocketCommunicator
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 from tests.support.timeouts import TIMEOUT
 
 # Another site posts to these, so they have no CSRF token. They refuse a form that is not from an LMS.
@@ -108,18 +108,18 @@ def rolled_back() -> Iterator[None]:
         transaction.set_rollback(True)
 
 
-def wrong_cells(world: World, is_tried: Callable[[Who | None, str], bool]) -> Iterator[str]:
-    """Yield a line for each cell of PAGES that the product fills otherwise. `is_tried` chooses the cells by
-    their row and person. Only replays leave anything behind."""
+def wrong_cells(world: World, names: Container[str], *, of_further_visitors: bool) -> Iterator[str]:
+    """Yield a line for each cell of PAGES that the product fills otherwise. Only the pages with these
+    `names` are tried. Only replays leave anything behind."""
     for name, route in url_patterns(get_resolver()):
-        if name not in PAGES:
+        if name not in names:
             continue
         page = PAGES[name]
         cells = [
             (verb, row, person)
             for verb, row in (("GET", page.get), ("POST", page.post))
             for person in PERSONS
-            if is_tried(row, person)
+            if is_further_visitor(row, person) == of_further_visitors
         ]
         if not cells:
             continue
@@ -154,24 +154,26 @@ def empty_not_found(request: HttpRequest, exception: Exception) -> HttpResponseN
 
 @pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("_database", sampled([connection.vendor], ["postgresql"]))
-async def test_pages_match_the_matrix(monkeypatch, _database):
-    """This tries every cell, except those of the next test. CI runs it only on PostgreSQL."""
+async def test_pages_match_the_matrix(monkeypatch):
+    """This tries every cell except those of the next test. On SQLite, a sample of the pages is enough."""
     # Rendering the site's own error page for each refusal would take seconds.
     monkeypatch.setattr("k8sarch.urls.handler404", empty_not_found, raising=False)
     world = await create_world()
+    names = PAGES if connection.vendor == "postgresql" else sample(PAGES, every=20)
 
-    wrong = wrong_cells(world, lambda row, person: not is_further_visitor(row, person))
+    wrong = wrong_cells(world, names, of_further_visitors=False)
 
     assert await sync_to_async(list)(wrong) == []
 
 
-@pytest.mark.exhaustive
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 async def test_remaining_cells_match_the_matrix():
     world = await create_world()
 
-    assert await sync_to_async(list)(wrong_cells(world, is_further_visitor)) == []
+    wrong = wrong_cells(world, sample(PAGES, every=10), of_further_visitors=True)
+
+    assert await sync_to_async(list)(wrong) == []
 
 
 @pytest.mark.slow
@@ -252,18 +254,15 @@ def opens_new_cluster(row: Who, person: str) -> bool:
 
 @pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize(
-    "with_new_clusters", [False, pytest.param(True, marks=pytest.mark.slow)], ids=["guarded", "public"]
-)
+@pytest.mark.parametrize("with_new_clusters", [False, True], ids=["guarded", "public"])
 async def test_sockets_match_the_matrix(with_new_clusters):
     world = await create_world()
+    persons = sample(PERSONS, every=3) if with_new_clusters else PERSONS
     wrong = []
     for route, row in SOCKETS.items():
         path = await sync_to_async(fill_route)(f"/{route}", Page(), world)
-        for person in PERSONS:
+        for person in persons:
             if opens_new_cluster(row, person) != with_new_clusters:
-                continue
-            if with_new_clusters and person not in KINDS_OF_PERSON and not sampling.is_exhaustive:
                 continue
             socket = await open_socket(path, world.clients[person])
             got = await given(socket)

@@ -17,16 +17,29 @@ offset = OFFSET
 is_exhaustive = False
 
 
-def sample(cases: Iterable[Case], *, every: int) -> list[Case]:
+def sample(cases: Iterable[Case], *, every: int, within: int = 1, shift: int = 0) -> list[Case]:
     """Return one of `every` cases, beginning at the offset, or all of them with `--exhaustive`.
 
     The sample is empty only if `cases` is. Their order must be the same in every process, so sort a set.
+
+    If another sample has chosen the test, pass its `every` as `within`. Otherwise both would move in step,
+    and some combinations would never run. `shift` moves the beginning, to vary samples of similar lists.
     """
     all_cases = list(cases)
     if is_exhaustive or not all_cases:
         return all_cases
-    first = offset % min(every, len(all_cases))
+    first = (offset // within + shift) % min(every, len(all_cases))
     return all_cases[first::every]
+
+
+def only_if_exhaustive(cases: Iterable[Case]) -> list[Case]:
+    """Return `cases` only with `--exhaustive`. This is for cases that take minutes, and so cannot rotate."""
+    return list(cases) if is_exhaustive else []
+
+
+def mark_slow(cases: Iterable[object]) -> list[object]:
+    """Return `cases` for `pytest.mark.parametrize`, as slow ones. A sample rotates only in the slow tests."""
+    return [pytest.param(case, marks=pytest.mark.slow) for case in cases]
 
 
 def sampled(cases: Iterable[object], sample: Container[object]) -> list[object]:

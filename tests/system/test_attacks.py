@@ -37,7 +37,7 @@ from k8sarch.site.limits import (
     WEB_BODY_BYTES_MAX,
 )
 from k8sarch.site.open_files import allow_open_files
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 from tests.support.servers import Server, answer_to
 from tests.support.timeouts import TIMEOUT
 from tests.system.visitors import Visitor
@@ -168,7 +168,7 @@ def is_alive(socket: ClientConnection) -> bool:
 # Sockets
 
 
-@pytest.mark.parametrize("name", sampled(["home", "sandbox", "lesson"], {"lesson"}))
+@pytest.mark.parametrize("name", sample(["home", "sandbox", "lesson"], every=3))
 def test_malformed_messages_get_errors_and_the_sandbox_keeps_running(name, visitor, sockets):
     with visitor.connect(sockets[name]) as socket:
         assert is_alive(socket)
@@ -625,7 +625,7 @@ def urls(resolver: URLResolver, prefix: str = "/") -> Iterator[str]:
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("who", ["nobody", "instructor"])
-@pytest.mark.parametrize("verb", sampled(VERBS, {"GET", "POST", "\u00c4"}))
+@pytest.mark.parametrize("verb", sample(VERBS, every=4))
 def test_no_method_on_any_url_causes_a_server_error(who, verb):
     client = Client()
     if who == "instructor":

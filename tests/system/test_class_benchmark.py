@@ -15,7 +15,6 @@ from tests.support.servers import fill
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
-@pytest.mark.exhaustive
 async def test_cpu_and_memory_of_a_server_are_measured(tmp_path):
     fill(tmp_path)
     async with serve(tmp_path) as served, Instructor(served.address) as instructor:

@@ -91,7 +91,6 @@ def test_overlay_matches_the_published_schemas(overlay, tmp_path):
 
 @needs_kubectl
 @pytest.mark.server
-@pytest.mark.exhaustive
 def test_demo_runs_in_the_simulated_cluster_and_can_be_upgraded(kubectl, tmp_path):
     timeout = f"--timeout={TIMEOUT}s"
 

@@ -528,7 +528,6 @@ async def test_class_bar_socket_closes_when_its_learner_changes_shard(site):
         assert TRY_AGAIN in class_bar.closed
 
 
-@pytest.mark.exhaustive
 async def test_rehearsal_ends_when_its_class_moves(site):
     owner, other = site.servers
     async with taught(site, owner=owner) as room:
@@ -730,7 +729,6 @@ async def test_owner_frozen_in_a_transaction_is_taken_over_and_fenced(site):
         assert await proxied.click()
 
 
-@pytest.mark.exhaustive
 async def test_leaving_process_hands_over_all_its_classes_with_checkpoints(start_site):
     site = await start_site(K8SARCH_LEAVES_WITHIN="1")
     owner, successor = site.servers
@@ -759,7 +757,6 @@ async def test_leaving_process_hands_over_all_its_classes_with_checkpoints(start
     assert site.postgresql.rows(SAVED, ahead.sandbox)
 
 
-@pytest.mark.exhaustive
 async def test_full_process_moves_a_class_to_an_idle_one(start_site):
     site = await start_site(K8SARCH_CLUSTERS="3")
     full, idle = site.servers
@@ -812,7 +809,6 @@ async def test_class_fault_survives_an_interrupt_of_the_owner(start_site):
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="needs /proc")
-@pytest.mark.exhaustive
 async def test_next_owner_undoes_the_command_that_hung_the_last_one(start_site, tmp_path):
     site = await start_site(write_launcher(tmp_path, HANGING_COMMAND))
     owner = site.servers[0]
@@ -851,7 +847,6 @@ def write_next_release(server: SiteServer, folder: Path) -> None:
     (folder / f"data{NEXT_SCRIPT}").write_text("// next release")
 
 
-@pytest.mark.exhaustive
 async def test_rolling_update_waits_for_a_class_to_end(shared_site, start_site, tmp_path):
     new, old = shared_site.servers
     new.stop(signal.SIGINT)

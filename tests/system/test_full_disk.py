@@ -75,7 +75,6 @@ def reply(socket: ClientConnection, request: dict, *kinds: str, **having: object
             return message
 
 
-@pytest.mark.exhaustive
 def test_no_confirmed_command_is_lost_and_no_refused_one_is_kept(server: Server):
     """It is the first test, because it needs a server that has not opened a cluster yet."""
     visitor = Visitor(server)

@@ -82,7 +82,6 @@ def set_line(data: Path, line: str) -> None:
         database.execute("UPDATE sandbox_tapeline SET line = ?", [line])
 
 
-@pytest.mark.exhaustive
 def test_all_rows_arrive_or_none(old_data, postgresql):
     target = {"DATABASE_URL": postgresql.url, "K8SARCH_SECRET_KEY": settings.SECRET_KEY}
 

@@ -108,7 +108,6 @@ def test_wheel_has_two_packages_and_the_dependencies_of_the_site(site_packages):
 
 
 @pytest.mark.needs("Graphviz")
-@pytest.mark.exhaustive
 def test_up_serves_a_lesson_and_keeps_its_data_in_the_home_folder(start, tmp_path):
     with start(*UP, stdout=subprocess.PIPE) as server:
         assert "export" in fetch_chunk_of_lesson(server)
@@ -127,7 +126,6 @@ def test_messages_fit_the_installation(start, command, message):
 
 
 @pytest.mark.needs("Graphviz")
-@pytest.mark.exhaustive
 def test_files_of_the_image_serve_a_lesson_without_a_build(image, tmp_path):
     manage = [sys.executable, image / "manage.py"]
     variables = image_variables(K8SARCH_DATA=str(tmp_path / "data"))

@@ -31,7 +31,6 @@ def test_invalid_option(k8sarch_cluster):
 """
 
 
-@pytest.mark.exhaustive
 def test_fixture_serves_the_official_client_and_stops_the_cluster(tmp_path):
     (tmp_path / "test_operator.py").write_text(TESTS)
     environment = {

@@ -164,7 +164,6 @@ def test_hello_with_an_invalid_since_gets_the_projection(server):
             assert projection["tables"]["machines"] and projection["at"] < 10**10
 
 
-@pytest.mark.exhaustive
 def test_killing_the_server_loses_no_branch(server):
     """The kill comes right after the acknowledgement of an act in the past, which opened a branch. That
     branch is shown with its act, a new one can be opened, and each comes out as its tape says."""
@@ -247,7 +246,6 @@ def digest_of(server: Server, sandbox: UUID, letter: str, at: int) -> str:
     return cluster.digest
 
 
-@pytest.mark.exhaustive
 def test_stuck_command_is_undone_after_a_kill(server):
     """The last command computed forever until the operator killed the server. Only its sandbox is set
     back."""

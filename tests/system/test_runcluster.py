@@ -275,7 +275,6 @@ def test_oversized_body_is_refused_before_it_is_read(cluster):
     assert ask(address, "/api/v1/nodes")[0] == 200
 
 
-@pytest.mark.exhaustive
 def test_unread_watches_are_closed_above_the_buffer_limit(cluster):
     address, _ = cluster
     maps = "/api/v1/namespaces/default/configmaps"

@@ -16,7 +16,6 @@ from courses.models import AuthoredExercise, ClassExam, Learner
 from courses.practice import attempts, authored
 from courses.term.assignments import assign
 from tests.support.authoring import TEXT, published
-from tests.support.sampling import sampled
 
 LIST = "/teach/exercises/"
 GOAL = "Create the namespace blue."
@@ -62,7 +61,6 @@ def test_html_and_template_tags_stay_text(signed_in):
     assert "&lt;img src=x&gt; {{ 7|add:7 }}" in page and "<img src=x" not in page
 
 
-@pytest.mark.exhaustive
 def test_our_own_tasks_are_within_the_limits():
     for path in catalogue.CONTENT.glob("practice/*.yaml"):
         texts.read(path.read_text())
@@ -95,7 +93,7 @@ FAILURES = {
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("said", sampled(FAILURES, {"No such file", "Doing nothing passes."}))
+@pytest.mark.parametrize("said", FAILURES)
 async def test_failed_proof_is_explained_and_makes_no_version(instructor, signed_in, said):
     row = await sync_to_async(drafts.create)(instructor, FAILURES[said])
 

@@ -124,7 +124,6 @@ def test_title_cannot_have_a_word_that_varies():
     assert "without “library”" in form.errors["title"][0]
 
 
-@pytest.mark.exhaustive
 async def test_learners_arrive_when_the_effects_of_a_click_show():
     ines = Instructor(workers=2, app="shop")
     ines.do("fault power_off machine=worker-2", wait=0)
@@ -135,7 +134,6 @@ async def test_learners_arrive_when_the_effects_of_a_click_show():
     assert ines.variant.spec["warm_up"] > 70
 
 
-@pytest.mark.exhaustive
 async def test_new_objects_are_checked_for_what_was_typed():
     ines = Instructor()
     ines.do("kubectl create configmap old")
@@ -157,7 +155,6 @@ async def test_new_objects_are_checked_for_what_was_typed():
     }
 
 
-@pytest.mark.exhaustive
 async def test_control_plane_without_etcd():
     ines = Instructor()
     ines.do("ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/", wait=30)
@@ -167,7 +164,6 @@ async def test_control_plane_without_etcd():
     assert (await ines.solved())["The API server answers."]
 
 
-@pytest.mark.exhaustive
 async def test_interrupted_command_gets_a_timeout():
     ines, drain = Instructor(), "kubectl drain worker-1 --ignore-daemonsets"
     ines.do("kubectl create deployment web --image=nginx")

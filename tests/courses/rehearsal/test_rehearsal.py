@@ -13,7 +13,7 @@ from courses.rehearsal.browser import Browser
 from courses.rehearsal.person import Person
 from courses.rehearsal.temperaments import TEMPERAMENTS, finish
 from courses.rehearsal.views import DEMO_COUNTS
-from tests.support.sampling import sampled
+from tests.support.sampling import sample
 from tests.support.servers import ROOT, Server
 from tests.support.timeouts import TIMEOUT
 
@@ -42,7 +42,7 @@ def lesson(number):
     return catalogue.read(catalogue.CONTENT).numbered(number)
 
 
-@pytest.mark.parametrize("number", sampled(["0.1", "6.1", "4.1", "5.1"], ["0.1"]))
+@pytest.mark.parametrize("number", sample(["0.1", "6.1", "4.1", "5.1"], every=4))
 async def test_a_careful_person_predicts_carries_out_the_task_and_answers(server, number):
     person = Person(server.address, f"Carla {number}", lesson(number), seed=1, patience=THINKING)
     await person.join(server.join_code())
@@ -57,7 +57,6 @@ async def test_a_careful_person_predicts_carries_out_the_task_and_answers(server
     assert page.count("is-earned") == 3
 
 
-@pytest.mark.exhaustive
 async def test_a_hasty_person_acts_first_so_that_no_prediction_counts_and_a_stuck_one_raises_a_hand(server):
     hasty = Person(server.address, "Hal", lesson("6.1"), seed=2, patience=THINKING)
     stuck = Person(server.address, "Sven", lesson("6.1"), seed=3, patience=THINKING)
@@ -76,7 +75,6 @@ async def test_a_hasty_person_acts_first_so_that_no_prediction_counts_and_a_stuc
     assert "Your hand is raised" in his
 
 
-@pytest.mark.exhaustive
 async def test_demo_has_simulated_learners_who_follow_and_predict_until_its_end(server):
     browser = Browser(server.address)
     name, password = server.login()
@@ -110,7 +108,7 @@ def test_the_command_finds_the_running_site(server):
     assert "1 simulated learners are joining" in ended.stdout
 
 
-@pytest.mark.parametrize("number", sampled(("1.0", "1.1", "3.1", "0.6"), ("1.0", "1.1")))
+@pytest.mark.parametrize("number", sample(["1.0", "1.1", "3.1", "0.6"], every=2))
 async def test_a_person_finishes_lessons_of_other_forms(number, server):
     person = Person(server.address, "Olga", lesson(number), seed=1, patience=THINKING)
     await person.open()

@@ -5,7 +5,7 @@ import pytest
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.core.tasks import TaskSpec
 from k8sarch.sandbox.engine.jobs.trial import Trial
-from tests.support.sampling import sampled
+from tests.support.sampling import mark_slow, sample
 
 FAULTS = [
     "fault kill_process machine=worker-2 process=kubelet",
@@ -63,7 +63,7 @@ def test_former_sentence_of_a_cause_still_counts():
     assert states_after(trial_after(), *EXAMINE, 'say "It is unplugged"') == ["done", "done", "todo"]
 
 
-@pytest.mark.parametrize("accident", sampled(FAULTS, FAULTS[:1]))
+@pytest.mark.parametrize("accident", [FAULTS[0], *mark_slow(sample(FAULTS[1:], every=2))])
 def test_repair_part_is_hidden_until_the_cause_is_named(accident):
     trial = trial_after(accident)
 

@@ -283,7 +283,7 @@ async def test_upload_error_names_the_failing_command():
         pytest.param(
             "kubectl create deployment web --image=nginx\n"
             "@32s kubectl scale deployment web --replicas=1000000000",
-            marks=pytest.mark.exhaustive,
+            marks=pytest.mark.slow,
         ),
     ],
 )

@@ -10,7 +10,6 @@ from urllib.request import HTTPCookieProcessor, build_opener
 
 import orjson
 import psutil
-import pytest
 import websockets
 
 from k8sarch.sandbox.limits import UNACKED_BYTES_MAX
@@ -64,7 +63,6 @@ def masked(text: str) -> bytes:
     return bytes([0x81, 0x80 | len(data)]) + b"\0\0\0\0" + data
 
 
-@pytest.mark.exhaustive
 async def test_sockets_that_never_read_use_bounded_memory(tmp_path: Path):
     """Six clients request the projection repeatedly and never read a response."""
     server = Server(tmp_path).start()

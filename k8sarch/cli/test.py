@@ -19,6 +19,7 @@ import os
 import subprocess
 import sys
 import time
+from collections import defaultdict
 from contextlib import ExitStack
 from functools import cache
 from itertools import pairwise
@@ -127,6 +128,24 @@ class SkipReporter:
             print(f"Not run: {tests}{also_skipped} (missing: {names}); {advice}")
 
 
+class FolderTimer:
+    """A pytest plugin that prints how long the tests in each folder of tests/ took, with their fixtures."""
+
+    def __init__(self) -> None:
+        self.seconds: defaultdict[str, float] = defaultdict(float)
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        folder = report.nodeid.removeprefix("tests/").partition("/")[0]
+        self.seconds[folder] += report.duration
+
+    def pytest_terminal_summary(self, terminalreporter: pytest.TerminalReporter) -> None:
+        if len(self.seconds) < 2:
+            return
+        terminalreporter.section("seconds of each folder, summed over all processes")
+        for folder, seconds in sorted(self.seconds.items(), key=lambda entry: entry[1], reverse=True):
+            terminalreporter.line(f"{seconds:6.0f} {folder}")
+
+
 def run(arguments: list[str]) -> int:
     """Run the tests that `arguments` select, and return the exit code."""
     parser = argparse.ArgumentParser(prog=f"{PROGRAM} test", add_help=False, allow_abbrev=False)
@@ -146,7 +165,7 @@ def run(arguments: list[str]) -> int:
     selection = SELECTIONS.get(options.selection, [])
     if options.selection is not None:
         if not options.postgresql and not pytest_arguments:
-            return run_everything([*selection, *PARALLEL_OPTIONS, "--durations=10"])
+            return run_everything([*selection, *PARALLEL_OPTIONS])
         install_programs()
     if options.postgresql:
         selection = [*POSTGRESQL_OPTIONS, *selection]
@@ -159,7 +178,7 @@ def run(arguments: list[str]) -> int:
         )
     if options.selection is None:
         return run_quick_tests(pytest_arguments)
-    return run_pytest([*selection, *PARALLEL_OPTIONS, "--durations=10", *pytest_arguments])
+    return run_pytest([*selection, *PARALLEL_OPTIONS, *pytest_arguments])
 
 
 def install_programs() -> list[programs.Program]:
@@ -180,7 +199,7 @@ def selects_files(arguments: list[str]) -> bool:
 def run_pytest(arguments: list[str]) -> int:
     """Run pytest in this process, say what it has skipped, and return its exit code."""
     skips = SkipReporter()
-    exit_code = pytest.main(arguments, plugins=[skips])
+    exit_code = pytest.main(arguments, plugins=[skips, FolderTimer()])
     skips.print_summary()
     return int(exit_code)
 
@@ -188,7 +207,7 @@ def run_pytest(arguments: list[str]) -> int:
 def run_quick_tests(arguments: list[str]) -> int:
     """Run the tests that are not marked `slow`, and return the exit code."""
     print("Running the quick tests, which take up to five minutes on two cores …", flush=True)
-    exit_code = run_pytest([*QUICK_OPTIONS, *PARALLEL_OPTIONS, "--durations=5", *arguments])
+    exit_code = run_pytest([*QUICK_OPTIONS, *PARALLEL_OPTIONS, *arguments])
     print(
         f"For browsers, PostgreSQL, every lesson and lint: {PROGRAM} test --all. "
         f"Before a release: {PROGRAM} test --exhaustive"
@@ -216,7 +235,7 @@ def run_everything(arguments: list[str]) -> int:
         if has_postgresql:
             # A process can load only one settings module. With one process, the database is migrated once.
             others["the tests on PostgreSQL"] = start("test", "--postgresql", "--numprocesses=0")
-        exit_codes = {"the tests on SQLite": int(pytest.main(arguments, plugins=[skips]))}
+        exit_codes = {"the tests on SQLite": int(pytest.main(arguments, plugins=[skips, FolderTimer()]))}
         if exit_codes["the tests on SQLite"] == pytest.ExitCode.INTERRUPTED:
             return int(pytest.ExitCode.INTERRUPTED)
         for name, (process, output) in others.items():

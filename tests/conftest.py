@@ -44,6 +44,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         default=sampling.OFFSET,
         help="the first case of each sample (default: see tests/support/sampling.py)",
     )
+    group.addoption("--part", type=parse_part, help="2/6 runs the second of every six test files")
     group.addoption("--kills", type=int, default=None, help="how often the server is killed (default: few)")
     group.addoption("--seeds", type=int, default=None, help="how many seeds the swarm plays (default: few)")
     group.addoption("--first-seed", type=int, default=1, help="the first of these seeds (default: 1)")
@@ -53,6 +54,14 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         default=15,
         help="how many virtual minutes a storm of the swarm lasts (default: 15)",
     )
+
+
+def parse_part(text: str) -> slice:
+    """Turn "2/6" into the slice that takes the second of every six items."""
+    number, count = map(int, text.split("/"))
+    if not 1 <= number <= count:
+        raise ValueError(text)
+    return slice(number - 1, None, count)
 
 
 @pytest.hookimpl(tryfirst=True)  # before the plugin of Hypothesis reads its seed
@@ -84,6 +93,9 @@ def pytest_collection_modifyitems(
     """Mark the tests that need a browser, a server or the database, and those that are left to `test --all`.
     Put the longest files first, so that no worker is still busy with one when the others have finished."""
     items[:] = filter(applies_to_its_lesson, items)
+    if part := config.getoption("--part"):
+        paths = set(sorted({item.path for item in items})[part])
+        items[:] = [item for item in items if item.path in paths]
     for item in items:
         folder = item.path.relative_to(TESTS).parts[0]
         if folder == "browser":

@@ -9,6 +9,7 @@
 
 All other arguments go to pytest; with any of them, lint and the second run on PostgreSQL are left out.
 `-k NAME` looks only among the quick tests, and `--all -k NAME` among all.
+`--exhaustive --part 2/6` runs the second of every six test files.
 `--all`, `--slow` and `--exhaustive` first install missing programs, as far as this user may. Tests that need
 a program which is still missing are skipped, and the last line says how to install it.
 """
@@ -55,7 +56,7 @@ QUICK_OPTIONS = [
     *(f"--ignore=tests/{folder}" for folder in SLOW_FOLDERS),
     "--sample-offset=0",  # the command of the README always runs the same cases
 ]
-OPTIONS_WITH_A_PATH = ("--basetemp", "--deselect", "--ignore", "--junitxml", "-k")
+OPTIONS_WITH_A_PATH = ("--basetemp", "--deselect", "--ignore", "--junitxml", "--part", "-k")
 SELECTIONS = {"all": [], "slow": ["-m", "slow"], "exhaustive": ["--exhaustive"]}
 POSTGRESQL_OPTIONS = [
     "--ds=tests.postgresql_settings",

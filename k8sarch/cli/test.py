@@ -96,6 +96,8 @@ POSTGRESQL_TESTS = [
     "tests/sandbox/test_watchdog.py",
     "tests/sandbox/storage/test_writing.py",
 ]
+# A process can load only one settings module. With one process, the database is migrated once.
+POSTGRESQL_COMMAND = ("test", "--postgresql", "--numprocesses=0")
 STORY_TEST = "tests/cluster/test_stories.py::test_story_output_matches"
 
 
@@ -167,7 +169,8 @@ def run(arguments: list[str]) -> int:
     if options.selection is not None:
         if not options.postgresql and not pytest_arguments:
             return run_everything([*selection, *PARALLEL_OPTIONS])
-        install_programs()
+        if "--collect-only" not in pytest_arguments:
+            install_programs()
     if options.postgresql:
         selection = [*POSTGRESQL_OPTIONS, *selection]
     if selects_files(pytest_arguments):
@@ -234,8 +237,7 @@ def run_everything(arguments: list[str]) -> int:
         others = {"lint": start("lint")}
         has_postgresql = programs.POSTGRESQL not in install_programs()
         if has_postgresql:
-            # A process can load only one settings module. With one process, the database is migrated once.
-            others["the tests on PostgreSQL"] = start("test", "--postgresql", "--numprocesses=0")
+            others["the tests on PostgreSQL"] = start(*POSTGRESQL_COMMAND)
         exit_codes = {"the tests on SQLite": int(pytest.main(arguments, plugins=[skips, FolderTimer()]))}
         if exit_codes["the tests on SQLite"] == pytest.ExitCode.INTERRUPTED:
             return int(pytest.ExitCode.INTERRUPTED)

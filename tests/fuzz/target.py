@@ -125,6 +125,7 @@ class Target:
             pass
         with suppress(CommandError):
             command = self.step("reading a command", parse_command, line)
+            self.step("checking a command", command.check, self.cluster)
             self.step("a command", self.worker.execute, self.sandbox, command, "a")
         self.run(0.1)
 

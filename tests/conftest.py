@@ -103,9 +103,6 @@ def pytest_collection_modifyitems(
             item.add_marker(pytest.mark.needs("Chromium", "Graphviz"))
         elif folder == "system" or Server in vars(item.module).values():
             item.add_marker(pytest.mark.server)
-        sample = item.get_closest_marker("lesson_sample")
-        if sample and item.callspec.params["lesson"].number not in sample.args:
-            item.add_marker(pytest.mark.exhaustive)
         if "lms" in item.fixturenames:
             item.add_marker(pytest.mark.needs("Open edX"))
         has_own_server = item.get_closest_marker("server") and folder != "journeys"
@@ -116,9 +113,6 @@ def pytest_collection_modifyitems(
         if folder == "postgresql" or has_fixture or item.get_closest_marker("django_db"):
             item.add_marker(pytest.mark.database)
     yield
-    if not config.getoption("--exhaustive"):
-        config.hook.pytest_deselected(items=[item for item in items if item.get_closest_marker("exhaustive")])
-        items[:] = [item for item in items if not item.get_closest_marker("exhaustive")]
     items.sort(key=rank)
 
 

@@ -3,7 +3,7 @@
 Raise `OFFSET` by one when you begin a larger piece of work, so that in time CI runs every case.
 """
 
-from collections.abc import Container, Iterable
+from collections.abc import Iterable
 from typing import TypeVar
 
 import pytest
@@ -40,8 +40,3 @@ def only_if_exhaustive(cases: Iterable[Case]) -> list[Case]:
 def mark_slow(cases: Iterable[object]) -> list[object]:
     """Return `cases` for `pytest.mark.parametrize`, as slow ones. A sample rotates only in the slow tests."""
     return [pytest.param(case, marks=pytest.mark.slow) for case in cases]
-
-
-def sampled(cases: Iterable[object], sample: Container[object]) -> list[object]:
-    """Return `cases` for `pytest.mark.parametrize`. Those outside `sample` are marked `exhaustive`."""
-    return [case if case in sample else pytest.param(case, marks=pytest.mark.exhaustive) for case in cases]

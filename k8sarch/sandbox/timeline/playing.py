@@ -1,5 +1,6 @@
 """Plays a tape: carries out the recorded commands at their recorded instants."""
 
+import time
 from collections.abc import Iterator
 
 from k8sarch.cluster import Cluster, Command, CommandError, parse_command
@@ -35,6 +36,15 @@ def play(cluster: Cluster, branch: Branch, until: int, events_max: int) -> bool:
             execute_saved(cluster, branch, line)
         return False
     return cluster.run(until, events_max) < events_max
+
+
+def play_slice(cluster: Cluster, branch: Branch, until: int, deadline: float) -> bool:
+    """Play towards `until` up to the deadline, and return whether it has arrived. It always plays some
+    events, so that it makes progress however slow the machine is."""
+    while not play(cluster, branch, until, EVENTS_PER_CHECK):
+        if time.perf_counter() >= deadline:
+            return False
+    return True
 
 
 def play_through(cluster: Cluster, projection: Projection, branch: Branch, until: int) -> None:

@@ -14,7 +14,6 @@ tells the viewers, or else in a failure that stops the sandbox. A seek replays t
 snapshot, in slices. If the digest of a branch's end is known, it is compared at each arrival there.
 """
 
-import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from enum import Enum
@@ -25,7 +24,7 @@ from k8sarch.explain import is_known
 from k8sarch.sandbox.limits import HISTORY_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot, free_letter
-from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play
+from k8sarch.sandbox.timeline.playing import EVENTS_PER_CHECK, play, play_slice
 from k8sarch.sandbox.timeline.snapshots import restore, take_snapshot
 from k8sarch.sandbox.timeline.stretch import Player, Stretch
 from k8sarch.sandbox.watchdog import watchdog
@@ -196,9 +195,7 @@ class Timeline:
             fold(cluster, seek.projection)
             branch.snapshots.take(cluster, seek.projection)
             return False
-        has_arrived = False
-        while not has_arrived and time.perf_counter() < ends:
-            has_arrived = play(cluster, branch, seek.at, EVENTS_PER_CHECK)
+        has_arrived = play_slice(cluster, branch, seek.at, ends)
         fold(cluster, seek.projection)
         if has_arrived:
             self._arrive(seek)
@@ -263,12 +260,9 @@ class Timeline:
         with watchdog.exempt(), cost.unmetered():
             if (snapshot := player.stretch.shortcut(self.computed, player.now)) is not None:
                 self._skip_to(snapshot, player.stretch)
-            world, has_arrived = self.computed.world, False
+            world = self.computed.world
             wire, world.wire = world.wire, None  # the player has shown these messages
-            while not has_arrived:
-                has_arrived = play(self.computed, self.branch, player.now, EVENTS_PER_CHECK)
-                if time.perf_counter() >= ends:
-                    break
+            has_arrived = play_slice(self.computed, self.branch, player.now, ends)
             world.wire = wire
         if not has_arrived:
             player.has_failed = False
@@ -388,9 +382,7 @@ class Timeline:
             self.compare(branch, create_start)
             return  # restoring takes a whole slice
         comparison = self.comparison
-        has_arrived = False
-        while not has_arrived and time.perf_counter() < ends:
-            has_arrived = play(comparison.cluster, branch, now, EVENTS_PER_CHECK)
+        has_arrived = play_slice(comparison.cluster, branch, now, ends)
         fold(comparison.cluster, comparison.projection)
         if has_arrived and branch.digest and branch.end == now and branch.digest != comparison.cluster.digest:
             raise HistoryDiverged(

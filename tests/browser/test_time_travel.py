@@ -58,6 +58,7 @@ def test_timeline_seeks_by_keyboard_and_by_mouse(site, page, take_pictures):
     stage = open_after_power_cut(page, site, after=END - CUT_AT)
     dock = Dock(stage)
 
+    go_back_and_at_once_forward(stage, dock)
     step_by_the_arrow_keys(stage, dock)
     jump_to_the_start_and_the_end(stage, dock)
     step_to_the_previous_event(stage, dock)
@@ -65,6 +66,20 @@ def test_timeline_seeks_by_keyboard_and_by_mouse(site, page, take_pictures):
     take_pictures(page, "past")
     drag_to_before_the_command(stage, dock)
     go_live(stage, dock)
+
+
+def go_back_and_at_once_forward(stage: Stage, dock: Dock) -> None:
+    """Neither these keys, nor End in the present, leave the page waiting."""
+    for keys in (["ArrowLeft", "ArrowRight"], ["End"]):
+        dock.timeline.focus()
+        for key in keys:
+            stage.page.keyboard.press(key)
+        stage.page.evaluate(
+            "() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))"
+        )
+        expect(stage.root).not_to_contain_text("Going there")
+        expect(dock.live).not_to_have_attribute("data-live", "past")
+        stage.wait_for_instant(END)
 
 
 def step_by_the_arrow_keys(stage: Stage, dock: Dock) -> None:

@@ -5,16 +5,20 @@ from itertools import count
 from typing import Any
 
 import orjson
+from channels.auth import AuthMiddlewareStack
+from channels.routing import URLRouter
 
-from k8sarch.asgi import application
+from k8sarch.asgi import websocket_routes
 from k8sarch.sandbox.protocol.messages import ClockState
-from tests.support.sandboxes import ORIGIN
+from k8sarch.sandbox.web.open_sockets import track_sockets
 
 Content = dict[str, Any]
 Tables = dict[str, dict[str, Content]]
 LINE_REQUESTS = ("kubectl", "apply")  # their answer is the output, which comes only while the clock runs
 CANCELLED_AFTER = 0.3  # seconds; Daphne cancels the task of a closed socket, though only after ten
 request_numbers = count()
+# Without the site's entrance, whose queues would keep times of a virtual clock for later tests.
+application = AuthMiddlewareStack(track_sockets(URLRouter(websocket_routes)))
 
 
 def apply_rows(tables: Tables, rows: list[Any]) -> None:
@@ -66,7 +70,7 @@ class PageModel:
                 receive = self._receive if self.delayed is None else self.delayed.append
                 receive(orjson.loads(event["text"]))
 
-        headers = [*ORIGIN, (b"cookie", self.cookie.encode())]
+        headers = [(b"cookie", self.cookie.encode())]
         scope = {"type": "websocket", "path": self.path, "query_string": b"", "headers": headers}
         self._task = asyncio.create_task(application(scope, to_server.get, on_event))
         to_server.put_nowait({"type": "websocket.connect"})

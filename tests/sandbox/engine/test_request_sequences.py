@@ -1,7 +1,7 @@
 """Pages send all their requests in any order, while connections are lost and the server is killed.
 
 Whatever the order, each request is answered, no cluster stops, each page shows what a new page would show,
-and that is a fresh replay of the saved tape. The real application runs in virtual time, so that a sequence
+and that is a fresh replay of the saved tape. The real consumers run in virtual time, so that a sequence
 also decides where the ticks end, and a failure can be repeated.
 
 To search for longer, with new sequences: `manage.py test tests/sandbox/engine/test_request_sequences.py
@@ -27,6 +27,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule, run_state_machine_as_test
 
 from courses import catalogue
+from courses.learning import activity
 from k8sarch.cluster import Cluster, Tape, parse_command
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.engine.actions import class_faults
@@ -227,6 +228,7 @@ class Site(RuleBasedStateMachine):
         for page in self.pages:
             page.disconnect()
         self.loop.kill()
+        activity.QUEUE.pending.clear()
         for sandbox in host.worker.sandboxes.values():
             for cluster in sandbox.timeline.clusters():
                 cluster.dispose()

@@ -98,7 +98,7 @@ export class Session {
   get refusal() {
     if (this.page.mayAct) return '';
     return this.page.mayTravel
-      ? t('This copy is read-only. Work in a fork to type commands.')
+      ? t('This cluster is read-only. You can only move in time.')
       : t('Watching. Only the owner can type here.');
   }
 

@@ -71,14 +71,15 @@ class MachineFault(Fault):
     """A fault that affects one machine."""
 
     machine: str
+    stops_programs: ClassVar[bool] = False
 
     def check(self, world: World) -> None:
         self.target(world)
 
     def target(self, world: World) -> Machine:
-        """Return the affected machine. Raises FaultError if it does not exist, or runs the terminal."""
-        if self.machine == "workstation":
-            raise FaultError("The workstation runs your terminal, so it cannot have a fault.")
+        """Return the affected machine. Raises FaultError if it does not exist, or would lose the terminal."""
+        if self.stops_programs and self.machine == "workstation":
+            raise FaultError("The workstation runs your terminal, so it and its programs cannot be stopped.")
         if self.machine not in world.machines:
             raise FaultError(f"There is no machine {self.machine!r} in this cluster.")
         return world.machine(self.machine)
@@ -105,6 +106,7 @@ class ProcessFault(MachineFault):
     """A fault that affects one process of a machine."""
 
     process: str
+    stops_programs: ClassVar[bool] = True
 
     def target(self, world: World) -> Machine:
         machine = MachineFault.target(self, world)

@@ -16,6 +16,7 @@ class PowerOff(MachineFault):
     name: ClassVar[str] = "power_off"
     label: ClassVar[str] = "Cut the power"
     preview: ClassVar[str] = "The machine stops at once."
+    stops_programs: ClassVar[bool] = True
 
     def start(self, world: World) -> None:
         self.target(world).power_off()

@@ -250,6 +250,11 @@ class Sandbox:
             self.output.notices.append({"kind": "error", "message": reason, "id": request_id})
         self.output.kubectl.clear()
 
+    def withdraw_answer(self, request_id: str) -> None:
+        """Drop what was to be sent for a request."""
+        if request_id:
+            self.output.notices = [notice for notice in self.output.notices if notice.get("id") != request_id]
+
     async def wait_for_arrival(self, seconds_max: float = ARRIVAL_MAX) -> None:
         """Wait until the sandbox shows the instant that it is on its way to. Raises RequestError if that
         takes too long."""

@@ -269,11 +269,7 @@ class Worker:
         if len(branch.tape.lines) == branch.own_from + 1:  # a branch is named after its first command
             sandbox.output.notices.append(frames.describe_branches(sandbox))
         sandbox.acted_at = time.perf_counter()
-        try:
-            sandbox.absorb()
-        except BaseException:
-            sandbox.output.kubectl.pop(number, None)  # this error is its answer
-            raise
+        sandbox.absorb()
         sandbox.playback.start_again(cluster.now)
         if number in sandbox.output.kubectl and is_read_only(command.line()):  # it still runs
             sandbox.playback.let_answer(cluster.now)

@@ -258,7 +258,11 @@ class Host:
             sandbox.undone = ""
             sandbox.playback.play(sandbox.now)
         await self.wait_for_turn(sandbox)  # the commands of a whole network may have been saved together
-        number = self.worker.change(sandbox, self.worker.execute, sandbox, command, request_id)
+        try:
+            number = self.worker.change(sandbox, self.worker.execute, sandbox, command, request_id)
+        except RequestError:
+            sandbox.withdraw_answer(request_id)  # the page gets this error, and must not get two answers
+            raise
         COMMANDS.inc()
         return number
 

@@ -113,6 +113,15 @@ async def test_running_line_is_answered_when_the_cluster_stops():
     assert sandbox.output.notices[-1] == {"kind": "error", "message": sandbox.stopped, "id": "line"}
 
 
+async def test_line_that_fails_at_once_has_only_its_error_as_answer():
+    sandbox = await host.open((await sandbox_of("a")).id)
+
+    with pytest.raises(RequestError):
+        await host.execute(sandbox.id, parse_command("fault defective machine=raises-in-projection"), "line")
+
+    assert not [notice for notice in sandbox.output.notices if "id" in notice]
+
+
 async def test_failed_question_leaves_the_cluster_alone():
     sandbox = await host.open((await sandbox_of("a")).id)
     await host.execute(sandbox.id, parse_command(FIRST))

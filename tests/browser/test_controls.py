@@ -161,7 +161,7 @@ def explore_sandbox(crawler: Crawler, site: Server) -> None:
     crawler.explore(View("sandbox", address, partial(restart, page, address), skip=skip))
 
     assert_sound(
-        crawler, "tab timers", "scene etcd", "dialog.moment", *([] if skip else ["inject power_off"])
+        crawler, "tab revisions", "scene etcd", "dialog.moment", *([] if skip else ["inject power_off"])
     )
 
 

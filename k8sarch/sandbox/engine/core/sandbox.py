@@ -46,7 +46,7 @@ FRAME_PERIOD = 0.05  # real seconds: twenty frames a second look smooth, so no f
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet
 FIRST_COMMAND_STEP = 30_000_000  # the experiment on the home page begins at a multiple of these microseconds
 
-LEFT_BRANCH = gettext_noop("The cluster changed to another branch before the answer arrived.")
+LEFT_BRANCH = gettext_noop("The cluster changed to another branch before the command ended.")
 FAILURES_SHOWN = 4  # failed requests of one frame
 
 

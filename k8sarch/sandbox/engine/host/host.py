@@ -69,7 +69,7 @@ TICK_BUDGET_IN_FAILOVER = 0.008
 RESTART_DELAY = 1.0  # real seconds until the clock task restarts after an error
 CLOCK_PERIOD = 1.0  # real seconds between two saves of the clocks
 
-STARTED_OVER = gettext_noop("The cluster was started over before the answer arrived.")
+STARTED_OVER = gettext_noop("The cluster was started over before the command ended.")
 
 
 class Host:

@@ -9,11 +9,11 @@
   const CHOSEN = `[aria-pressed=true], [aria-current]:not([aria-current=false]), :checked, :has(input:checked),
     .selected, :is(${FIELDS}):focus`;
   const PANELS = 'details[open] > :not(summary), :popover-open, dialog[open], [role=dialog], [role=alert]';
-  const READS = /^(hello|seen|attend|why|caused|component_view|read|complete|fields|moment)$/;
+  const READS = /^(hello|seen|attend|why|caused|component_view|read|complete|fields|check|moment)$/;
   const SLACK = 2; // px
   const SOON = 500; // milliseconds; a later timer is not a part of the reaction to a press
   // Milliseconds for each request, so that a fast machine keeps the limits of sandbox/limits.py.
-  const PACE = { read: 260, complete: 260, fields: 260, other: 55, burst: 2000 };
+  const PACE = { read: 260, complete: 260, fields: 260, check: 260, other: 55, burst: 2000 };
 
   const { setTimeout, clearTimeout, requestAnimationFrame, cancelAnimationFrame } = window;
   const pause = (delay) => new Promise((resolve) => setTimeout(resolve, delay));

@@ -55,8 +55,8 @@ from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Position
 
-# A predicted number shows a misconception if it is within this share of the scale from the number that the
-# lesson names for it. A slider is not set more exactly.
+# A lesson names a number for each misconception. A prediction matches that number if it differs by at most
+# this fraction of the slider's range, because nobody sets a slider more exactly.
 MISCONCEPTION_SCALE_SHARE = 0.05
 
 TRIES_BEFORE_SOLUTION = 2  # wrong answers to a quiz or to the cards before the solution can be seen

@@ -1,7 +1,7 @@
 """Checks that the imports in `static/js/` follow the layers in `pyproject.toml`, and form no cycle.
 
-Static imports, dynamic ones and those of types in JSDoc all count. Only types may form a cycle, within a
-folder.
+The check covers static imports, dynamic imports, and type imports in JSDoc. Type imports within one folder
+may form a cycle.
 """
 
 import posixpath

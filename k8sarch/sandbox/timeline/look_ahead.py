@@ -30,8 +30,8 @@ FIRST_FORECAST_AFTER = 5_000_000  # microseconds until the first check whether a
 # meter between two snapshots.
 STRETCH_BYTES_MAX = 12 * 1024 * 1024
 STRETCH_REPLAY_COST_MAX = 150_000
-# Samples are at least SAMPLE_SPACING microseconds apart. In a long stretch, a page gets a new one at least
-# SAMPLES_PER_STRETCH times, which is about as often as from a running cluster.
+# Samples are at least SAMPLE_SPACING microseconds apart. A long stretch has at least SAMPLES_PER_STRETCH of
+# them, so its page is updated about as often as that of a running cluster.
 SAMPLE_SPACING = 4_000_000
 SAMPLES_PER_STRETCH = 12
 SLOW_MOTION_SAMPLES = 6

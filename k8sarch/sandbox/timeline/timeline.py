@@ -1,6 +1,7 @@
 """The history of one sandbox: its branches, and the cluster at the instant that is shown.
 
-A timeline is in one of four states. Only the methods in the table change it.
+A timeline is in one of four states. The methods in the table change it, and so does
+`abandon_seek` when the sandbox stops.
 
 | State    | What is shown                                      | Leaves it                                |
 |----------|----------------------------------------------------|------------------------------------------|
@@ -55,7 +56,7 @@ LIVE, PAST = Position.LIVE, Position.PAST
 @dataclass(slots=True)
 class Seek:
     """A replay on its way to another instant, perhaps of another branch. `cluster` is None until the first
-    slice, so a page that asks for many instants in a row does not restore a snapshot for each."""
+    slice restores a snapshot. A seek that is replaced before then has cost nothing."""
 
     branch: Branch
     at: int

@@ -603,6 +603,18 @@ def test_seek_ends_although_all_pages_have_left(site):
     assert timeline.seek is None and timeline.now == 29 * SECOND
 
 
+def test_undo_finishes_although_its_socket_closes(site):
+    page = site.pages[0]
+    sandbox_id = UUID(page.projection["sandbox"])
+    site.change_load(reading_seconds=0.0001, thread_seconds=1)
+    page.request({"do": "undo", "at": 39 * SECOND})
+    assert site.wait_until(lambda: "B" in store.load(sandbox_id).branches)
+
+    page.disconnect()  # the new branch is on disk, and the server does not know that yet
+
+    assert site.wait_until(lambda: site.pages[1].projection["branch"] == "B")
+
+
 def test_output_of_the_past_is_not_printed_again(site):
     page = site.pages[0]
     page.request({"do": "kubectl", "line": "kubectl get pods"})

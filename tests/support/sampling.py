@@ -8,7 +8,7 @@ from typing import TypeVar
 
 import pytest
 
-OFFSET = 1
+OFFSET = 2
 
 Case = TypeVar("Case")
 

@@ -98,6 +98,41 @@ class PodRow(TypedDict, total=False):
     born: int  # the number of the change that created it
     grace: NotRequired[int]  # the grace period of its deletion
     replaced: NotRequired[str]  # the key of the pod that replaces it
+    # The addresses of the clients that created it, gave it its node, and asked for its deletion.
+    created_by: NotRequired[str]
+    bound_by: NotRequired[str]
+    deleted_by: NotRequired[str]
+
+
+@complete_when_sent
+class ContainersRow(TypedDict, total=False):
+    """The containers that the runtime of a machine has for one pod, whatever etcd stores about that pod.
+
+    Its key is that of the pod after the name of the machine: "worker-1/shop/web-x".
+    """
+
+    node: str
+    pod: str  # its key; the pod may be gone from etcd
+    app: str
+    version: str
+    hue: int
+    born: int  # as in the row of the pod
+    running: int  # the number of containers that run
+    has_run: bool  # whether one has ever started
+
+
+class StoredPod(TypedDict):
+    app: str
+    hue: int
+    node: str
+    is_deleting: bool
+
+
+@complete_when_sent
+class CopyRow(TypedDict, total=False):
+    """What one member of etcd stores. Its key is the address of the member."""
+
+    pods: dict[str, StoredPod] | None  # None while they are those of the table `pods`
 
 
 @complete_when_sent
@@ -132,9 +167,11 @@ class PodTraffic(TypedDict):
 class TrafficRow(TypedDict):
     rate: float
     per_pod: dict[str, PodTraffic]
+    failed_on: NotRequired[list[str]]  # the machines on which requests failed before a pod was chosen
 
 
 class MetricsRow(TypedDict, total=False):
+    hides: bool  # whether the true state of the machines is hidden; see projection/known.py
     writable: bool  # whether the control plane accepts writes
     full: bool  # whether etcd has run out of space
     servers: int  # API servers that respond
@@ -243,6 +280,8 @@ class Tables(TypedDict, total=False):
     components: dict[str, ComponentRow]
     nodes: dict[str, NodeRow]
     pods: dict[str, PodRow]
+    containers: dict[str, ContainersRow]
+    copies: dict[str, CopyRow]
     workloads: dict[str, WorkloadRow]
     services: dict[str, ServiceRow]
     proxies: dict[str, ProxyRow]

@@ -60,6 +60,31 @@ export interface PodRow {
   born: number;
   grace?: number;
   replaced?: string;
+  created_by?: string;
+  bound_by?: string;
+  deleted_by?: string;
+}
+
+export interface ContainersRow {
+  node: string;
+  pod: string;
+  app: string;
+  version: string;
+  hue: number;
+  born: number;
+  running: number;
+  has_run: boolean;
+}
+
+export interface StoredPod {
+  app: string;
+  hue: number;
+  node: string;
+  is_deleting: boolean;
+}
+
+export interface CopyRow {
+  pods: Record<string, StoredPod> | null;
 }
 
 export interface WorkloadRow {
@@ -91,9 +116,11 @@ export interface PodTraffic {
 export interface TrafficRow {
   rate: number;
   per_pod: Record<string, PodTraffic>;
+  failed_on?: Array<string>;
 }
 
 export interface MetricsRow {
+  hides?: boolean;
   writable?: boolean;
   full?: boolean;
   servers?: number;
@@ -191,6 +218,8 @@ export interface Tables {
   components?: Record<string, ComponentRow>;
   nodes?: Record<string, NodeRow>;
   pods?: Record<string, PodRow>;
+  containers?: Record<string, ContainersRow>;
+  copies?: Record<string, CopyRow>;
   workloads?: Record<string, WorkloadRow>;
   services?: Record<string, ServiceRow>;
   proxies?: Record<string, ProxyRow>;

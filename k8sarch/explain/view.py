@@ -16,6 +16,8 @@ from k8sarch.cluster.etcd.member import EtcdMember
 from k8sarch.cluster.etcd.messages import KeyValue
 from k8sarch.cluster.etcd.mvcc import Store
 from k8sarch.cluster.kernel.component import FROZEN, RUNNING
+from k8sarch.cluster.runtime.containers import Containers
+from k8sarch.cluster.runtime.messages import SandboxSeen
 
 from .scope import Scope
 
@@ -87,6 +89,11 @@ class ClusterView(StoredObjects):
         return [
             component for component in found if component is not None and component.alive in (RUNNING, FROZEN)
         ]
+
+    def list_sandboxes(self, machine: str) -> tuple[SandboxSeen, ...]:
+        """Return the sandboxes of the pods on a machine, whether or not its runtime runs."""
+        containers = self.world.process_as(f"{machine}/containers", Containers)
+        return containers.list_sandboxes() if containers else ()
 
     def etcd_members(self) -> list[EtcdMember]:
         """Return the running members of etcd, by machine."""

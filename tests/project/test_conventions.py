@@ -391,8 +391,6 @@ UNDRAWN = frozenset(
         "RequestTimedOut",
         "RoutineRefused",
         "RulesRemoved",
-        "SandboxCreated",
-        "SandboxRemoved",
         "TerminalPrinted",
         "TerminalWrote",
         "VoteGranted",

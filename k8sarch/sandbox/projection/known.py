@@ -1,9 +1,19 @@
 """The projection of a cluster that hides its machines: what a page may show until the task is done."""
 
-from k8sarch.cluster import Change, Cluster, LeaderElected, LeadershipAcquired, MachineCameUp, ProcessStarted
+from k8sarch.cluster import (
+    Change,
+    Cluster,
+    LeaderElected,
+    LeadershipAcquired,
+    MachineCameUp,
+    ObjectStored,
+    ProcessStarted,
+)
 from k8sarch.explain import ClusterView, is_known
 from k8sarch.sandbox.projection.folds.api_server import add_first_objects
 from k8sarch.sandbox.projection.projection import Projection
+
+NAMED_WRITERS = ("controller-manager", "scheduler", "kubelet")
 
 
 def create_projection(cluster: Cluster) -> Projection:
@@ -26,9 +36,19 @@ class KnownProjection(Projection):
     each machine has been running since its first start. Its events and bands begin at the learner's
     `arrival`."""
 
+    hides = True
+
     def __init__(self, system_pods: str, arrival: int) -> None:
         super().__init__(system_pods)
         self.arrival = arrival
+        self.set("metrics", "shop", hides=True)
+
+    def get_writer(self, change: Change, fact: ObjectStored) -> str:
+        """Only components are named: any other client may be a colleague, or a program of theirs. Before the
+        arrival nobody is, or a missing name would tell the same."""
+        writer = super().get_writer(change, fact)
+        is_named = change.at >= self.arrival and writer.partition("/")[2] in NAMED_WRITERS
+        return writer if is_named else ""
 
     def add_event(
         self, change: Change, kind: str, subject: str, text: str = "", *, warning: bool = False

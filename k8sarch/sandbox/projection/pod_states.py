@@ -23,10 +23,10 @@ def state_of(pod: Mapping[str, Any]) -> str:
         return "ending"
     if pod["phase"] == "Succeeded":
         return "completed"
-    if pod["stopped"]:
-        return "stopped"
     if pod["word"] == "back-off" or pod["phase"] == "Failed":
         return "backoff"
+    if pod["stopped"]:
+        return "stopped"
     if pod["phase"] == "Unknown":
         return "unknown"
     if pod["ready"]:

@@ -8,11 +8,13 @@ Each kind of fact that is shown has a function in the package `folds`, and each 
 import re
 from typing import Any, Literal, Unpack, cast, overload
 
-from k8sarch.cluster import Change
+from k8sarch.cluster import Change, ObjectStored
 from k8sarch.explain import Scope
+from k8sarch.sandbox.projection.copies import Copies
 from k8sarch.sandbox.projection.folds import FOLDS
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.rows import Row, truncate
+from k8sarch.sandbox.projection.sandboxes import Sandboxes
 from k8sarch.sandbox.projection.tally import Tally
 from k8sarch.sandbox.projection.turning_points import TurningPoints
 from k8sarch.sandbox.protocol import rows
@@ -30,6 +32,8 @@ POD_KEY = re.compile(r"(?<![\w-])[a-z0-9-]++/[a-z0-9][a-z0-9.-]*[a-z0-9]\b")
 class Projection:
     """The tables of rows, and the rows that changed since the last patch."""
 
+    hides = False  # whether it has only what the cluster can know; see known.py
+
     def __init__(self, system_pods: str = "") -> None:
         self.scope = Scope(system_pods)
         self.tables: Tables = {
@@ -37,6 +41,8 @@ class Projection:
             "components": {},
             "nodes": {},
             "pods": {},
+            "containers": {},
+            "copies": {},
             "workloads": {},
             "services": {},
             "proxies": {},
@@ -57,9 +63,12 @@ class Projection:
         self.shop_pods: dict[str, str] = {}  # key of a pod of the application, existing or gone → its name
         self.set_sizes: dict[tuple[str, str], int] = {}  # StatefulSet or DaemonSet (resource, key) → pods
         # The visitors' requests of the last 10 s: instant, whether it was answered, latency, path.
+        # The path of a failed one is its hop, its pod and its machine.
         self.answers: list[tuple[int, bool, int, tuple[str, ...]]] = []
         self.totals = [0, 0]  # all answered requests, and all failed ones
         self.older: dict[str, list[Segment]] = {}  # track → the segments that are no longer in its row
+        self.sandboxes = Sandboxes()
+        self.copies = Copies()
         self.tally = Tally()
         self.turning_points = TurningPoints(self.tables)
         self.known: Projection | None = None  # what the cluster can know, if it hides the rest; see known.py
@@ -74,6 +83,10 @@ class Projection:
     def set(self, table: Literal["nodes"], key: str, **fields: Unpack[rows.NodeRow]) -> None: ...
     @overload
     def set(self, table: Literal["pods"], key: str, **fields: Unpack[rows.PodRow]) -> None: ...
+    @overload
+    def set(self, table: Literal["containers"], key: str, **fields: Unpack[rows.ContainersRow]) -> None: ...
+    @overload
+    def set(self, table: Literal["copies"], key: str, **fields: Unpack[rows.CopyRow]) -> None: ...
     @overload
     def set(self, table: Literal["workloads"], key: str, **fields: Unpack[rows.WorkloadRow]) -> None: ...
     @overload
@@ -136,6 +149,11 @@ class Projection:
         """Return what a page may show: this projection, or what the cluster can know."""
         return self.known if hides and self.known is not None else self
 
+    def responds(self, key: str) -> bool:
+        """Whether the component with this key answers requests over the network."""
+        row, machine = self.tables["components"][key], self.tables["machines"][key.partition("/")[0]]
+        return row["running"] and not row["frozen"] and machine["power"] and machine["cable"]
+
     # Applying changes
 
     def fold(self, change: Change) -> None:
@@ -178,6 +196,10 @@ class Projection:
         events = self.tables["events"]
         while len(events) > EVENTS_SHOWN:
             self.remove("events", next(iter(events)))
+
+    def get_writer(self, change: Change, fact: ObjectStored) -> str:
+        """Return the address of the client that asked for a write, or "" if it is not known."""
+        return fact.request[0] if fact.request else ""
 
     # Names of pods
 

@@ -91,7 +91,7 @@ class PodRow(TypedDict, total=False):
     bound: int | None  # when it got its node
     owner: str  # kind and name
     replaces: str | None  # the key of a pod that was being deleted when this one was created
-    stopped: bool  # whether its containers really do not run, whatever the cluster believes
+    stopped: bool  # no container of it runs, although it is past Pending or its machine has no power
     uid: str
     revision: int
     change: int
@@ -108,7 +108,8 @@ class PodRow(TypedDict, total=False):
 class ContainersRow(TypedDict, total=False):
     """The containers that the runtime of a machine has for one pod, whatever etcd stores about that pod.
 
-    Its key is that of the pod after the name of the machine: "worker-1/shop/web-x".
+    Its key is that of the pod after the name of the machine: "worker-1/shop/web-x". If the machine also
+    has an earlier pod of that name, the key of the earlier one ends with a further "/" and a number.
     """
 
     node: str

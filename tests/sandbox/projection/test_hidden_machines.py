@@ -94,6 +94,29 @@ def test_kubelet_crash_differs_only_in_visitor_traffic():
     assert crashed["machines"]["worker-2"]["power"]
 
 
+def test_hidden_cluster_shows_neither_containers_nor_copies():
+    worker, sandbox = opened(POWER)
+    worker.run_until(sandbox, seconds(40))
+
+    tables = frames.build_projection(sandbox)["tables"]
+    scene = build_scene_tables(sandbox, ShowScene("cluster", "", system=True))
+
+    assert tables["containers"] == tables["copies"] == scene["system_containers"] == {}
+    assert not any(pod["stopped"] for pod in (tables["pods"] | scene["system_pods"]).values())
+    assert not any(row["failed_on"] for row in tables["traffic"].values())
+
+
+def test_only_components_are_named_as_writers_and_only_after_the_arrival():
+    worker, sandbox = opened("kubectl run theirs --image=nginx")
+    worker.execute(sandbox, parse_command("kubectl run mine --image=nginx"))
+    worker.run_until(sandbox, seconds(35))
+
+    pods = frames.build_projection(sandbox)["tables"]["pods"]
+
+    assert [key for key, pod in pods.items() if "created_by" in pod or "bound_by" in pod] == ["default/mine"]
+    assert "created_by" not in pods["default/mine"]
+
+
 def test_causal_chain_ends_before_hidden_changes():
     worker, sandbox = opened(CABLE)
     worker.run_until(sandbox, seconds(100))
@@ -112,6 +135,7 @@ def test_machines_are_revealed_when_the_task_is_done():
     worker.watch_task(sandbox, TaskSpec((Part("power_cut", {"machine": "worker-3"}),)))
     frames.take_frame(sandbox, 1.0)
     assert frames.build_projection(sandbox)["tables"]["machines"]["worker-2"]["cable"]
+    assert frames.build_projection(sandbox)["tables"]["metrics"]["shop"]["hides"]
 
     worker.execute(sandbox, parse_command("fault power_off machine=worker-3"))
     frames.take_frame(sandbox, 9.0)
@@ -119,4 +143,5 @@ def test_machines_are_revealed_when_the_task_is_done():
     assert sandbox.timeline.has_jumped  # so the next frame is a whole projection
     tables = frames.take_projection_after_jump(sandbox)["tables"]
     assert not tables["machines"]["worker-2"]["cable"]
+    assert "hides" not in tables["metrics"]["shop"] and tables["containers"] and tables["copies"]
     assert any("pulled the cable" in row["text"] for row in tables["events"].values())

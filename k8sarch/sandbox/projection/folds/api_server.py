@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Any
 from k8sarch.cluster import Change, Document, Fact, ObjectStored, RoutineStored, find_condition
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.projection.application import get_own_service, is_in_application, list_counted_pods
+from k8sarch.sandbox.projection.folds.copies import follow_history, note_pod_write
+from k8sarch.sandbox.projection.folds.runtime import update_pod
 from k8sarch.sandbox.projection.rows import Fold, truncate
 from k8sarch.sandbox.protocol.rows import PodRow, PodStatus, WorkloadRow
 
@@ -35,6 +37,8 @@ def add_object(projection: Projection, resource: str, document: Document) -> Non
 
 
 def _object_stored(projection: Projection, change: Change, fact: ObjectStored) -> None:
+    if not projection.copies.are_current:
+        follow_history(projection, change, fact)
     fold = _BY_RESOURCE.get(fact.resource)
     if fold is not None:
         fold(
@@ -44,6 +48,8 @@ def _object_stored(projection: Projection, change: Change, fact: ObjectStored) -
             f"{fact.namespace}/{fact.name}" if fact.namespace else fact.name,
             fact.document,
         )
+    if not projection.copies.are_current and fact.resource == "pods":
+        note_pod_write(projection, fact)
 
 
 def _node_stored(
@@ -104,6 +110,7 @@ def _pod_stored(
     if fact.verb == "deleted":
         if key in projection.tables["pods"]:
             projection.add_event(change, "pod", f"pods/{key}", f"Pod {projection.get_pod_name(key)} is gone")
+            projection.sandboxes.remember_gone(projection.tables["pods"][key])
         projection.remove("pods", key)
         update_ready_count(projection)
         return
@@ -146,8 +153,14 @@ def _pod_stored(
         "deleting": deleting,
         "restarts": sum(state.get("restartCount", 0) for state in states),
         "ip": status.get("podIP", ""),
-        "stopped": bool(node) and not projection.tables["machines"].get(node, {"power": True})["power"],
     }
+    if writer := projection.get_writer(change, fact):
+        if fact.verb == "created":
+            fields["created_by"] = writer
+        if node and not before["node"]:
+            fields["bound_by"] = writer
+        if deleting != before["deleting"]:
+            fields["deleted_by"] = writer
     if any(
         before.get(name) != fields.get(name)
         for name in ("node", "phase", "ready", "word", "deleting", "restarts")
@@ -155,6 +168,7 @@ def _pod_stored(
         projection.set("pods", key, change=change.number)
     projection.set("pods", key, revision=fact.revision)
     projection.set("pods", key, **fields)
+    update_pod(projection, key)
     update_ready_count(projection)
 
 
@@ -196,7 +210,7 @@ def _add_pod(
     replaces = terminating[0] if terminating else None
     if replaces:
         projection.set("pods", replaces, replaced=key)
-    projection.tables["pods"].pop(key, None)
+    projection.remove("pods", key)
     projection.set(
         "pods",
         key,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8sarch.cluster import Change
+from k8sarch.sandbox.projection.folds.copies import update_copies
 from k8sarch.sandbox.protocol.rows import ComponentStatus
 
 if TYPE_CHECKING:
@@ -13,18 +14,17 @@ if TYPE_CHECKING:
 
 def update_writable(projection: Projection, change: Change) -> None:
     """Compute whether clients can write: they need an API server that is in use and reaches its own etcd
-    member, and an etcd leader with a majority and space. Also updates the state of the API servers."""
+    member, and an etcd leader with a majority and space. Also updates the state of the API servers, and the
+    copies of the members."""
     components = projection.tables["components"]
     is_full = projection.tables["metrics"].get("shop", {}).get("full", False)
     members = [key for key, row in components.items() if row["program"] == "etcd"]
-    voters = [key for key in members if _responds(projection, key)]
+    voters = [key for key in members if projection.responds(key)]
     has_majority = 2 * len(voters) > len(members)
     leading = [key for key in voters if components[key]["leads"]] if has_majority else []
     leader = max(leading, key=lambda key: components[key]["term"] or 0, default=None)
     servers = [
-        key
-        for key, row in components.items()
-        if row["program"] == "api-server" and _responds(projection, key)
+        key for key, row in components.items() if row["program"] == "api-server" and projection.responds(key)
     ]
     serving = 0
     for key in servers:
@@ -46,9 +46,4 @@ def update_writable(projection: Projection, change: Change) -> None:
         members=len(members),
     )
     projection.tables["metrics"]["shop"].setdefault("success", None)
-
-
-def _responds(projection: Projection, key: str) -> bool:
-    """Whether this process answers requests over the network."""
-    row, machine = projection.tables["components"][key], projection.tables["machines"][key.partition("/")[0]]
-    return row["running"] and not row["frozen"] and machine["power"] and machine["cable"]
+    update_copies(projection)

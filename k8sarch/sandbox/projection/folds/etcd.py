@@ -1,4 +1,4 @@
-"""Elections and alarms of etcd."""
+"""Elections, alarms and replaced data of etcd."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from k8sarch.cluster import (
     AlarmDisarmed,
     AlarmRaised,
     Change,
+    DataReplaced,
     Fact,
     LeaderElected,
     LeaderFollowed,
@@ -15,12 +16,15 @@ from k8sarch.cluster import (
     LeaderSteppedDown,
 )
 from k8sarch.sandbox.projection.folds.availability import update_writable
+from k8sarch.sandbox.projection.folds.copies import get_copy, update_copies
 from k8sarch.sandbox.projection.folds.events import subject_of
 from k8sarch.sandbox.projection.rows import Fold
 from k8sarch.sandbox.protocol.rows import EtcdRole
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
+
+EMPTY_DIRECTORY = "an empty data directory"  # a `source` of DataReplaced
 
 
 def _set_role(
@@ -30,6 +34,7 @@ def _set_role(
     role: EtcdRole,
 ) -> None:
     """Set the role and the term of an etcd member."""
+    get_copy(projection, fact.member).has_leader = role != "no leader"
     projection.set(
         "components",
         fact.member,
@@ -51,6 +56,7 @@ def _leader_elected(projection: Projection, change: Change, fact: LeaderElected)
 def _leader_followed(projection: Projection, change: Change, fact: LeaderFollowed) -> None:
     """A member of etcd follows the leader of this term."""
     _set_role(projection, change, fact, "follower")
+    get_copy(projection, fact.member).history = get_copy(projection, fact.leader).history
     update_writable(projection, change)
 
 
@@ -76,7 +82,18 @@ def _alarm_changed(projection: Projection, change: Change, fact: AlarmRaised | A
     update_writable(projection, change)
 
 
+def _data_replaced(projection: Projection, change: Change, fact: DataReplaced) -> None:
+    """A member of etcd starts from other data than those of its last run."""
+    copy = get_copy(projection, fact.member)
+    copy.history = change.number
+    if fact.source == EMPTY_DIRECTORY:
+        copy.pods = {}
+    update_copies(projection)
+    projection.add_event(change, "event", subject_of(change))
+
+
 FOLDS: dict[type[Fact], Fold] = {
+    DataReplaced: _data_replaced,
     LeaderElected: _leader_elected,
     LeaderFollowed: _leader_followed,
     LeaderSteppedDown: _leader_stepped_down,

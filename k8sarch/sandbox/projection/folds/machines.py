@@ -21,7 +21,9 @@ from k8sarch.cluster import (
 )
 from k8sarch.explain import NODE_PROGRAMS, STATIC_PODS
 from k8sarch.sandbox.projection.folds.availability import update_writable
+from k8sarch.sandbox.projection.folds.copies import update_copies
 from k8sarch.sandbox.projection.folds.processes import add_component
+from k8sarch.sandbox.projection.folds.runtime import remove_containers, stop_containers
 from k8sarch.sandbox.projection.rows import Fold
 from k8sarch.sandbox.protocol.rows import ComponentRow, ComponentStatus, MachineRole
 
@@ -58,6 +60,8 @@ def _machine_removed(projection: Projection, change: Change, fact: MachineRemove
     for key in _find_components(projection, fact.machine):
         projection.remove("components", key)
     projection.remove("proxies", fact.machine)
+    remove_containers(projection, fact.machine)
+    update_copies(projection)
     projection.add_event(change, "event", f"machines/{fact.machine}")
 
 
@@ -74,9 +78,7 @@ def _machine_went_down(projection: Projection, change: Change, fact: MachineWent
             word=status,
             change=change.number,
         )
-    for key, pod in projection.tables["pods"].items():
-        if pod["node"] == fact.machine:
-            projection.set("pods", key, stopped=True)
+    stop_containers(projection, fact.machine)
     projection.add_event(change, "event", f"machines/{fact.machine}", warning=True)
     update_writable(projection, change)
 
@@ -88,6 +90,7 @@ def _machine_came_up(projection: Projection, change: Change, fact: MachineCameUp
             projection.set("components", key, word="off", change=change.number)
         elif component["word"] == "stopped" and not component.get("why"):
             projection.set("components", key, why="stopped")  # it has not crashed
+    remove_containers(projection, fact.machine)
     if change.at:  # the start of the cluster is no event
         projection.add_event(change, "event", f"machines/{fact.machine}")
     update_writable(projection, change)

@@ -154,6 +154,7 @@ def _manifest_rejected(projection: Projection, change: Change, fact: ManifestRej
 
 
 def _pod_accepted(projection: Projection, change: Change, fact: PodAccepted) -> None:
+    projection.sandboxes.remember_accepted(fact.node, fact.pod, fact.uid)
     key = component_of(fact.pod)
     row = projection.tables["components"].get(key)
     if row and not row["running"] and change.at:

@@ -41,9 +41,9 @@ def _request_failed(projection: Projection, change: Change, fact: RequestFailed)
     projection.totals[1] += 1
     failure = (fact.hop, fact.at_pod)
     recent = [answer for answer in projection.answers if answer[0] >= change.at - WINDOW]
-    if not any(path == failure for _, answered, _, path in recent if not answered):
+    if not any(path[:2] == failure for _, answered, _, path in recent if not answered):
         projection.add_event(change, "event", f"pods/{fact.at_pod}" if fact.at_pod else "", warning=True)
-    projection.answers.append((change.at, False, 0, failure))
+    projection.answers.append((change.at, False, 0, (*failure, fact.by or fact.entry)))
     projection.set("metrics", "shop", last_failure=change.number)
     count_visit(projection, change.at, "failed")
     _count_traffic(projection, change)
@@ -97,6 +97,7 @@ def _count_traffic(projection: Projection, change: Change) -> None:
     service = get_own_service(projection.tables)
     hops = (f"users>{service.partition('/')[2]}",) if service else SHOP_HOPS
     per_pod: list[dict[str, list[int]]] = [{} for _ in hops]  # for each hop: pod → [answered, failed]
+    failed_on: dict[str, set[str]] = {hop: set() for hop in hops}
     for _, answered, _, path in projection.answers:
         if answered:
             for counts, pod in zip(per_pod, path, strict=False):
@@ -107,6 +108,8 @@ def _count_traffic(projection: Projection, change: Change) -> None:
                     pod_counts[0] += 1
         elif path[1] and path[0] in hops:
             per_pod[hops.index(path[0])].setdefault(path[1], [0, 0])[1] += 1
+        elif path[2] and path[0] in hops and not projection.hides:  # the machine may be the hidden cause
+            failed_on[path[0]].add(path[2])
     seconds = max(min(change.at, WINDOW) / 1_000_000, 1)
     for hop, counts in zip(hops, per_pod, strict=True):
         pods: dict[str, PodTraffic] = {}
@@ -114,9 +117,8 @@ def _count_traffic(projection: Projection, change: Change) -> None:
             pods[pod] = {"rate": round(answered_count / seconds, 1)}
             if failed_count:
                 pods[pod]["failed"] = round(failed_count / seconds, 1)
-        projection.set(
-            "traffic", hop, rate=round(sum([row["rate"] for row in pods.values()]), 1), per_pod=pods
-        )
+        rate = round(sum([row["rate"] for row in pods.values()]), 1)
+        projection.set("traffic", hop, rate=rate, per_pod=pods, failed_on=sorted(failed_on[hop]))
 
 
 FOLDS: dict[type[Fact], Fold] = {

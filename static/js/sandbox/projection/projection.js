@@ -24,7 +24,7 @@ export const EMPTY = { tables: {}, at: 0, number: 0 };
 /** Names with a special meaning in JavaScript. Users choose keys, so rows that contain one are ignored. */
 const RESERVED_NAMES = new Set(['__proto__', 'constructor', 'prototype']);
 /** The tables whose system rows arrive with a scene, as "system_pods" and so on. */
-const TABLES_WITH_SYSTEM_ROWS = ['pods', 'nodes', 'components', 'workloads', 'services'];
+const TABLES_WITH_SYSTEM_ROWS = ['pods', 'containers', 'nodes', 'components', 'workloads', 'services'];
 
 /** @param {RowChange} change */
 function isSafe([table, key, fields]) {

@@ -260,6 +260,8 @@ export function podState(projection, now, row) {
   }
   if (row.phase === 'Succeeded')
     return { state: 'completed', label: POD_STATUSES.completed, left: 0, believed: '' };
+  if (row.word === 'back-off' || row.phase === 'Failed')
+    return { state: 'backoff', label: status, left: 0, believed: '' };
   if (row.stopped)
     return {
       state: 'stopped',
@@ -267,8 +269,6 @@ export function podState(projection, now, row) {
       left: 0,
       believed: row.ready ? 'Running' : status,
     };
-  if (row.word === 'back-off' || row.phase === 'Failed')
-    return { state: 'backoff', label: status, left: 0, believed: '' };
   if (row.phase === 'Unknown')
     return { state: 'unknown', label: POD_STATUSES.unknown, left: 0, believed: '' };
   if (row.ready)

@@ -35,6 +35,10 @@ const GAP = 6;
 const NEW_POD_DURATION = 3e6;
 const REPLACEMENT_LABEL_DURATION = 120e6;
 
+/** @type {(projection: Projection, row: PodRow) => boolean} */
+const isUnpowered = (projection, row) =>
+  row.stopped && rowOf(projection, 'machines', row.node)?.power === false;
+
 /** @type {Record<string, {icon: IconNode, tone?: string, color: TextColor}>} */
 const LOOKS = {
   ready: { icon: Cube, color: 'soft' },
@@ -101,7 +105,7 @@ export function drawPod(canvas, key, box, options = {}) {
     ...options,
     tone: look.tone ?? `app${row.hue ?? row.shape}`,
     reference: `pods/${key}`,
-    className: classes('pod', `is-${state}`, row.stopped && 'unpowered', options.className),
+    className: classes('pod', `is-${state}`, isUnpowered(projection, row) && 'unpowered', options.className),
     label: joinLabel(
       row.node ? t('Pod {name} on {node}', { name: key, node: row.node }) : t('Pod {name}', { name: key }),
       label,
@@ -279,7 +283,7 @@ export function drawPodGroup(canvas, key, pods, box, { dimmed = false, isOnly = 
     className: classes(
       'pod',
       `is-${isMixed ? 'ready' : state}`,
-      pods.every(([, other]) => other.stopped) && 'unpowered',
+      pods.every(([, other]) => isUnpowered(projection, other)) && 'unpowered',
     ),
     label: joinLabel(t('{count} pods', { count }), !isMixed && label),
     attributes: { 'data-count': count },

@@ -1,6 +1,5 @@
 /** Draws scenes in an empty page, and reports layout problems. test_scenes.py bundles it. */
 import { withSystemRows } from '../../static/js/sandbox/projection/projection.js';
-import { drawOverview } from '../../static/js/sandbox/scenes/cluster/overview.js';
 import { SCENES } from '../../static/js/sandbox/scenes/index.js';
 import { setLetterWidths } from '../../static/js/sandbox/scenes/kit/text.js';
 import { fitScene } from '../../static/js/sandbox/stage/fit.js';
@@ -49,7 +48,7 @@ globalThis.textProblems = (picture) => {
 globalThis.sceneProblems = async (sample, width, height) => {
   await Promise.all(['1em Inter', '1em "JetBrains Mono"'].map((font) => document.fonts.load(font)));
   setLetterWidths(measureLetters(document.body));
-  const draw = sample.focus === 'overview' ? drawOverview : (await SCENES[sample.scene].load()).draw;
+  const { draw } = await SCENES[sample.scene].load();
   const projection = withSystemRows(sample.projection, sample.tables);
   const drawing = fitScene(draw, {
     ...sample,

@@ -24,6 +24,7 @@ from k8sarch.sandbox.protocol.requests import ShowScene
 def sample(trial: Trial, scene: str, focus: str = "", *, system: bool = False) -> dict[str, Any]:
     """Return the input of a scene for the present instant of a trial, without its size."""
     sandbox = trial.sandbox
+    sandbox.output.timers.look(sandbox.cluster, sandbox.projection, sandbox.hides)
     message = build_projection(sandbox)
     found = {
         "scene": scene,

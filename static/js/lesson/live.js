@@ -1,6 +1,7 @@
 /** The picture of a lesson that has a live cluster. Text and cluster follow each other. */
 import { closestToTarget } from '../shared/dom.js';
 import { t } from '../shared/i18n.js';
+import { deriveCast, findControl, readClues } from './cast.js';
 import { offerChange } from './change_of_mind.js';
 import { watchHintTarget } from './hint_target.js';
 import { chooseSceneForPicks, listenForPicks, readPicks } from './picks.js';
@@ -37,6 +38,7 @@ export class LivePicture {
     this.#lesson = lesson;
     this.#task = new Task(stage, steps);
     stage.on('verdict', () => this.#refreshAfterVerdict());
+    stage.on('offer', () => lesson.pressMainButton());
     stage.on('drawn', () => lesson.draw());
     stage.on('frame', ({ rows }) => {
       const hasActed = rows.some(([table, , fields]) => table === 'events' && fields?.kind === 'act');
@@ -207,11 +209,24 @@ export class LivePicture {
   }
 
   /** @param {Step} step */
+  #showCast(step) {
+    const stage = this.#stage;
+    const command = this.#task.findOfferedLine(step);
+    const clues = readClues(step.element);
+    const workloads = Object.keys(stage.projection.tables.workloads ?? {});
+    const named = step.point ? stage.subjects : [];
+    // The words of a question would light some of its candidates more than others.
+    const cast = readPicks(step.element) ? [] : deriveCast({ ...clues, command, named, workloads });
+    stage.showStep(cast, findControl(command));
+  }
+
+  /** @param {Step} step */
   draw(step) {
     const stage = this.#stage;
     const { verdict } = this.#task;
     const { element: strip } = this.#lesson.strip;
     this.#task.draw(step);
+    this.#showCast(step);
     offerChange(
       /** @type {HTMLFormElement[]} */ ([...strip.querySelectorAll('[data-change]')]),
       verdict,

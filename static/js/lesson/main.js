@@ -177,6 +177,11 @@ export class Lesson {
     return { label, run: () => this.#move(1) };
   }
 
+  /** The control that a step asks for in the picture does the same as its main button. */
+  pressMainButton() {
+    this.#mainButton.element.click();
+  }
+
   /** @param {Action} action */
   #press(action) {
     this.#advancingId = action.advances ? this.#shownId : '';

@@ -118,6 +118,22 @@ export class Task {
   }
 
   /**
+   * The command that the main button gives in this step, or "".
+   *
+   * @param {Step} step
+   */
+  findOfferedLine(step) {
+    const isOffered =
+      this.#isAtWork(step) &&
+      !this.#isCommandHidden &&
+      !this.#stage.isRunningToStop &&
+      !this.#expectsStop(step) &&
+      this.#openState?.state !== 'missed' &&
+      this.#dueKey !== this.#givenKey;
+    return (isOffered && this.#dueCommand?.line) || '';
+  }
+
+  /**
    * What the main button does in a step of the task. Null means that it leads to the next step.
    *
    * @param {Step} step
@@ -173,7 +189,8 @@ export class Task {
       else this.#give(command);
     };
     // A fault has no output to read, but what follows a repair is told in this step.
-    return { label, run, advances: !command.is_typed && !this.#approaches(command) };
+    const isQuiet = this.#stage.root.querySelector('.offered') !== null; // the picture has the same control
+    return { label, run, isQuiet, advances: !command.is_typed && !this.#approaches(command) };
   }
 
   /**

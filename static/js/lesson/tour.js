@@ -7,6 +7,7 @@ import { prefersReducedMotion } from '../shared/motion.js';
 import { render } from '../shared/svg.js';
 import { tag } from '../shared/tag.js';
 import { drawCommand } from '../shared/text_commands.js';
+import { deriveCast, readClues } from './cast.js';
 
 /** @import { Lesson, Picture } from './main.js' */
 /** @import { Step } from './steps.js' */
@@ -97,8 +98,12 @@ export class TourPicture {
     ]);
     if (lines.length)
       for (const box of findAll('.tour-terminal', page)) render(box, lines, { isVerbatim: true });
+    const named = splitWords(page.dataset.names);
+    const workloads = Object.keys(frames.at(-1)?.projection.tables.workloads ?? {});
     Object.assign(stage.viewer, {
-      named: splitWords(page.dataset.names),
+      named,
+      // A tour that builds the map has few parts, and each has just been introduced.
+      cast: frames[0]?.focus === 'overview' ? null : deriveCast({ ...readClues(page), named, workloads }),
       highlighted: null,
       introduced: this.#pages.slice(0, this.#index + 1).flatMap((step) => splitWords(step.dataset.adds)),
     });

@@ -8,7 +8,7 @@ import { send } from './requests/send.js';
 import { listPredictionMarks } from './panels/labels.js';
 import { drawResultLine } from './panels/result.js';
 import { setScene } from './state/scene.js';
-import { findCurrentTurningPoint } from './state/turning_points.js';
+import { findCurrentTurningPoint, listSubjects } from './state/turning_points.js';
 
 /** @import { Request } from '../shared/protocol.js' */
 /** @import { Events } from './state/events.js' */
@@ -213,6 +213,25 @@ export class Stage {
    */
   showResult(container, result) {
     render(container, [drawResultLine(this.projection, result, container.clientWidth)]);
+  }
+
+  /**
+   * Say what the step is about, and which control in the picture it asks for.
+   *
+   * @param {string[]} cast Patterns of references.
+   * @param {string} offer The action of that control, or "".
+   */
+  showStep(cast, offer) {
+    const { selection } = this.#page;
+    if (isEqual(cast, selection.cast) && offer === selection.offer) return;
+    Object.assign(selection, { cast, offer });
+    this.#page.redraw();
+  }
+
+  /** The patterns of what the turning point at which the clock is paused speaks of. */
+  get subjects() {
+    const point = this.turningPoint;
+    return point ? listSubjects(this.projection, point).filter(Boolean) : [];
   }
 
   /**

@@ -4,7 +4,6 @@ import { prefersReducedMotion } from '../shared/motion.js';
 import { render } from '../shared/svg.js';
 import { tag } from '../shared/tag.js';
 import { withSystemRows } from './projection/projection.js';
-import { drawOverview } from './scenes/cluster/overview.js';
 import { SCENES } from './scenes/index.js';
 import { setLetterWidths } from './scenes/kit/text.js';
 import { boxAround, fitScene } from './stage/fit.js';
@@ -106,13 +105,11 @@ export class Player {
     const frame = this.#frame;
     if (!frame || !width) return null;
     const projection = withSystemRows(frame.projection, frame.tables);
-    const draw = frame.focus === 'overview' ? drawOverview : this.#scenes[frame.scene].draw;
-    const drawing = fitScene(draw, { ...frame, projection, width, height, viewer });
+    const drawing = fitScene(this.#scenes[frame.scene].draw, { ...frame, projection, width, height, viewer });
     const picture = this.part('picture');
     picture.setAttribute('width', String(width));
     picture.setAttribute('height', String(Math.max(drawing.height, height)));
     picture.setAttribute('viewBox', `0 0 ${width} ${Math.max(drawing.height, height)}`);
-    picture.style.scale = String('zoom' in drawing ? drawing.zoom : 1);
     render(picture, drawing.trees);
     render(
       this.part('description'),

@@ -4,6 +4,7 @@
  */
 import { branchActions, showOnly } from './branches.js';
 import { causeActions } from './causes.js';
+import { controlActions } from './controls.js';
 import { dialogActions } from './dialogs.js';
 import { drawerActions } from './drawer.js';
 import { openMenu } from './fault_menu.js';
@@ -26,6 +27,7 @@ import { terminalActions } from './terminal.js';
 const ACTIONS = {
   ...branchActions,
   ...causeActions,
+  ...controlActions,
   ...dialogActions,
   ...drawerActions,
   ...ideaActions,
@@ -50,7 +52,8 @@ export function act(page, action, origin) {
   }
   const comparedBranch = origin?.closest('[data-branch]')?.getAttribute('data-branch');
   if (comparedBranch) showOnly(page, comparedBranch); // the action is about that branch
-  if (name === 'menu') openMenu(page, words[0], origin);
+  if (origin && action === page.selection.offer) page.events.emit('offer', null);
+  else if (name === 'menu') openMenu(page, words[0], origin);
   else ACTIONS[name]?.(page, ...words);
   page.redraw();
 }

@@ -5,6 +5,7 @@ import { goTo } from '../requests/go.js';
 import { showToast } from '../state/toast.js';
 import { SCENES } from '../scenes/index.js';
 import { setScene } from '../state/scene.js';
+import { closeMenu } from './fault_menu.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
@@ -12,6 +13,10 @@ import { setScene } from '../state/scene.js';
 /** @type {Actions} */
 export const sceneActions = {
   scene: (page, name, ...focus) => showScene(page, name, focus.join(':')),
+  /** Light all parts, or only the cast of the step. */
+  everything(page) {
+    page.selection.showsEverything = !page.selection.showsEverything;
+  },
   /** Show or hide the system pods. */
   system(page) {
     page.scene.system = !page.scene.system;
@@ -34,29 +39,11 @@ export const sceneActions = {
  */
 function showScene(page, name, focus = '') {
   if (!Object.hasOwn(SCENES, name)) return;
+  closeMenu(page);
   closeMessages(page);
   const needsOtherRows = focus !== '' && (name !== 'cluster' || focus.startsWith('api-server'));
   if (page.isStill && needsOtherRows)
     showToast(page, t('A saved moment keeps only one view of each scene. Continue from it to see others.'));
+  if (page.usesCard && page.drawer.tab === 'because') page.drawer.tab = ''; // it would cover what was asked for
   setScene(page, name, focus || (page.selection.reference ?? ''));
-}
-
-/**
- * The action that opens the scene of a component, or "" if the reference names none.
- *
- * @param {string} reference Such as "components/worker-2/kubelet".
- */
-export function sceneActionOf(reference) {
-  const [kind, machine, program] = reference.split('/');
-  /** @type {Record<string, string>} */
-  const actions = {
-    'api-server': 'scene:cluster:api-server',
-    etcd: `scene:etcd:${reference}`,
-    scheduler: 'scene:scheduler',
-    'controller-manager': 'scene:objects',
-    kubelet: `scene:node:machines/${machine}`,
-    runtime: `scene:node:machines/${machine}`,
-    'kube-proxy': `scene:network:machines/${machine}`,
-  };
-  return kind === 'components' && Object.hasOwn(actions, program) ? actions[program] : '';
 }

@@ -160,7 +160,7 @@ function describeOrigin({ letter, branch }, fork) {
 }
 
 /**
- * The Cluster scene of a branch. On a wide screen it is scaled down until all machines are in view.
+ * The map of a branch.
  *
  * @param {Page} page
  * @param {Half} half

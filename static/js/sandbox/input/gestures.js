@@ -10,8 +10,8 @@ import { closestToTarget } from '../../shared/dom.js';
 import { matchesReference } from '../../shared/references.js';
 import { closeMenu } from '../actions/fault_menu.js';
 import { act } from '../actions/index.js';
-import { sceneActionOf } from '../actions/scenes.js';
 import { highlight, select } from '../actions/selection.js';
+import { findInsideAction } from '../scenes/index.js';
 import { moveTabStop, trackFocus } from './focus.js';
 import { onKeyDown } from './keyboard.js';
 
@@ -71,15 +71,15 @@ function onHeaderClick(page, event) {
 }
 
 /**
- * Open the scene of a component.
+ * Look inside a part.
  *
  * @param {Page} page
  * @param {MouseEvent} event
  */
 function onDoubleClick(page, event) {
   const shape = closestToTarget(event, '[data-see]');
-  if (!shape) return;
-  const action = sceneActionOf(shape.dataset.see ?? '');
+  if (!shape?.dataset.see?.startsWith('components/')) return;
+  const action = findInsideAction(shape.dataset.see);
   if (action) act(page, action, shape);
 }
 

@@ -6,6 +6,7 @@
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
 import { formatInstant, isBeforeClockStart } from '../projection/instants.js';
+import { findInsideAction } from '../scenes/index.js';
 import { linkGlyph } from '../scenes/kit/glyphs.js';
 
 /** @import { BecauseMessage, ChainLink } from '../../shared/protocol.js' */
@@ -17,6 +18,8 @@ import { linkGlyph } from '../scenes/kit/glyphs.js';
  * @property {boolean} mayGo Whether the timeline may be moved.
  * @property {boolean} isStill Whether this is a saved moment.
  * @property {string[]} [services] The keys of the Services to which the user may send the visitors.
+ * @property {boolean} [isOnMap] Whether the picture shows the map, from which one can look inside a part.
+ * @property {Record<string, object> | null} [switches] The programs that are off, if the user may switch them.
  * @property {typeof import('./evidence.js') | null} evidence That module, once it is loaded.
  */
 
@@ -45,7 +48,12 @@ export function draw(causes, options) {
     ),
     ...(consequences
       ? (tree ?? [])
-      : [...drawSubject(explanation), visitorsButton, ...drawCauses(explanation, causes, options)]),
+      : [
+          ...drawSubject(explanation),
+          drawControls(explanation.of, options),
+          visitorsButton,
+          ...drawCauses(explanation, causes, options),
+        ]),
   ];
 }
 
@@ -56,6 +64,26 @@ const drawButton = (action, label, attributes = {}) =>
     { key: action, type: 'button', class: 'link-button', 'data-act': action, ...attributes },
     label,
   );
+
+/**
+ * "Look inside", and the switch of a component.
+ *
+ * @param {string} reference
+ * @param {Options} options
+ */
+function drawControls(reference, { isOnMap, switches }) {
+  const inside = isOnMap && findInsideAction(reference);
+  const [kind, , program] = reference.split('/');
+  const isOff = Boolean(switches?.[program]);
+  const label = isOff ? t('Switch on') : t('Switch off on all machines');
+  const buttons = [
+    inside && drawButton(inside, t('Look inside'), { class: 'control' }),
+    switches &&
+      kind === 'components' &&
+      drawButton(`switch:${isOff ? 'on' : 'off'}:${program}`, label, { class: 'control', key: 'switch' }),
+  ];
+  return buttons.some(Boolean) && tag('p', { key: 'controls', class: 'part-controls' }, buttons);
+}
 
 /**
  * What the thing is, what it is doing, and what it waits for.

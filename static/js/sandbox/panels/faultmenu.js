@@ -216,6 +216,18 @@ export function draw(projection, faults, name, { mayBuild = false } = {}) {
         tag('b', null, t('Why?')),
         tag('span', null, t('What this machine is doing, and why.')),
       ),
+      tag(
+        'button',
+        {
+          key: 'inside',
+          type: 'button',
+          role: 'menuitem',
+          tabindex: -1,
+          'data-act': `scene:node:machines/${name}`,
+        },
+        tag('b', null, t('Look inside')),
+        tag('span', null, t('Its kubelet, its runtime and its containers.')),
+      ),
       [...groups].map(([label, members]) =>
         tag(
           'div',

@@ -1,4 +1,4 @@
-/** The suggestions below the picture of a sandbox. actions/ideas.js carries them out. Pure. */
+/** The suggestions above the picture of a sandbox. actions/ideas.js carries them out. Pure. */
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
 import { findEtcdLeader, hasShop, listUnvisitedServices } from '../projection/projection.js';
@@ -52,6 +52,5 @@ export function draw(projection) {
  * @param {string} label
  */
 function drawButton(key, idea, label) {
-  const className = idea.startsWith('off:') ? 'button primary' : 'button';
-  return tag('button', { key, type: 'button', class: className, 'data-act': `idea-${idea}` }, label);
+  return tag('button', { key, type: 'button', class: 'control', 'data-act': `idea-${idea}` }, label);
 }

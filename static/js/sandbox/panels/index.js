@@ -1,4 +1,4 @@
-/** Draws everything around the stage: metrics, causes, timers, drawer, dock and connection status. */
+/** Draws everything around the stage: suggestions, causes, timers, drawer, dock and connection status. */
 import { t } from '../../shared/i18n.js';
 import { loadStylesheet } from '../../shared/stylesheets.js';
 import { render } from '../../shared/svg.js';
@@ -11,7 +11,6 @@ import * as events from './events.js';
 import * as faultmenu from './faultmenu.js';
 import { drawFrame } from './frame.js';
 import * as ideas from './ideas.js';
-import * as metrics from './metrics.js';
 import * as narration from './narration.js';
 import { describeStatus, drawConnection } from './status.js';
 import * as tabs from './tabs.js';
@@ -44,7 +43,6 @@ export function drawPanels(page, wall, now, sizes) {
   drawFrame(page);
   render(part('counter'), counter.draw(projection, now));
   if (part('ideas')) render(part('ideas'), page.mayAct ? ideas.draw(projection) : []);
-  if (part('metrics')) render(part('metrics'), metrics.draw(projection));
   const timerLimit = isPhone
     ? Infinity
     : Math.max(Math.floor((sizes.timers.height - TIMERS_MARGIN) / TIMER_HEIGHT), 2);
@@ -63,6 +61,8 @@ export function drawPanels(page, wall, now, sizes) {
       mayGo: page.mayTravel && !page.isStill,
       isStill: page.isStill,
       services: page.mayAct && part('ideas') ? listUnvisitedServices(projection) : [],
+      isOnMap: page.scene.isMap,
+      switches: page.mayAct && part('ideas') ? (projection.tables.switches ?? {}) : null,
       evidence: getOrLoadEvidence(page),
     }),
   );

@@ -4,7 +4,6 @@
  */
 import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
-import { formatInstant } from './instants.js';
 import { rowOf, rowsOf } from './projection.js';
 
 /** @import { ComponentRow, MachineRow, NodeRow, PodRow } from '../../shared/protocol.js' */
@@ -22,7 +21,7 @@ const IMPAIRMENTS = {
 };
 
 /** @type {Record<NodeRow['ready'], string>} */
-const NODE_STATUSES = { True: 'Ready', False: 'NotReady', Unknown: 'Unknown' };
+export const NODE_STATUSES = { True: 'Ready', False: 'NotReady', Unknown: 'Unknown' };
 
 /** @type {ComponentRow['word'][]} */
 const ETCD_ROLES = ['leader', 'follower', 'no leader'];
@@ -166,60 +165,25 @@ function areRulesCurrent(projection, machine) {
 }
 
 /**
- * What the cluster believes of a worker, if that is wrong, and the node's taints.
+ * The wordings of each key of a node's taints, longest first.
  *
- * @param {Projection} projection
- * @param {string} name
- * @param {MachineRow} row
+ * @param {NodeRow} node
+ * @returns {string[][]}
  */
-export function describeBeliefAndTaints(projection, name, row) {
-  const node = rowOf(projection, 'nodes', name);
-  if (!node) return { belief: null, chips: [] };
-  const kubelet = rowOf(projection, 'components', `${name}/kubelet`);
-  const isHealthy = row.power && row.cable && (!kubelet || (kubelet.running && !kubelet.frozen));
-  const heartbeat = node.renewed
-    ? t('last heartbeat at {instant}', { instant: formatInstant(node.renewed) })
-    : t('no heartbeat yet');
-  const { label } = machineState(projection, name, row);
-  const believedCondition = `Ready=${node.ready}`;
-  const changedText = t('changed at {instant}', { instant: formatInstant(node.since) });
-  const sinceWordings = [`${changedText}; ${heartbeat}`, heartbeat, changedText];
-  const belief =
-    isHealthy && node.ready === 'True'
-      ? null
-      : {
-          of: believedCondition,
-          words: [
-            t('cluster believes {state}', { state: believedCondition }),
-            t('believed {what}', { what: believedCondition }),
-            believedCondition,
-            node.ready,
-          ],
-          since:
-            node.ready === 'True'
-              ? [heartbeat, t('heartbeat at {instant}', { instant: formatInstant(node.renewed ?? 0) })]
-              : sinceWordings,
-          so: isHealthy ? '' : label, // for headers without room for the state
-        };
-  /** @type {Record<string, string[]>} */
-  const effectsByKey = Object.create(null); // users choose the keys
-  for (const taint of node.taints ?? []) {
+export function listTaints({ taints = [], unschedulable }) {
+  /** @type {Map<string, Set<string>>} */
+  const effectsByKey = new Map();
+  for (const taint of taints) {
     const [fullKey, effect] = taint.split(':');
     const key = fullKey.replace('node.kubernetes.io/', '');
-    if (key === 'unschedulable' && node.unschedulable) continue; // "cordoned" says the same
-    effectsByKey[key] = [...(effectsByKey[key] ?? []), effect];
+    if (key === 'unschedulable' && unschedulable) continue; // "cordoned" says the same
+    effectsByKey.set(key, (effectsByKey.get(key) ?? new Set()).add(effect));
   }
-  const chips = Object.entries(effectsByKey).map(([key, effects]) => ({
-    words: [
-      `${key}: ${[...new Set(effects)].join(', ')}`,
-      ...(new Set(effects).size > 1 ? [[...new Set(effects)].join(', ')] : []),
-      key,
-      effects[effects.length - 1],
-    ],
-    kind: 'wait',
-  }));
-  if (node.unschedulable) chips.unshift({ words: [t('cordoned')], kind: 'plain' });
-  return { belief, chips };
+  const wordings = [...effectsByKey].map(([key, effects]) => {
+    const list = [...effects].join(', ');
+    return [`${key}: ${list}`, list, [...effects].at(-1) ?? key];
+  });
+  return unschedulable ? [[t('cordoned')], ...wordings] : wordings;
 }
 
 const POD_STATUSES = {

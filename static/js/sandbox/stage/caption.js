@@ -1,17 +1,20 @@
 /**
- * The caption of the turning point at which the clock is paused. It is placed in free space near its subject,
- * and points at it. If there is no such space, it is a subtitle in a row below the picture.
+ * The caption of the turning point at which the clock is paused. The map keeps a slot free for it.
+ * Elsewhere it is placed in free space near its subject, and points at it. If there is no such space,
+ * it is a subtitle in a row below the picture.
  */
 import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
-import { findFreeRoom, findPointer, findSubject } from './free_room.js';
+import { centreOf, clamp, rightOf } from '../scenes/kit/boxes.js';
+import { findFreeRoom, findPointer, findSubject, findTip } from './free_room.js';
 
 /** @import { Box, Size } from '../scenes/kit/boxes.js' */
 /** @import { Drawing } from '../scenes/kit/types.js' */
 /** @import { Page } from '../state/page.js' */
 /** @import { TurningPoint } from '../state/turning_points.js' */
 
-const WIDTHS = [880, 540, 420, 320, 240]; // the widths to try, in px
+const WIDTHS = [880, 540, 420, 370, 320, 240]; // the widths to try, in px
+const SLOT_CLEARANCE = 12; // px
 const MARGIN = 4; // px around a caption in its own row
 
 /**
@@ -55,20 +58,41 @@ export function placeCaption(box, drawing, patterns, room) {
   if (!box.offsetParent) return 0; // a style sheet has hidden it
   const sizes = measureSizes(box, room);
   const subject = findSubject(drawing, patterns);
+  if (drawing.captionSlot) {
+    const place = placeInSlot(drawing.captionSlot, sizes, subject);
+    moveCaption(box, place, subject ? { tip: findTip(place, subject) ?? undefined } : {});
+    return 0;
+  }
   const target = subject ?? { x: room.width / 2, y: room.height, width: 0, height: 0 };
   // Without a tip or a line, a caption would seem to speak of whatever is beside it.
   const isClear = (/** @type {Box} */ place) => !subject || findPointer(place, subject, drawing) !== null;
   const fits = drawing.height <= room.height;
   const freeRoom = fits && findFreeRoom(drawing.occupied, target, sizes, room, isClear);
   const place = freeRoom || placeBelow(sizes[0], room);
-  const { tip, leader } = (freeRoom && subject && findPointer(freeRoom, subject, drawing)) || {};
+  moveCaption(box, place, (freeRoom && subject && findPointer(freeRoom, subject, drawing)) || {});
+  return freeRoom ? 0 : place.height + 2 * MARGIN;
+}
+
+/**
+ * The place in a slot that is nearest to the subject.
+ *
+ * @type {(slot: Box, sizes: Size[], subject: Box | null) => Box}
+ */
+function placeInSlot(slot, sizes, subject) {
+  const { width, height } = sizes.find((size) => size.width <= slot.width) ?? sizes[sizes.length - 1];
+  const x = clamp(centreOf(subject ?? slot)[0] - width / 2, slot.x, rightOf(slot) - width);
+  // The labels on the upper edges of the machines reach into the slot.
+  return { x, y: slot.y + Math.min((slot.height - SLOT_CLEARANCE - height) / 2, 4), width, height };
+}
+
+/** @type {(box: HTMLElement, place: Box, pointer: NonNullable<ReturnType<typeof findPointer>>) => void} */
+function moveCaption(box, place, { tip, leader }) {
   Object.assign(box.style, { left: `${place.x}px`, top: `${place.y}px`, width: `${place.width}px` });
   box.classList.toggle('has-tip', Boolean(tip));
   box.style.setProperty('--tip-x', `${tip?.x ?? 0}px`);
   box.style.setProperty('--tip-y', `${tip?.y ?? 0}px`);
   box.style.setProperty('--leader-length', `${leader?.length ?? 0}px`);
   box.style.setProperty('--leader-angle', `${leader?.angle ?? 0}rad`);
-  return freeRoom ? 0 : place.height + 2 * MARGIN;
 }
 
 /** @type {(size: Size, room: Size) => Box} */

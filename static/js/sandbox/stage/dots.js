@@ -3,10 +3,10 @@ import { lengthOf, overlaps, pointAlong } from '../scenes/kit/boxes.js';
 
 /** @import { Flow } from '../scenes/kit/types.js' */
 
-/** @typedef {{tone: string, transforms: string[]}} Dot Its position at each step. */
+/** @typedef {{className: string, seconds: number, transforms: string[]}} Dot Its positions, evenly in time. */
 
-const SPACING = 90; // px between two dots
-const STEPS = 30; // in one second, so that the screen changes half as often as it could
+const SPEED = 90; // px in a second, and the usual spacing
+const SAMPLE_DISTANCE = 6; // px between two positions
 
 /**
  * Each dot repeats the way from its own start to that of the next one, so that together they seem to travel
@@ -17,17 +17,23 @@ const STEPS = 30; // in one second, so that the screen changes half as often as 
  */
 export function listDots(flows) {
   const dotsByWay = new Map();
-  for (const { points, tone, covers } of flows) {
+  for (const { points, tone, covers, spacing = SPEED, offset = 0, scale = 1, className = '' } of flows) {
     const length = lengthOf(points);
-    for (let start = 0; start < length; start += SPACING) {
-      const transforms = Array.from({ length: STEPS }, (_, step) => {
-        const distance = start + (SPACING * step) / STEPS;
-        const [x, y] = pointAlong(points, distance / length).map(Math.round);
-        const isHidden =
-          distance > length || covers.some((box) => overlaps(box, { x, y, width: 0, height: 0 }));
-        return `translate(${x}px,${y}px) scale(${isHidden ? 0 : 1})`;
+    const count = Math.round(spacing / SAMPLE_DISTANCE);
+    const first = offset ? offset - spacing : 0;
+    for (let start = first * scale; start < length; start += spacing * scale) {
+      const transforms = Array.from({ length: count + 1 }, (_, index) => {
+        const distance = start + (spacing * scale * index) / count;
+        const [x, y] = pointAlong(points, Math.max(distance, 0) / length).map(Math.round);
+        const isOnPath = distance >= 0 && distance <= length;
+        const isHidden = !isOnPath || covers.some((box) => overlaps(box, { x, y, width: 0, height: 0 }));
+        return `translate(${x}px,${y}px) scale(${isHidden ? 0 : scale})`;
       });
-      dotsByWay.set(transforms.join(), { tone, transforms });
+      dotsByWay.set(transforms.join(), {
+        className: `flow-dot tone-${tone} ${className}`,
+        seconds: spacing / SPEED,
+        transforms,
+      });
     }
   }
   return [...dotsByWay.values()];

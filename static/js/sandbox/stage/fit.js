@@ -1,9 +1,8 @@
 /** Fits a scene into its space. Pure. */
 import { matchesReference } from '../../shared/references.js';
-import { tag } from '../../shared/tag.js';
 import { bottomOf, computeBoundingBox } from '../scenes/kit/boxes.js';
+import { scaleDrawing } from '../scenes/kit/scale.js';
 
-/** @import { Box, Point } from '../scenes/kit/boxes.js' */
 /** @import { Drawing, Input, Scene } from '../scenes/kit/types.js' */
 
 const SCALE_MIN = 11 / 12; // the smallest text of a scene has 12 px
@@ -47,38 +46,6 @@ function drawReduced(draw, input, reduction) {
   const [width, height] = [input.width, input.height].map((length) => Math.floor(length / scale));
   return { ...scaleDrawing(draw({ ...input, width, height, compactness }), scale), reduction };
 }
-
-/** @type {(drawing: Drawing, scale: number) => Drawing} */
-function scaleDrawing(drawing, scale) {
-  /** @type {<T extends Box>(box: T) => T} */
-  const scaleBox = (box) => ({
-    ...box,
-    x: box.x * scale,
-    y: box.y * scale,
-    width: box.width * scale,
-    height: box.height * scale,
-  });
-  /** @type {(points: Point[]) => Point[]} */
-  const scalePath = (points) => points.map(([x, y]) => [x * scale, y * scale]);
-  return {
-    ...drawing,
-    trees: [tag('g', { key: 'scaled', transform: `scale(${scale})` }, drawing.trees)],
-    height: Math.floor(drawing.height * scale),
-    places: mapValues(drawing.places, scaleBox),
-    texts: drawing.texts.map(scaleBox),
-    occupied: drawing.occupied.map(scaleBox),
-    flows: drawing.flows.map(({ points, tone, covers }) => ({
-      points: scalePath(points),
-      tone,
-      covers: covers.map(scaleBox),
-    })),
-    routes: mapValues(drawing.routes, scalePath),
-  };
-}
-
-/** @type {<T>(record: Record<string, T>, change: (value: T) => T) => Record<string, T>} */
-const mapValues = (record, change) =>
-  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
 
 /**
  * The lowest edge, at most at `y`, at which a drawing can be cut off without cutting a line of text.

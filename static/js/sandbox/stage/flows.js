@@ -7,27 +7,40 @@ import { listDots } from './dots.js';
 
 /** @import { Flow } from '../scenes/kit/types.js' */
 
-const PERIOD = 1000; // milliseconds
+const STEPS_PER_SECOND = 30; // so that the screen changes half as often as it could
 
-/** @type {WeakMap<Element, Flow[]>} */
-const shownFlows = new WeakMap();
+/** @type {WeakMap<Element, {flows: Flow[], elements: Map<string, Element>}>} */
+const shown = new WeakMap();
 
 /**
+ * A dot whose way has not changed stays, and so does its animation.
+ *
  * @param {Element} layer
  * @param {Flow[]} flows
  */
 export function animateFlows(layer, flows) {
-  if (isDeepEqual(shownFlows.get(layer), flows)) return;
-  shownFlows.set(layer, flows);
-  layer.replaceChildren();
-  for (const { tone, transforms } of listDots(flows)) {
-    const dot = layer.appendChild(document.createElement('span'));
-    dot.className = `flow-dot tone-${tone}`;
-    const keyframes = [...transforms, transforms.at(-1)].map((transform) => ({
-      transform,
-      easing: 'step-end',
-    }));
-    // With a common start, a new dot continues the motion of the one that it replaces.
-    dot.animate(keyframes, { duration: PERIOD, iterations: Infinity }).startTime = 0;
+  const previous = shown.get(layer);
+  if (isDeepEqual(previous?.flows, flows)) return;
+  /** @type {Map<string, Element>} */
+  const elements = new Map();
+  for (const { className, seconds, transforms } of listDots(flows)) {
+    const way = transforms.join();
+    const dot = previous?.elements.get(way) ?? createDot(layer, transforms, seconds);
+    dot.className = className;
+    elements.set(way, dot);
   }
+  for (const [way, dot] of previous?.elements ?? []) if (!elements.has(way)) dot.remove();
+  shown.set(layer, { flows, elements });
+}
+
+/** @type {(layer: Element, transforms: string[], seconds: number) => Element} */
+function createDot(layer, transforms, seconds) {
+  const dot = layer.appendChild(document.createElement('span'));
+  const easing = `steps(${Math.round(seconds * STEPS_PER_SECOND)})`;
+  const animation = dot.animate(
+    { transform: transforms },
+    { duration: 1000 * seconds, iterations: Infinity, easing },
+  );
+  animation.startTime = 0; // so that a new dot continues the motion of the one that it replaces
+  return dot;
 }

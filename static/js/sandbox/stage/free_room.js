@@ -73,7 +73,7 @@ export function findFreeRoom(occupied, subject, sizes, room, isAcceptable = () =
  * @param {Box} subject
  * @returns {{x: number, y: number} | null}
  */
-function findTip(caption, subject) {
+export function findTip(caption, subject) {
   if (!overlaps(inset(caption, -TIP_REACH), subject)) return null;
   const centreX = subject.x + subject.width / 2 - caption.x;
   const x = Math.min(Math.max(centreX, TIP_INSET), caption.width - TIP_INSET);

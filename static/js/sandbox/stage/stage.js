@@ -1,5 +1,5 @@
 /** Draws the open scene with its menu, its caption and its text form. */
-import { ChevronDown } from 'lucide';
+import { ChevronDown, ZoomOut } from 'lucide';
 import { t } from '../../shared/i18n.js';
 import { inlineIcon } from '../../shared/icons.js';
 import { prefersReducedMotion } from '../../shared/motion.js';
@@ -12,6 +12,8 @@ import { findCurrentTurningPoint, listSubjects } from '../state/turning_points.j
 import { placeCaption, showCaption } from './caption.js';
 import { boxAround, findEdgeBetweenLines, fitScene } from './fit.js';
 import { animateFlows } from './flows.js';
+import { tellInOrder } from './messages.js';
+import { zoomOnChange } from './zoom.js';
 
 /** @import { MachineRow } from '../../shared/protocol.js' */
 /** @import { Box, Size } from '../scenes/kit/boxes.js' */
@@ -57,8 +59,9 @@ function getOrLoadScene(page, name) {
 export function drawStage(page, now, { width, height }) {
   const { part, playback, selection } = page;
   const { name, focus, tables } = page.scene;
-  const projection = withSystemRows(page.projection, tables);
+  const projection = withSystemRows(tellInOrder(page, page.projection), tables);
   render(part('scenes'), drawSceneMenu(page));
+  render(part('way-out'), drawBarButtons(page));
   const scene = getOrLoadScene(page, name);
   part('picture').ariaBusy = scene ? null : 'true';
   if (!width || !height || !scene) return; // hidden, or not loaded yet
@@ -68,7 +71,7 @@ export function drawStage(page, now, { width, height }) {
   const point = page.showsCaptions && !selection.menu ? currentPoint : null;
   const subjects = point ? listSubjects(projection, point) : [tables?.role?.now.turn?.subject ?? ''];
   const namedReferences = subjects.filter(Boolean);
-  const layout = `${name} ${width} ${height}`;
+  const layout = `${name} ${page.scene.isMap} ${width} ${height}`;
   if (layout !== captionRow.layout) Object.assign(captionRow, { layout, height: 0 });
   const input = {
     projection,
@@ -104,9 +107,10 @@ export function drawStage(page, now, { width, height }) {
   const hasNamedChanged = picture.dataset.named !== named;
   if (hasSubjectChanged) part('messages').replaceChildren(); // their routes no longer match
   Object.assign(picture.dataset, { scene: name, subject, named });
+  zoomOnChange(page, drawing);
   page.drawing = drawing;
   render(part('things'), drawing.trees);
-  animateFlows(part('flows'), playback.playhead.paused || prefersReducedMotion() ? [] : drawing.flows);
+  animateFlows(part('flows'), input.viewer.isMoving ? drawing.flows : []);
   render(
     part('description'),
     drawing.description.map((sentence) => tag('li', null, sentence)),
@@ -139,6 +143,27 @@ export function clearStage(page) {
   render(page.part('things'), []);
   animateFlows(page.part('flows'), []);
   showCaption(page, null);
+}
+
+/**
+ * The way back to the map, and the switch that lights all parts.
+ *
+ * @param {Page} page
+ */
+function drawBarButtons({ scene, selection }) {
+  const button = { type: 'button', class: 'control' };
+  const zoomOut = { ...button, key: 'out', 'data-act': 'scene:cluster', title: t('Back to the map (Esc)') };
+  const everything = {
+    ...button,
+    key: 'everything',
+    class: 'control system-switch',
+    'data-act': 'everything',
+    'aria-pressed': String(selection.showsEverything),
+  };
+  return [
+    !scene.isMap && tag('button', zoomOut, inlineIcon(ZoomOut), tag('span', null, t('Back to the map'))),
+    selection.cast && tag('button', everything, t('Show everything')),
+  ];
 }
 
 /** @param {Page} page */
@@ -193,6 +218,10 @@ const describeViewer = (page, namedReferences) => ({
   selected: page.selection.reference,
   highlighted: page.selection.highlighted,
   named: namedReferences,
+  cast: page.selection.showsEverything ? null : page.selection.cast,
+  offer: page.mayAct ? page.selection.offer : '',
+  isMoving: !page.playback.playhead.paused && !prefersReducedMotion(),
+  mayScale: page.mayAct && page.hasProjection && Boolean(page.part('ideas')),
   picks: findLearnerProgram(page.scene) ? null : page.selection.picks, // they would look like hints
   isAsked: Boolean(page.selection.picks?.scene && page.selection.picks.among.length),
   mayAct: page.mayAct && page.hasProjection,

@@ -19,6 +19,7 @@
  * @property {protocol.ProblemsMessage} problems
  * @property {{reference: string, cancel: () => void}} select The user has activated a thing, which is
  *   selected unless a listener calls `cancel`.
+ * @property {null} offer The user has used the control that the step asks for.
  * @property {Depth} depth Another level of detail has been opened.
  * @property {null} drawn The stage has been drawn.
  */

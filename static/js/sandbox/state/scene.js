@@ -20,6 +20,11 @@ export class Scene {
    */
   tables = null;
 
+  /** Whether it is the map, and not the inside of a part. */
+  get isMap() {
+    return this.name === 'cluster' && !/^(api-server|caches)/.test(this.focus);
+  }
+
   /**
    * The request that tells the server which rows to send.
    *

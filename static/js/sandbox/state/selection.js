@@ -31,4 +31,14 @@ export class Selection {
   menuOrigin = null;
   /** @type {Picks | null} */
   picks = null;
+  /**
+   * The patterns of what the step of a lesson is about. Null elsewhere.
+   *
+   * @type {string[] | null}
+   */
+  cast = null;
+  /** Whether the user has asked to light all parts, whatever the cast. */
+  showsEverything = false;
+  /** The action of the control that the step asks for, or "". */
+  offer = '';
 }

@@ -103,6 +103,12 @@ export class Canvas {
   layers = { back: [], lines: [], front: [] };
   /** @type {Drawing['places']} */
   places = {};
+  /**
+   * The places of things that another shape only stands for. A shape of their own takes precedence.
+   *
+   * @type {Drawing['places']}
+   */
+  fallbackPlaces = {};
   /** @type {Drawing['texts']} */
   texts = [];
   /** @type {Box[]} */
@@ -121,6 +127,8 @@ export class Canvas {
    * @type {Point | null}
    */
   birthplace = null;
+  /** Whether the shapes that are added now lie on a machine without power. */
+  isDark = false;
   /** The origin of the shape that is being built. */
   #origin = [0, 0];
 
@@ -169,6 +177,7 @@ export class Canvas {
         options.className,
         options.tone && `tone-${options.tone}`,
         isButton && 'thing',
+        this.isDark && 'unpowered',
         options.dimmed && !marks.named && !marks.lit && !marks.pick && 'dimmed',
         marks.selected && 'selected',
         marks.lit && 'lit',
@@ -200,6 +209,18 @@ export class Canvas {
   /** @param {string} reference */
   isNamed(reference) {
     return this.input.viewer.named?.some((pattern) => matchesReference(pattern, reference)) ?? false;
+  }
+
+  /**
+   * Whether the step is about a thing, or the user points at it. Without a cast, that holds for all things.
+   *
+   * @param {...string} references Those of the thing.
+   */
+  isInCast(...references) {
+    const { cast, selected, highlighted, picks } = this.input.viewer;
+    if (!cast) return true;
+    const patterns = [...cast, ...(picks?.among ?? []), selected, highlighted];
+    return patterns.some((pattern) => references.some((reference) => matchesReference(pattern, reference)));
   }
 
   /** @param {string[]} references */
@@ -253,17 +274,33 @@ export class Canvas {
   }
 
   /**
-   * Add a line of text that belongs to no other shape.
+   * One text that is broken into these lines. Call it like `text`, with the middle of the first line.
+   *
+   * @param {number} x
+   * @param {number} y
+   * @param {string[]} lines
+   * @param {TextStyle & {size?: number}} style
+   */
+  lines(x, y, lines, style) {
+    const pitch = (style.size ?? 13) * 1.25;
+    return lines.map((line, index) => this.text(x, y + index * pitch, line, style));
+  }
+
+  /**
+   * Add a line of text that belongs to no other shape. Returns its box.
    *
    * @param {string} key
    * @param {Point} point
    * @param {Wordings} wordings
-   * @param {TextStyle & {tone?: string}} [style]
+   * @param {TextStyle & {tone?: string, className?: string}} [style]
+   * @returns {Box}
    */
   label(key, [x, y], wordings, style = {}) {
-    this.shape(key, { x, y, width: 0, height: 0 }, { tone: style.tone, className: 'label' }, () => [
-      this.text(0, 0, wordings, style),
-    ]);
+    const box = { x, y, width: 0, height: 0 };
+    const index = this.texts.length;
+    const options = { tone: style.tone, className: classes('label', style.className) };
+    this.shape(key, box, options, () => this.text(0, 0, wordings, style));
+    return this.texts[index] ?? box;
   }
 
   /**
@@ -293,15 +330,15 @@ export class Canvas {
    * @returns {Drawing}
    */
   finish(bottom) {
-    const { layers, places, texts, routes, description } = this;
+    const { layers, texts, routes, description } = this;
     const flows = this.flows.map((flow) => {
       const bounds = computeBoundingBox(flow.points.map(([x, y]) => ({ x, y, width: 0, height: 0 })));
-      return { ...flow, covers: this.#foreground.filter((box) => overlaps(box, bounds)) };
+      return { ...flow, covers: this.#foreground.filter((box) => box.width > 0 && overlaps(box, bounds)) };
     });
     return {
       trees: [...layers.back, ...layers.lines, ...layers.front],
       height: Math.ceil(bottom + this.area.x / 2),
-      places,
+      places: { ...this.fallbackPlaces, ...this.places },
       texts,
       occupied: [...this.occupied, ...texts],
       flows,

@@ -34,14 +34,18 @@
  * @property {string | null} [selected] A reference.
  * @property {string | null} [highlighted] A pattern of references, for the word under the pointer.
  * @property {string[]} [named] Patterns of what the caption names. These things are marked, and never dimmed.
+ * @property {string[] | null} [cast] Patterns of the few things that the step is about; see lesson/cast.js.
+ *   All else is pale. Without a cast, everything is lit.
+ * @property {string} [offer] The action of the control that the step asks for, such as "power:off:worker-2".
  * @property {Picks | null} [picks]
  * @property {boolean} [isAsked] A block `point` is open, so the picture must not tell who does what.
  * @property {string[]} [introduced] What a tour has introduced: workers, components and "static-pods".
  * @property {string[]} [blanks] The components that it leaves for the learner to name.
  * @property {boolean} [isRecording] Whether the user cannot change the focus.
- * @property {boolean} [mayAct] Whether machines have a power button.
+ * @property {boolean} [mayAct] Whether machines have a switch.
+ * @property {boolean} [mayScale] Whether all workloads have the buttons − and +.
  * @property {boolean} [showsSystem] Whether the system pods are asked for.
- * @property {boolean} [isMoving] Whether a recording shows the dots of its arrows. See also stage/flows.js.
+ * @property {boolean} [isMoving] Whether dots move: in a recording inside the drawing, or else by stage/flows.js.
  */
 
 /**
@@ -60,6 +64,10 @@
  * @property {Point[]} points
  * @property {string} tone
  * @property {Box[]} covers The shapes that may lie on top of it.
+ * @property {number} [spacing] Between two dots, in px before scaling.
+ * @property {number} [offset] Of the first dot, in px before scaling.
+ * @property {number} [scale]
+ * @property {string} [className] Of its dots.
  */
 
 /**
@@ -69,6 +77,8 @@
  * @property {Record<string, Box>} places Where each thing is, by its reference.
  * @property {(Box & {text: string})[]} texts
  * @property {Box[]} occupied What a caption must not cover.
+ * @property {Box} [captionSlot] The room that is kept free for a caption, if the scene has one.
+ * @property {number} [scale] Once it has been scaled.
  * @property {Flow[]} flows
  * @property {Record<string, Point[]>} routes The paths of messages, by "sender>receiver".
  * @property {string[]} description The same content in sentences, for screen readers.

@@ -1,0 +1,126 @@
+/** The lines of the map. All of them end at the API server, and so does the one from the learner's kubectl. */
+import { SquareTerminal } from 'lucide';
+import { t } from '../../../shared/i18n.js';
+import { classes, tag } from '../../../shared/tag.js';
+import { bottomOf, curve, port } from '../kit/boxes.js';
+import { widthOf } from '../kit/canvas.js';
+import { icon } from '../kit/icons.js';
+import { machineRow } from '../kit/machines.js';
+import { drawArrow } from '../kit/shapes.js';
+
+/** @import { StepRow } from '../../../shared/protocol.js' */
+/** @import { Point } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Component } from './components.js' */
+/** @import { Layout } from './layout.js' */
+
+/**
+ * What the workers call: the API server, or the load balancer in front of several.
+ *
+ * @typedef {{point: Point, radius: number, address: string, isUp: boolean}} Entrance
+ */
+
+/**
+ * What each part has done because of the last command. A question about who does what must not see that.
+ *
+ * @param {Canvas} canvas
+ * @returns {Record<string, StepRow>}
+ */
+const getSteps = ({ input }) => (input.viewer.isAsked ? {} : (input.tables?.steps ?? {}));
+
+/**
+ * The number of a step. One part that has acted alone needs none.
+ *
+ * @type {(canvas: Canvas, key: string) => number | undefined}
+ */
+function findNumber(canvas, key) {
+  const steps = getSteps(canvas);
+  const actors = Object.keys(steps).filter((actor) => actor !== 'etcd');
+  return actors.length > 1 ? steps[key]?.number : undefined;
+}
+
+/**
+ * Draw the line of a component. It has a colour if the component is lit or has acted, and is dashed if the
+ * component does not run.
+ *
+ * @param {Canvas} canvas
+ * @param {string} key
+ * @param {Point[]} path
+ * @param {{from: Component, isLit?: boolean, numberAt?: number, isCut?: boolean}} options
+ */
+export function drawLink(canvas, key, path, { from, isLit = from.isLit, numberAt = 0.8, isCut = false }) {
+  const { address, program, state } = from;
+  const step = getSteps(canvas)[program];
+  const hasActed = step && (program !== 'kubelet' || step.address === address);
+  const isIdle = isCut || !['runs', 'unknown', 'blank'].includes(state);
+  const color = program === 'etcd' ? 'api-server' : program;
+  const hasColor = (isLit || hasActed) && !isIdle && state !== 'blank';
+  drawArrow(canvas, `link/${key}`, path, {
+    end: 'none',
+    tone: hasColor ? color : undefined,
+    dashed: isIdle || state === 'unknown',
+    number: hasActed && hasColor && program !== 'etcd' ? findNumber(canvas, program) : undefined,
+    numberAt,
+    act: `depth:messages:components/${address}`,
+  });
+}
+
+/**
+ * Connect the kubelet of a worker. A machine without power has no line: nothing comes from it.
+ *
+ * @param {Canvas} canvas
+ * @param {Entrance} entrance
+ * @param {Component} kubelet
+ * @param {Point} point The top of the kubelet.
+ */
+export function drawKubeletLink(canvas, entrance, kubelet, point) {
+  const machine = kubelet.address.split('/')[0];
+  const { power, cable } = machineRow(canvas.input.projection, machine);
+  const path = curve({ point, direction: [0, -1] }, { point: entrance.point, direction: [0, 1] });
+  canvas.route(kubelet.address, '*/api-server', path);
+  canvas.route(`${machine}/kube-proxy`, '*/api-server', path);
+  if (!power) return;
+  const options = { from: kubelet, numberAt: 0.12, isCut: !cable || !entrance.isUp };
+  drawLink(canvas, kubelet.address, cable ? path : path.slice(0, 7), options);
+}
+
+/**
+ * Draw the learner's kubectl, outside the control plane. A phone has room for it only while it matters.
+ *
+ * @param {Canvas} canvas
+ * @param {Layout} layout
+ * @param {Entrance} entrance
+ */
+export function drawKubectl(canvas, { plane, gap, isNarrow }, entrance) {
+  const step = getSteps(canvas).kubectl;
+  const isLit = Boolean(step) || canvas.isInCast('kubectl');
+  const text = isNarrow || gap.x - plane.x < 140 ? 'kubectl' : t('your kubectl');
+  const style = { size: isNarrow ? 12 : 14, bold: true };
+  const width = isLit ? widthOf(text, style) + 40 : 32;
+  const box = { x: plane.x, y: bottomOf(plane) + 5, width, height: isNarrow ? 20 : 26 };
+  const start = port(box, 'right');
+  const path = curve(start, { point: entrance.point, direction: [0, 1] });
+  canvas.route('workstation/kubectl', '*/api-server', path);
+  if (isNarrow && !step) return;
+  const options = { tone: 'you', className: classes('kubectl', !isLit && 'pale'), aliases: ['kubectl'] };
+  canvas.shape('kubectl', box, { ...options, radius: box.height / 2 }, () => [
+    tag('title', null, t('your kubectl')),
+    tag('rect', { class: 'frame', width, height: box.height, rx: box.height / 2 }),
+    icon(SquareTerminal, 9, box.height / 2 - 7, 14),
+    isLit && canvas.text(29, box.height / 2, text, { ...style, color: 'tone' }),
+  ]);
+  if (!isLit) return;
+  const line = { end: /** @type {const} */ ('none'), tone: 'you', dashed: !step || !entrance.isUp };
+  drawArrow(canvas, 'link/kubectl', path, { ...line, number: findNumber(canvas, 'kubectl'), numberAt: 0.06 });
+}
+
+/**
+ * Add the steps, in their order, to the text form of the map.
+ *
+ * @param {Canvas} canvas
+ */
+export function describeSteps(canvas) {
+  const inOrder = Object.values(getSteps(canvas)).sort((one, other) => one.number - other.number);
+  for (const { number, address, request } of inOrder)
+    canvas.describe(t('Step {number}, {who}: {request}.', { number, who: address || 'etcd', request }));
+}

@@ -1,0 +1,245 @@
+/** The machines below the record, with what really runs on them. */
+import { CircleQuestionMark, Unplug, ZapOff } from 'lucide';
+import { t } from '../../../shared/i18n.js';
+import { classes, joinLabel } from '../../../shared/tag.js';
+import { rowOf } from '../../projection/projection.js';
+import { machineState } from '../../projection/states.js';
+import { bottomOf, centreOf, clamp, rightOf } from '../kit/boxes.js';
+import { widthOf } from '../kit/canvas.js';
+import { drawPowerSwitch, SWITCH_WIDTH } from '../kit/controls.js';
+import { COMPONENTS, icon } from '../kit/icons.js';
+import { machineRow } from '../kit/machines.js';
+import { CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
+import { drawComponentName, drawDisc, readComponent } from './components.js';
+import { drawKubeletLink } from './links.js';
+import { hidesMachines, isIntroduced, listRunningPods } from './model.js';
+import { drawHexagons } from './pods.js';
+
+/** @import { Box, Point } from '../kit/boxes.js' */
+/** @import { Canvas, TextStyle } from '../kit/canvas.js' */
+/** @import { Component, Note } from './components.js' */
+/** @import { Layout } from './layout.js' */
+/** @import { Entrance } from './links.js' */
+
+/**
+ * @typedef {object} Worker
+ * @property {string} name
+ * @property {Box} box
+ * @property {{component: Component, centre: Point}[]} parts
+ * @property {number} radius Of its components.
+ * @property {number} namesY
+ * @property {Box} room For its pods.
+ * @property {Record<string, Box>} cells Of its pods, once they are drawn.
+ */
+
+const PROGRAMS = ['kubelet', 'runtime', 'kube-proxy'];
+/** From this width in px, the stream of visitors enters a machine between its name and its switch. */
+export const OPEN_FOOTER_FROM = 156;
+
+/** @param {Box} box Of a machine. */
+export const measureFooter = ({ height }) => (height < 130 ? 24 : 34);
+
+/**
+ * @param {Canvas} canvas
+ * @param {Layout} layout
+ * @param {{entrance: Entrance | null, failing: Set<string>, showsBelief: boolean}} options `failing`: the pods
+ *   at which requests fail. `showsBelief`: there are no columns that tell the condition of the Nodes.
+ */
+export function drawWorkers(canvas, layout, { entrance, failing, showsBelief }) {
+  const { projection } = canvas.input;
+  const workers = Object.entries(layout.machines).map(([name, box]) => arrangeWorker(canvas, name, box));
+  for (const worker of workers) {
+    const { name, box, parts, radius, room } = worker;
+    const pods = listRunningPods(projection, name);
+    drawMachineCard(canvas, name, box);
+    for (const { component, centre } of parts) {
+      drawDisc(canvas, component, centre, radius);
+      if (entrance && component.program === 'kubelet')
+        drawKubeletLink(canvas, entrance, component, [centre[0], centre[1] - radius]);
+    }
+    worker.cells = drawHexagons(canvas, pods, room, { machine: name, failing });
+    if (hidesMachines(projection)) drawUnknown(canvas, name, room);
+    else
+      canvas.describe(
+        ...pods.map(({ key, label }) => t('{key} on {name} {label}.', { key, name, label })).slice(0, 12),
+      );
+    const components = parts.map(({ component }) => component);
+    drawStatus(canvas, name, box, { components, showsBelief });
+  }
+  drawNames(canvas, workers);
+  return workers;
+}
+
+/** @type {(canvas: Canvas, name: string, box: Box) => Worker} */
+function arrangeWorker(canvas, name, box) {
+  const radius = Math.round(clamp(Math.min(box.width / 7.4, box.height / 11), 5, 17));
+  const spacing = Math.min(box.width * 0.33, 96);
+  const y = box.y + radius + (box.height < 130 ? 11 : 14);
+  const parts = PROGRAMS.map((program, index) => ({
+    component: readComponent(canvas, `${name}/${program}`),
+    centre: [centreOf(box)[0] + (index - 1) * spacing, y],
+  })).filter(({ component }) => isIntroduced(canvas.input, component.program));
+  const namesY = y + radius + (box.height < 130 ? 8 : 11);
+  const top = namesY + 8;
+  const room = {
+    x: box.x + 3,
+    y: top,
+    width: box.width - 6,
+    height: bottomOf(box) - measureFooter(box) - top,
+  };
+  return { name, box, parts, radius, namesY, room, cells: {} };
+}
+
+/**
+ * The card of a machine, with its name and its switch at the bottom.
+ *
+ * @param {Canvas} canvas
+ * @param {string} name
+ * @param {Box} box
+ */
+export function drawMachineCard(canvas, name, box) {
+  const { projection, viewer } = canvas.input;
+  const row = machineRow(projection, name);
+  const isHidden = hidesMachines(projection);
+  const { label, lost, faults } = machineState(projection, name, row);
+  const hasSwitch = viewer.mayAct && !isHidden;
+  const isSmall = box.width < 120 || box.height < 130;
+  const switchWidth = isSmall ? clamp(box.width * 0.5, 22, 28) : SWITCH_WIDTH;
+  const padding = box.width < 120 ? 4 : 10;
+  const y = box.height - measureFooter(box) / 2 - 1;
+  const room =
+    box.width >= OPEN_FOOTER_FROM && row.role === 'worker'
+      ? box.width / 2 - 7
+      : box.width - (hasSwitch ? switchWidth + padding + 1 : 0);
+  const isLit = canvas.isInCast(`machines/${name}`);
+  const size = [isLit ? 15 : 13, 14, 13, 12].find(
+    (size) => widthOf(name, { size, bold: true }) <= room - padding,
+  );
+  /** @type {TextStyle} */
+  const style = {
+    size: Math.min(size ?? 11, isLit ? 15 : 13),
+    bold: true,
+    color: isLit ? 'ink' : 'soft',
+    width: room - padding,
+  };
+  const state = isHidden ? t('state unknown') : lost || faults.length ? label : t('has power');
+  const role = row.role === 'worker' ? t('worker machine') : t('control-plane machine');
+  const options = {
+    layer: /** @type {const} */ ('back'),
+    radius: isSmall ? 8 : 12,
+    reference: `machines/${name}`,
+    label: joinLabel(name, role, t('zone {zone}', row), state),
+    className: classes('host machine', lost && 'lost', !row.power && 'unpowered', isHidden && 'is-unknown'),
+  };
+  const number = name.split('-').at(-1) ?? '';
+  drawCard(canvas, `machines/${name}`, box, options, () => [
+    canvas.text(padding, y, [name, `${name[0]}${number}`, number], style),
+  ]);
+  const centre = [rightOf(box) - padding - switchWidth / 2, box.y + y];
+  if (hasSwitch) drawPowerSwitch(canvas, name, centre, { isOn: row.power, width: switchWidth });
+  canvas.describe(`${name}: ${state}.`);
+}
+
+/**
+ * In an incident, nobody can see what runs on a machine.
+ *
+ * @type {(canvas: Canvas, name: string, room: Box) => void}
+ */
+function drawUnknown(canvas, name, room) {
+  const size = Math.min(room.width, room.height, 44) * 0.8;
+  const [x, y] = centreOf(room);
+  const box = { x: x - size / 2, y: y - size / 2, width: size, height: size };
+  canvas.shape(`unknown/${name}`, box, { className: 'label' }, () =>
+    icon(CircleQuestionMark, 0, 0, size, 'faint'),
+  );
+}
+
+/**
+ * A label on the upper edge of a machine says what is wrong with it, or else the news of a component.
+ *
+ * @param {Canvas} canvas
+ * @param {string} name
+ * @param {Box} box
+ * @param {{components: Component[], showsBelief: boolean}} options
+ */
+export function drawStatus(canvas, name, box, options) {
+  const status = chooseStatus(canvas, name, options);
+  if (!status) return;
+  const { power, cable } = machineRow(canvas.input.projection, name);
+  const shape = !power ? ZapOff : !cable ? Unplug : undefined;
+  const width = box.width - (box.width < 120 ? 0 : 12);
+  const extra = shape ? 32 : 16;
+  const text = status.words.find((words) => widthOf(words, { size: 12, bold: true }) + extra <= width) ?? '';
+  if (!text && !shape) return;
+  const chipWidth = widthOf(text, { size: 12, bold: true }) + (text ? extra : 26);
+  const corner = [rightOf(box) - (box.width - width) / 2 - chipWidth, box.y - CHIP_HEIGHT / 2 - 2];
+  drawChip(canvas, `status/${name}`, corner, text, {
+    tone: status.tone,
+    icon: shape,
+    className: 'outlined label',
+  });
+}
+
+/** @type {(canvas: Canvas, name: string, options: {components: Component[], showsBelief: boolean}) => Note | null} */
+function chooseStatus(canvas, name, { components, showsBelief }) {
+  const { projection, viewer } = canvas.input;
+  const row = machineRow(projection, name);
+  const { label, lost, faults, isHealthy } = machineState(projection, name, row);
+  if (lost) return { words: [label, row.power ? t('cut off') : t('off')], tone: 'fail' };
+  if (faults.length) return { words: [label, faults[0], t('faulty')], tone: 'wait' };
+  const noted = components.filter(({ note }) => note);
+  const { note, program, wait, state } =
+    noted.find((component) => component.state !== 'runs') ?? noted[0] ?? {};
+  if (note && program) {
+    const named = note.words.map(
+      (words) => `${COMPONENTS[program].name}${wait || state === 'runs' ? '' : ':'} ${words}`,
+    );
+    return { words: [...named, ...note.words], tone: note.tone };
+  }
+  if (showsBelief && !isHealthy) return { words: [t('believed: {label}', { label }), label], tone: 'wait' };
+  if (rowOf(projection, 'nodes', name)?.unschedulable && showsBelief)
+    return { words: [t('cordoned')], tone: 'wait' };
+  const zones = new Set(Object.values(projection.tables.machines ?? {}).map(({ zone }) => zone));
+  const showsZone = zones.size > 1 && viewer.cast !== undefined && canvas.isInCast('zones');
+  return showsZone ? { words: [t('zone {zone}', row), row.zone], tone: 'plain' } : null;
+}
+
+/**
+ * Name each kind of component once: where the step is about it, or else where its name has the most room.
+ *
+ * @type {(canvas: Canvas, workers: Worker[]) => void}
+ */
+function drawNames(canvas, workers) {
+  /** @type {{left: number, right: number}[]} */
+  const taken = [];
+  const candidatesByProgram = PROGRAMS.map((program, position) => {
+    const candidates = workers.flatMap((worker) =>
+      worker.parts
+        .filter(({ component }) => component.program === program)
+        .map((part) => ({ ...part, worker })),
+    );
+    const preferred = Math.round((position * (candidates.length - 1)) / 2);
+    return [...candidates.splice(preferred, 1), ...candidates].sort(
+      (one, other) => Number(other.component.isLit) - Number(one.component.isLit),
+    );
+  });
+  for (const candidates of candidatesByProgram)
+    for (const { component, centre, worker } of candidates) {
+      const { box } = worker;
+      const size = box.width < 120 ? 12 : 14;
+      const width = widthOf(component.program, { size: component.isLit ? size : 12, bold: component.isLit });
+      const reach = Math.max((box.width - width) / 2 - 4, 0);
+      const x = clamp(
+        clamp(centre[0], centreOf(box)[0] - reach, centreOf(box)[0] + reach),
+        width / 2,
+        canvas.input.width - width / 2,
+      );
+      const span = { left: x - width / 2 - 3, right: x + width / 2 + 3 };
+      if (taken.some(({ left, right }) => left < span.right && span.left < right)) continue;
+      taken.push(span);
+      canvas.isDark = component.state === 'unpowered';
+      drawComponentName(canvas, component, [x, worker.namesY], { anchor: 'middle', size });
+      canvas.isDark = false;
+      break;
+    }
+}

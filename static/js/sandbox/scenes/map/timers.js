@@ -1,0 +1,69 @@
+/** The timers that matter on the map. Each is a ring around the component that waits, with one number. */
+import { inMinutes } from '../../../shared/format.js';
+import { t } from '../../../shared/i18n.js';
+import { rowOf } from '../../projection/projection.js';
+import { listTimers } from '../../projection/timers.js';
+import { machineRow } from '../kit/machines.js';
+
+/** @import { Projection } from '../../projection/projection.js' */
+/** @import { Timer } from '../../projection/timers.js' */
+/** @import { Input } from '../kit/types.js' */
+
+/** @typedef {{fraction: number, words: string[]}} Wait How much has passed, and its wordings, longest first. */
+
+/** A kubelet renews its Lease every 10 s, and the node controller looks every 5 s. In microseconds. */
+const USUAL_SILENCE_MAX = 16e6;
+
+/**
+ * The first wait of a component to end, or null.
+ *
+ * @param {Input} input
+ * @param {string} address
+ * @returns {Wait | null}
+ */
+export function findWait({ projection, now, viewer }, address) {
+  if (viewer.isAsked) return null; // it would tell who acts next
+  const timers = listTimers(projection, now).filter(([, { owner }]) => owner === address);
+  for (const [key, timer] of timers.sort(([, one], [, other]) => one.due - other.due)) {
+    const words = describeWait(projection, now, key, timer);
+    if (words) return { fraction: (now - timer.armed) / (timer.due - timer.armed), words };
+  }
+  return null;
+}
+
+/** @type {(projection: Projection, now: number, key: string, timer: Timer) => string[] | null} */
+function describeWait(projection, now, key, { about = '', armed, due }) {
+  const time = inMinutes(Math.ceil((due - now) / 1e6));
+  const subject = about.slice(about.indexOf('/') + 1);
+  const pod = rowOf(projection, 'pods', subject);
+  if (key.includes(' silence of ')) {
+    if (now - armed < USUAL_SILENCE_MAX && canReport(projection, subject)) return null;
+    return [
+      t('waits {time} more for {node} to report', { node: subject, time }),
+      t('waits {time} more for {node}', { node: subject, time }),
+      t('waits {time} more', { time }),
+    ];
+  }
+  if (key.includes(' eviction of ') && pod)
+    return [
+      t('deletes the pods of {node} in {time}', { node: pod.node, time }),
+      t('deletes pods in {time}', { time }),
+      t('waits {time}', { time }),
+    ];
+  if (key.startsWith('old lease '))
+    return [t('may take over in {time}', { time }), t('waits {time}', { time })];
+  if (key.includes('back-off') && pod)
+    return [
+      t('tries {app} again in {time}', { app: pod.app, time }),
+      t('tries again in {time}', { time }),
+      time,
+    ];
+  return null;
+}
+
+/** @type {(projection: Projection, node: string) => boolean} */
+function canReport(projection, node) {
+  const { power, cable } = machineRow(projection, node);
+  const kubelet = rowOf(projection, 'components', `${node}/kubelet`);
+  return power && cable && kubelet?.running !== false && !kubelet?.frozen;
+}

@@ -9,7 +9,10 @@ const lineTo = (end) => [0, end].map((x) => [x, 50]);
 
 /** The x of a dot at each step at which it is visible. */
 const listPositions = ({ transforms }) =>
-  transforms.filter((one) => one.endsWith('scale(1)')).map((one) => Number(/\d+/.exec(one)));
+  transforms
+    .slice(0, -1)
+    .filter((one) => one.endsWith('scale(1)'))
+    .map((one) => Number(/\d+/.exec(one)));
 
 /** An arrow with a marker on it, and another marker beside it. */
 function drawMarkedArrow(input) {
@@ -25,7 +28,7 @@ test('each dot continues where the previous one ends, up to the end of the arrow
 
   assert.deepEqual(
     positions,
-    Array.from({ length: 67 }, (_, step) => 3 * step),
+    Array.from({ length: 34 }, (_, step) => 6 * step),
   );
 });
 
@@ -36,7 +39,7 @@ test('where arrows coincide, only the last one has dots', () => {
   ]);
 
   assert.deepEqual(
-    dots.map(({ tone }) => tone),
+    dots.map(({ className }) => className.match(/tone-(\w+)/)[1]),
     ['fail', 'fail', 'ok'],
   );
 });

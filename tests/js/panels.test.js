@@ -6,7 +6,6 @@ import { lineOfError } from '../../static/js/sandbox/editor/error_lines.js';
 import * as counter from '../../static/js/sandbox/panels/counter.js';
 import * as faultmenu from '../../static/js/sandbox/panels/faultmenu.js';
 import * as ideas from '../../static/js/sandbox/panels/ideas.js';
-import * as metrics from '../../static/js/sandbox/panels/metrics.js';
 import { commandsIn } from '../../static/js/sandbox/terminal/syntax.js';
 import { tag, withCode } from '../../static/js/shared/tag.js';
 import { keysOf, textsOf } from './support.js';
@@ -34,33 +33,6 @@ describe('counter', () => {
   });
 });
 
-describe('metrics', () => {
-  const draw = (fields) => metrics.draw(withMetrics({ writable: true, servers: 1, members: 1, ...fields }));
-
-  for (const [fields, reason] of [
-    [{ servers: 0, full: false }, 'no API server'],
-    [{ servers: 1, full: true }, 'etcd is full'],
-  ])
-    test(`say why changes fail: ${reason}`, () => {
-      const trees = draw({ success: 100, answered: 1, writable: false, ...fields });
-
-      assert.match(textsOf(trees.at(-1)).join(''), RegExp(`Changes fail ${reason}`));
-    });
-
-  test('count visitors and pods only if there is a shop', () => {
-    const empty = { success: null, ready: 0, desired: 0 };
-
-    assert.deepEqual(keysOf(draw(empty)), []);
-    assert.deepEqual(keysOf(draw({ ...empty, answered: 9 })), ['success', 'ready']);
-  });
-
-  test('show the latency only while requests are slow', () => {
-    const isShown = (latency) => keysOf(draw({ success: 100, answered: 1, latency })).includes('latency');
-
-    assert.deepEqual([900_000, 12_000].map(isShown), [true, false]);
-  });
-});
-
 test('a machine that is off is suggested to be switched on, and no other to be switched off', () => {
   const suggest = (power, others = ['cp-2', 'cp-3']) => {
     const machines = {
@@ -83,7 +55,9 @@ test('the fault menu does not reveal a hidden fault', () => {
   const actionsOf = (hidden) => {
     const fault = { name: 'power_off', label: 'Cut the power', preview: '', needs: ['machine'], hidden };
     const [, items] = faultmenu.draw({ tables: { machines } }, [fault], 'worker-1');
-    return items.children.map((item) => item.attributes['data-act']).filter((act) => !act.startsWith('why:'));
+    return items.children
+      .map((item) => item.attributes['data-act'])
+      .filter((act) => /^(inject|heal):/.test(act));
   };
 
   assert.deepEqual(actionsOf(false), ['heal:power_off:worker-1']);

@@ -1,11 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
-import {
-  describeBeliefAndTaints,
-  describeStatus,
-  podState,
-} from '../../static/js/sandbox/projection/states.js';
+import { listTaints, describeStatus, podState } from '../../static/js/sandbox/projection/states.js';
 import { overlaps } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { routeBetween } from '../../static/js/sandbox/scenes/kit/routes.js';
 import { findFreeRoom, findPointer, findSubject } from '../../static/js/sandbox/stage/free_room.js';
@@ -107,9 +103,6 @@ test('a shape whose text is shortened keeps the whole text in its name', () => {
 
 test('a taint may have the name of a JavaScript property', () => {
   const node = { ...HEALTHY.tables.nodes['worker-1'], taints: ['constructor:NoSchedule'] };
-  const projection = withTables(HEALTHY, { nodes: { 'worker-1': node } });
 
-  const { chips } = describeBeliefAndTaints(projection, 'worker-1', HEALTHY.tables.machines['worker-1']);
-
-  assert.equal(chips[0].words[0], 'constructor: NoSchedule');
+  assert.equal(listTaints(node)[0][0], 'constructor: NoSchedule');
 });

@@ -279,11 +279,23 @@ export class Canvas {
    * @param {number} x
    * @param {number} y
    * @param {string[]} lines
-   * @param {TextStyle & {size?: number}} style
+   * @param {TextStyle} style
    */
   lines(x, y, lines, style) {
     const pitch = (style.size ?? 13) * 1.25;
-    return lines.map((line, index) => this.text(x, y + index * pitch, line, style));
+    const index = this.texts.length;
+    const trees = lines.flatMap((line, row) => this.text(x, y + row * pitch, line, style) ?? []);
+    if (!trees.length) return null;
+    const boxes = this.texts.splice(index);
+    this.texts.push({ ...computeBoundingBox(boxes), text: boxes.map(({ text }) => text).join(' ') });
+    const spans = trees.map(({ attributes, children }) =>
+      tag('tspan', { x: attributes.x, y: attributes.y }, children),
+    );
+    return tag(
+      'text',
+      trees[0].attributes,
+      spans.flatMap((span, row) => (row ? [' ', span] : [span])),
+    );
   }
 
   /**

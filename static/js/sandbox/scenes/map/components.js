@@ -22,8 +22,8 @@ import { findWait } from './timers.js';
  * @property {string} address Such as "worker-2/kubelet".
  * @property {string} program
  * @property {string[]} references Its own, and those of what it stands for.
- * @property {'runs' | 'frozen' | 'stopped' | 'unpowered' | 'unknown' | 'blank'} state `blank`: the learner
- *   has to name it.
+ * @property {'runs' | 'frozen' | 'stopped' | 'absent' | 'unpowered' | 'unknown' | 'blank'} state `absent`:
+ *   it has never run. `blank`: the learner has to name it.
  * @property {string} label Its state in words.
  * @property {boolean} isLit Whether it is in the cast, or has something to say.
  * @property {Note | null} note
@@ -55,7 +55,7 @@ export function readComponent(canvas, address, replicas = [address]) {
   if (viewer.blanks?.includes(program)) state = 'blank';
   else if (hidesMachines(projection)) state = 'unknown';
   else if (!machineRow(projection, machine).power) state = 'unpowered';
-  else if (row?.running === false) state = 'stopped';
+  else if (row?.running === false) state = row.word || row.why ? 'stopped' : 'absent';
   else if (row?.frozen) state = 'frozen';
   const label = row && state !== 'unknown' ? componentState(projection, now, row).label : t('state unknown');
   const isWorking = state === 'runs' || state === 'unknown';
@@ -74,9 +74,10 @@ function chooseNote({ input }, { address, program, state, isLit }) {
   const { projection, now, tables, viewer } = input;
   const row = rowOf(projection, 'components', address);
   if (!row || state === 'blank' || state === 'unpowered') return null;
-  if (state === 'stopped') return describeStoppedComponent(projection, row);
+  if (state === 'stopped' || state === 'absent') return describeStoppedComponent(projection, row);
   if (state === 'frozen') return { words: [t('frozen')], tone: 'wait' };
-  if (state === 'runs' && componentState(projection, now, row).behind)
+  // Rules are behind for a moment after every change. That matters only if the step is about them.
+  if (state === 'runs' && isLit && viewer.cast && componentState(projection, now, row).behind)
     return { words: [t('stale rules'), t('stale')], tone: 'wait' };
   if (state === 'runs' && program === 'api-server' && row.word !== 'serving' && row.word)
     return { words: row.word === 'no writes' ? [t('cannot write'), row.word] : [row.word], tone: 'fail' };

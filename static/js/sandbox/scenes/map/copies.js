@@ -3,17 +3,15 @@ import { Minimize2, Scale } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { classes, tag } from '../../../shared/tag.js';
 import { rowOf, rowsOf } from '../../projection/projection.js';
-import { machineState } from '../../projection/states.js';
 import { bottomOf, centreOf, clamp, curve, grid, inset, rightOf } from '../kit/boxes.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
 import { machineRow, machinesOf } from '../kit/machines.js';
 import { drawArrow, drawCard } from '../kit/shapes.js';
 import { drawComponentName, drawDisc, drawNote, readComponent } from './components.js';
 import { drawMachineCard, drawStatus, measureFooter } from './machines.js';
-import { hidesMachines, listRunningPods, listStoredPods } from './model.js';
+import { hidesMachines, listRunningPods, listStoredPods, statesDiffer } from './model.js';
 import { drawHexagons, drawSlips } from './pods.js';
 
-/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Box, Point } from '../kit/boxes.js' */
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
 /** @import { Input } from '../kit/types.js' */
@@ -26,29 +24,6 @@ const PROGRAMS = ['controller-manager', 'api-server', 'scheduler']; // from the 
 const BALANCER_RADIUS = 13; // px
 
 /**
- * Whether the machines of the control plane are drawn separately: the step is about them, or they differ.
- *
- * @param {Input} input
- */
-export function showsCopies({ projection, focus, viewer, tables }) {
-  const names = machinesOf(projection, 'control-plane');
-  if (names.length < 2) return false;
-  if (focus === 'control-plane' || viewer.showsSystem || tables?.system_pods) return true;
-  const subjects = [focus, ...(viewer.cast ?? []), ...(viewer.picks?.among ?? [])];
-  return subjects.some((pattern) => pattern.startsWith('machines/cp-')) || statesDiffer(projection, names);
-}
-
-/** @type {(projection: Projection, names: string[]) => boolean} */
-function statesDiffer(projection, names) {
-  const machines = names.map((name) => machineState(projection, name, machineRow(projection, name)));
-  if (machines.some(({ lost, faults }) => lost || faults.length)) return true;
-  const states = rowsOf(projection, 'components')
-    .filter(([, row]) => row.program === 'etcd' || PROGRAMS.includes(row.program))
-    .map(([, row]) => `${row.program} ${row.running} ${row.frozen}`);
-  return new Set(states).size > PROGRAMS.length + 1;
-}
-
-/**
  * @param {Canvas} canvas
  * @param {Layout} layout
  * @returns {Entrance}
@@ -57,8 +32,8 @@ export function drawCopies(canvas, layout) {
   const { projection } = canvas.input;
   const { plane, components, gap, isNarrow } = layout;
   const names = machinesOf(projection, 'control-plane');
-  const row = { ...components, y: plane.y + 10 };
-  const boxes = grid(row, names.length, { height: plane.height - 14, gap: isNarrow ? 4 : 14 });
+  const row = { ...components, y: plane.y + 13 };
+  const boxes = grid(row, names.length, { height: plane.height - 15, gap: isNarrow ? 4 : 14 });
   const balancer = [centreOf(components)[0], gap.y + BALANCER_RADIUS + 3];
   // One copy can be selected. It is that of a member that is up to date, if possible the leader's.
   const current = names.filter((name) => !rowOf(projection, 'copies', `${name}/etcd`)?.pods);
@@ -82,7 +57,7 @@ export function drawCopies(canvas, layout) {
   });
   connectMembers(canvas, members);
   if (!isNarrow) drawSummary(canvas, { ...plane, width: components.x - plane.x - 12 }, names);
-  return drawBalancer(canvas, balancer, names);
+  return drawBalancer(canvas, balancer, names, gap);
 }
 
 /**
@@ -98,7 +73,7 @@ function drawCopy(canvas, name, box, isMain) {
   const centre = [box.x + radius + 4, box.y + radius + 4];
   drawCard(canvas, `copy/${name}`, box, { layer: 'back', tone: 'etcd', className: 'record', radius: 8 });
   const isRunning = component.state === 'runs' || component.state === 'unknown';
-  drawDisc(canvas, component, centre, radius, { hasCrown: isRunning && row?.leads });
+  drawDisc(canvas, { ...component, isLit: true }, centre, radius, { hasCrown: isRunning && row?.leads });
   let words = [''];
   if (isRunning && row?.leads) words = [t('etcd leader'), t('leader'), ''];
   else if (isRunning && row?.word === 'no leader') words = [t('knows no leader'), t('no leader'), ''];
@@ -223,7 +198,7 @@ function drawNodeParts(canvas, name, box) {
   );
   const used = components.length * (2 * radius + 2);
   const podsRoom = { ...room, x: room.x + used, width: room.width - used };
-  drawHexagons(canvas, listRunningPods(projection, name), podsRoom, { machine: name, failing: new Set() });
+  drawHexagons(canvas, listRunningPods(projection, name), podsRoom, { machine: name });
   return components;
 }
 
@@ -290,9 +265,12 @@ function drawSummary(canvas, room, names) {
   };
   canvas.label('voters', [x, room.y + 36], count, { ...style, size: 28 });
   const subject = isHidden ? [t('copies of etcd')] : [t('copies of etcd work:'), t('etcd copies work:')];
-  canvas.label('voters-subject', [x, room.y + 64], subject, { ...style, color: 'soft', bold: false });
-  if (!isHidden) canvas.label('majority', [x, room.y + 83], verdict, { ...style, size: 14 });
-  if (!isHidden) canvas.describe(`${count} ${subject[0]} ${verdict}.`);
+  const lines = isHidden ? [t('copies of etcd')] : [t('copies of etcd work:'), verdict];
+  const place = { x, y: room.y + 64, width: 0, height: 0 };
+  canvas.shape('majority', place, { tone: style.tone, className: 'label' }, () =>
+    canvas.lines(0, 0, lines, { ...style, size: room.width < 140 ? 11 : 13 }),
+  );
+  canvas.describe(`${count} ${lines.join(' ')}.`);
   if (focus !== 'control-plane' || statesDiffer(projection, names) || canvas.input.viewer.isRecording) return;
   const label = t('Draw the control plane as one machine');
   const options = {
@@ -309,8 +287,8 @@ function drawSummary(canvas, room, names) {
   ]);
 }
 
-/** @type {(canvas: Canvas, point: Point, names: string[]) => Entrance} */
-function drawBalancer(canvas, [x, y], names) {
+/** @type {(canvas: Canvas, point: Point, names: string[], gap: Box) => Entrance} */
+function drawBalancer(canvas, [x, y], names, gap) {
   const { projection } = canvas.input;
   const radius = BALANCER_RADIUS;
   const used = names.filter((name) => !rowOf(projection, 'components', `${name}/api-server`)?.left_out);
@@ -325,12 +303,12 @@ function drawBalancer(canvas, [x, y], names) {
     tag('circle', { class: 'face', cx: radius, cy: radius, r: radius }),
     icon(Scale, radius - 8, radius - 8),
   ]);
-  canvas.label('balancer-name', [x + radius + 8, y + 11], t('load balancer'), {
+  canvas.label('balancer-name', [x + radius + 8, bottomOf(gap) - 21], t('load balancer'), {
     size: 12,
     color: 'soft',
     className: 'halo',
   });
   canvas.describe(label);
   const isUp = rowOf(projection, 'metrics', 'shop')?.servers !== 0;
-  return { point: [x, y], radius, address: `${used[0] ?? names[0]}/api-server`, isUp };
+  return { point: [x, y], fork: [x, y], isUp };
 }

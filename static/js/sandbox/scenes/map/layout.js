@@ -20,12 +20,34 @@ import { bottomOf, clamp, grid, inset, rightOf } from '../kit/boxes.js';
  * @property {number} bottom
  */
 
-/** The smallest picture for which all texts have their usual size, and the one that has room for all detail. */
-export const LOW_HEIGHT = 300;
-export const USUAL_SIZE = { width: 896, height: 510 };
-const NARROW_BELOW = 600;
+/** The picture that has room for all detail. */
+const USUAL_SIZE = { width: 896, height: 504 };
+const LOW_HEIGHT = 300;
+const NARROW_LOW_HEIGHT = 372;
+const ZOOM = { min: 0.75, max: 2.2 };
 const NARROW_VISITORS_HEIGHT = 56;
 const MACHINE_MAX = { width: 330, height: 250 };
+
+/** @param {Size} size */
+const isNarrowPicture = ({ width, height }) => width < (height < NARROW_LOW_HEIGHT ? 540 : 620);
+
+/**
+ * The size in which the map is laid out, and the factor that fits it to the picture. On a projector everything
+ * is larger. In a very low window it is smaller, because that is better than scrolling.
+ *
+ * @param {Size} picture
+ */
+export function chooseZoom(picture) {
+  const lowHeight = isNarrowPicture(picture) ? NARROW_LOW_HEIGHT : LOW_HEIGHT;
+  const growth = Math.min(picture.width / USUAL_SIZE.width, picture.height / USUAL_SIZE.height);
+  const zoom = clamp(
+    picture.height < lowHeight ? picture.height / lowHeight : Math.max(growth, 1),
+    ZOOM.min,
+    ZOOM.max,
+  );
+  const height = Math.max(Math.floor(picture.height / zoom), lowHeight);
+  return { zoom, size: { width: Math.floor(picture.width / zoom), height } };
+}
 
 /**
  * @param {Size} size
@@ -34,7 +56,7 @@ const MACHINE_MAX = { width: 330, height: 250 };
  * @returns {Layout}
  */
 export function computeLayout({ width, height }, workers, { hasPlane }) {
-  const isNarrow = width < NARROW_BELOW;
+  const isNarrow = isNarrowPicture({ width, height });
   const heights = computeHeights(height, isNarrow);
   const margin = isNarrow ? 6 : 14;
   const padding = isNarrow ? 4 : 6;
@@ -57,7 +79,7 @@ export function computeLayout({ width, height }, workers, { hasPlane }) {
     ? { x: rightOf(record) - trayWidth - 3, y: record.y + 3, width: trayWidth, height: heights.header - 6 }
     : { x: record.x + padding, width: gutter - 2 * padding, ...columnRow };
   const machinesBottom = row.y + machineHeight;
-  const windowHeight = clamp(machineHeight - 58, 52, 128);
+  const windowHeight = clamp(machineHeight - 58, 36, 128);
   // Without a control plane, nothing keeps the visitors from standing beside the first machine.
   const windowX = hasPlane ? margin : (cells[0]?.x ?? left) - gutter - 12;
   return {
@@ -93,7 +115,7 @@ function computeHeights(height, isNarrow) {
   return {
     header: Math.min(interpolate(28, 40), 42),
     columns: interpolate(48, 86),
-    components: interpolate(isNarrow ? 54 : 44, 68),
+    components: interpolate(isNarrow ? 62 : 44, isNarrow ? 76 : 68),
     strip: Math.min(interpolate(16, 22), 22),
     gap: interpolate(isNarrow ? 40 : 34, 48),
     stream: isNarrow ? NARROW_VISITORS_HEIGHT : interpolate(28, 40),

@@ -1,12 +1,13 @@
 /** The lines of the map. All of them end at the API server, and so does the one from the learner's kubectl. */
 import { SquareTerminal } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { classes, tag } from '../../../shared/tag.js';
+import { tag } from '../../../shared/tag.js';
 import { bottomOf, curve, port } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { machineRow } from '../kit/machines.js';
 import { drawArrow } from '../kit/shapes.js';
+import { showsCopies } from './model.js';
 
 /** @import { StepRow } from '../../../shared/protocol.js' */
 /** @import { Point } from '../kit/boxes.js' */
@@ -17,26 +18,37 @@ import { drawArrow } from '../kit/shapes.js';
 /**
  * What the workers call: the API server, or the load balancer in front of several.
  *
- * @typedef {{point: Point, radius: number, address: string, isUp: boolean}} Entrance
+ * @typedef {{point: Point, fork: Point, isUp: boolean}} Entrance `fork`: where the lines to the workers part.
  */
 
 /**
- * What each part has done because of the last command. A question about who does what must not see that.
+ * What each part has done because of the last command, if the step is about that. A question about who does
+ * what must not see it.
  *
  * @param {Canvas} canvas
  * @returns {Record<string, StepRow>}
  */
-const getSteps = ({ input }) => (input.viewer.isAsked ? {} : (input.tables?.steps ?? {}));
+function getSteps(canvas) {
+  const { viewer, tables } = canvas.input;
+  const steps = viewer.isAsked ? {} : (tables?.steps ?? {});
+  const isAboutPods = viewer.cast?.some((pattern) => /^(pods|workloads)\//.test(pattern));
+  const actors = Object.values(steps).map(({ address }) => `components/${address}`);
+  return isAboutPods || canvas.isInCast('kubectl', ...actors) ? steps : {};
+}
 
 /**
- * The number of a step. One part that has acted alone needs none.
+ * The number of a step. One part that has acted alone needs none, and replicas have no lines to number.
  *
  * @type {(canvas: Canvas, key: string) => number | undefined}
  */
 function findNumber(canvas, key) {
   const steps = getSteps(canvas);
   const actors = Object.keys(steps).filter((actor) => actor !== 'etcd');
-  return actors.length > 1 ? steps[key]?.number : undefined;
+  if (actors.length < 2 || !(key in steps) || showsCopies(canvas.input)) return undefined;
+  if (steps.kubectl) return steps[key].number;
+  // After a fault, storing is no step of its own.
+  const earlier = actors.filter((actor) => steps[actor].number < steps[key].number);
+  return key === 'etcd' ? undefined : earlier.length + 1;
 }
 
 /**
@@ -59,7 +71,7 @@ export function drawLink(canvas, key, path, { from, isLit = from.isLit, numberAt
     end: 'none',
     tone: hasColor ? color : undefined,
     dashed: isIdle || state === 'unknown',
-    number: hasActed && hasColor && program !== 'etcd' ? findNumber(canvas, program) : undefined,
+    number: hasActed && hasColor ? findNumber(canvas, program) : undefined,
     numberAt,
     act: `depth:messages:components/${address}`,
   });
@@ -76,7 +88,8 @@ export function drawLink(canvas, key, path, { from, isLit = from.isLit, numberAt
 export function drawKubeletLink(canvas, entrance, kubelet, point) {
   const machine = kubelet.address.split('/')[0];
   const { power, cable } = machineRow(canvas.input.projection, machine);
-  const path = curve({ point, direction: [0, -1] }, { point: entrance.point, direction: [0, 1] });
+  const fork = { point: entrance.fork, direction: [0, 1] };
+  const path = [...curve({ point, direction: [0, -1] }, fork), entrance.point];
   canvas.route(kubelet.address, '*/api-server', path);
   canvas.route(`${machine}/kube-proxy`, '*/api-server', path);
   if (!power) return;
@@ -85,7 +98,7 @@ export function drawKubeletLink(canvas, entrance, kubelet, point) {
 }
 
 /**
- * Draw the learner's kubectl, outside the control plane. A phone has room for it only while it matters.
+ * Draw the learner's kubectl, outside the control plane. It is drawn only while it matters.
  *
  * @param {Canvas} canvas
  * @param {Layout} layout
@@ -93,25 +106,28 @@ export function drawKubeletLink(canvas, entrance, kubelet, point) {
  */
 export function drawKubectl(canvas, { plane, gap, isNarrow }, entrance) {
   const step = getSteps(canvas).kubectl;
-  const isLit = Boolean(step) || canvas.isInCast('kubectl');
   const text = isNarrow || gap.x - plane.x < 140 ? 'kubectl' : t('your kubectl');
   const style = { size: isNarrow ? 12 : 14, bold: true };
-  const width = isLit ? widthOf(text, style) + 40 : 32;
-  const box = { x: plane.x, y: bottomOf(plane) + 5, width, height: isNarrow ? 20 : 26 };
-  const start = port(box, 'right');
-  const path = curve(start, { point: entrance.point, direction: [0, 1] });
+  const [width, height] = [widthOf(text, style) + 40, isNarrow ? 20 : 26];
+  const box = { x: plane.x, y: bottomOf(plane) + 5, width, height };
+  const [x, y] = entrance.point;
+  const path = [
+    ...curve(port(box, 'right'), {
+      point: [x - 34, showsCopies(canvas.input) ? y : y + 22],
+      direction: [-1, 0],
+    }),
+    entrance.point,
+  ];
   canvas.route('workstation/kubectl', '*/api-server', path);
-  if (isNarrow && !step) return;
-  const options = { tone: 'you', className: classes('kubectl', !isLit && 'pale'), aliases: ['kubectl'] };
-  canvas.shape('kubectl', box, { ...options, radius: box.height / 2 }, () => [
-    tag('title', null, t('your kubectl')),
-    tag('rect', { class: 'frame', width, height: box.height, rx: box.height / 2 }),
-    icon(SquareTerminal, 9, box.height / 2 - 7, 14),
-    isLit && canvas.text(29, box.height / 2, text, { ...style, color: 'tone' }),
+  if (!step && (isNarrow || !canvas.isInCast('kubectl'))) return;
+  canvas.shape('kubectl', box, { tone: 'you', aliases: ['kubectl'], radius: height / 2 }, () => [
+    tag('rect', { class: 'frame', width, height, rx: height / 2 }),
+    icon(SquareTerminal, 9, height / 2 - 7, 14),
+    canvas.text(29, height / 2, text, { ...style, color: 'tone' }),
   ]);
-  if (!isLit) return;
-  const line = { end: /** @type {const} */ ('none'), tone: 'you', dashed: !step || !entrance.isUp };
-  drawArrow(canvas, 'link/kubectl', path, { ...line, number: findNumber(canvas, 'kubectl'), numberAt: 0.06 });
+  const number = findNumber(canvas, 'kubectl');
+  const line = { tone: step && 'you', dashed: !step || !entrance.isUp, number, numberAt: 0.06 };
+  drawArrow(canvas, 'link/kubectl', path, { ...line, end: 'none' });
 }
 
 /**

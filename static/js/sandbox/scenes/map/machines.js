@@ -9,7 +9,7 @@ import { widthOf } from '../kit/canvas.js';
 import { drawPowerSwitch, SWITCH_WIDTH } from '../kit/controls.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
 import { machineRow } from '../kit/machines.js';
-import { CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
+import { CHIP_HEIGHT, drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 import { drawComponentName, drawDisc, readComponent } from './components.js';
 import { drawKubeletLink } from './links.js';
 import { hidesMachines, isIntroduced, listRunningPods } from './model.js';
@@ -57,7 +57,7 @@ export function drawWorkers(canvas, layout, { entrance, failing, showsBelief }) 
       if (entrance && component.program === 'kubelet')
         drawKubeletLink(canvas, entrance, component, [centre[0], centre[1] - radius]);
     }
-    worker.cells = drawHexagons(canvas, pods, room, { machine: name, failing });
+    worker.cells = drawHexagons(canvas, pods, room, { machine: name, failing, isMinor: showsBelief });
     if (hidesMachines(projection)) drawUnknown(canvas, name, room);
     else
       canvas.describe(
@@ -67,14 +67,15 @@ export function drawWorkers(canvas, layout, { entrance, failing, showsBelief }) 
     drawStatus(canvas, name, box, { components, showsBelief });
   }
   drawNames(canvas, workers);
+  if (canvas.isInCast('zones')) drawZones(canvas, layout, workers);
   return workers;
 }
 
 /** @type {(canvas: Canvas, name: string, box: Box) => Worker} */
 function arrangeWorker(canvas, name, box) {
-  const radius = Math.round(clamp(Math.min(box.width / 7.4, box.height / 11), 5, 17));
+  const radius = Math.floor(clamp(Math.min(box.width / 7, box.height / 11), 5, 17));
   const spacing = Math.min(box.width * 0.33, 96);
-  const y = box.y + radius + (box.height < 130 ? 11 : 14);
+  const y = box.y + radius + (box.height < 130 ? 10 : 14);
   const parts = PROGRAMS.map((program, index) => ({
     component: readComponent(canvas, `${name}/${program}`),
     centre: [centreOf(box)[0] + (index - 1) * spacing, y],
@@ -109,7 +110,7 @@ export function drawMachineCard(canvas, name, box) {
   const y = box.height - measureFooter(box) / 2 - 1;
   const room =
     box.width >= OPEN_FOOTER_FROM && row.role === 'worker'
-      ? box.width / 2 - 7
+      ? box.width / 2 - 10
       : box.width - (hasSwitch ? switchWidth + padding + 1 : 0);
   const isLit = canvas.isInCast(`machines/${name}`);
   const size = [isLit ? 15 : 13, 14, 13, 12].find(
@@ -134,6 +135,7 @@ export function drawMachineCard(canvas, name, box) {
   const number = name.split('-').at(-1) ?? '';
   drawCard(canvas, `machines/${name}`, box, options, () => [
     canvas.text(padding, y, [name, `${name[0]}${number}`, number], style),
+    ,
   ]);
   const centre = [rightOf(box) - padding - switchWidth / 2, box.y + y];
   if (hasSwitch) drawPowerSwitch(canvas, name, centre, { isOn: row.power, width: switchWidth });
@@ -182,7 +184,7 @@ export function drawStatus(canvas, name, box, options) {
 
 /** @type {(canvas: Canvas, name: string, options: {components: Component[], showsBelief: boolean}) => Note | null} */
 function chooseStatus(canvas, name, { components, showsBelief }) {
-  const { projection, viewer } = canvas.input;
+  const { projection } = canvas.input;
   const row = machineRow(projection, name);
   const { label, lost, faults, isHealthy } = machineState(projection, name, row);
   if (lost) return { words: [label, row.power ? t('cut off') : t('off')], tone: 'fail' };
@@ -199,9 +201,8 @@ function chooseStatus(canvas, name, { components, showsBelief }) {
   if (showsBelief && !isHealthy) return { words: [t('believed: {label}', { label }), label], tone: 'wait' };
   if (rowOf(projection, 'nodes', name)?.unschedulable && showsBelief)
     return { words: [t('cordoned')], tone: 'wait' };
-  const zones = new Set(Object.values(projection.tables.machines ?? {}).map(({ zone }) => zone));
-  const showsZone = zones.size > 1 && viewer.cast !== undefined && canvas.isInCast('zones');
-  return showsZone ? { words: [t('zone {zone}', row), row.zone], tone: 'plain' } : null;
+
+  return null;
 }
 
 /**
@@ -227,7 +228,8 @@ function drawNames(canvas, workers) {
     for (const { component, centre, worker } of candidates) {
       const { box } = worker;
       const size = box.width < 120 ? 12 : 14;
-      const width = widthOf(component.program, { size: component.isLit ? size : 12, bold: component.isLit });
+      const width =
+        2 + widthOf(component.program, { size: component.isLit ? size : 12, bold: component.isLit });
       const reach = Math.max((box.width - width) / 2 - 4, 0);
       const x = clamp(
         clamp(centre[0], centreOf(box)[0] - reach, centreOf(box)[0] + reach),
@@ -242,4 +244,28 @@ function drawNames(canvas, workers) {
       canvas.isDark = false;
       break;
     }
+}
+
+/**
+ * Underline the neighbours that share a zone. Where the stream leaves no room, label the first of them.
+ *
+ * @type {(canvas: Canvas, layout: Layout, workers: Worker[]) => void}
+ */
+function drawZones(canvas, { streamY }, workers) {
+  const zones = workers.map(({ name }) => machineRow(canvas.input.projection, name).zone);
+  if (new Set(zones).size < 2) return;
+  for (const [index, { name, box }] of workers.entries()) {
+    const zone = zones[index];
+    if (zone === zones[index - 1]) continue;
+    const end = zones.findIndex((other, position) => position > index && other !== zone);
+    const right = rightOf(workers[(end < 0 ? workers.length : end) - 1].box);
+    const wordings = [t('zone {zone}', { zone }), zone, ''];
+    const hasRoomBelow = streamY - bottomOf(box) >= 24;
+    if (!hasRoomBelow && !canvas.input.viewer.cast) continue;
+    const y = hasRoomBelow ? bottomOf(box) + 9 : box.y - 7;
+    const style = /** @type {TextStyle} */ ({ size: 11, color: 'soft', width: box.width / 2 - 14 });
+    const label = canvas.label(`zone/${name}`, [box.x + 4, y], wordings, style);
+    const line = [rightOf(label) + 5, right - 4].map((x) => [x, y]);
+    drawArrow(canvas, `zone-line/${name}`, line, { end: 'none', dashed: true });
+  }
 }

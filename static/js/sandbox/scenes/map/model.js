@@ -1,8 +1,8 @@
-/** What the map knows of pods, both as etcd stores them and as the runtimes run them. */
+/** What the map reads from a projection: the pods as etcd stores them and as the runtimes run them. */
 import { t } from '../../../shared/i18n.js';
 import { rowOf, rowsOf } from '../../projection/projection.js';
-import { podState } from '../../projection/states.js';
-import { machineRow } from '../kit/machines.js';
+import { machineState, podState } from '../../projection/states.js';
+import { machineRow, machinesOf } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
 
 /** @import { ContainersRow, PodRow } from '../../../shared/protocol.js' */
@@ -31,9 +31,15 @@ const RUNTIME_LABELS = {
   exited: t('has stopped'),
   dead: t('stopped with its machine'),
 };
+/** @type {Record<string, string>} The names of the components' pods, without what follows. */
+const STATIC_PODS = {
+  etcd: 'etcd',
+  'api-server': 'kube-apiserver',
+  scheduler: 'kube-scheduler',
+  'controller-manager': 'kube-controller-manager',
+};
 /** The pods that the map draws as components. */
-const COMPONENT_POD =
-  /^kube-system\/(kube-proxy|etcd|kube-apiserver|kube-scheduler|kube-controller-manager)-/;
+const COMPONENT_POD = new RegExp(`^kube-system/(kube-proxy|${Object.values(STATIC_PODS).join('|')})-`);
 
 /**
  * Whether an incident hides the true state of all machines.
@@ -116,7 +122,7 @@ function findRuntimeState(projection, { node, pod, running, has_run }) {
  */
 export function findComponentPod(projection, address) {
   const [machine, program] = address.split('/');
-  const name = program.replace('api-server', 'apiserver').replace(/^(?!etcd|kube-)/, 'kube-');
+  const name = STATIC_PODS[program] ?? program;
   return rowsOf(projection, 'pods').find(
     ([key, row]) => row.node === machine && key.startsWith(`kube-system/${name}-`),
   )?.[0];
@@ -130,3 +136,37 @@ export function findComponentPod(projection, address) {
  */
 export const isRollingOut = (projection, pod) =>
   rowsOf(projection, 'pods').some(([, other]) => other.app === pod.app && other.version !== pod.version);
+
+/**
+ * The tone of pods with a hue. A tour that builds the map has one workload, which gets the first colour.
+ *
+ * @type {(input: Input, hue: number) => string}
+ */
+export const toneOf = ({ focus }, hue) => `app${focus === 'overview' ? 1 : hue}`;
+
+/**
+ * Whether the machines of the control plane are drawn separately: the step is about them, or they differ.
+ *
+ * @param {Input} input
+ */
+export function showsCopies({ projection, focus, viewer, tables }) {
+  const names = machinesOf(projection, 'control-plane');
+  if (names.length < 2) return false;
+  if (focus === 'control-plane' || viewer.showsSystem || tables?.system_pods) return true;
+  const subjects = [focus, ...(viewer.cast ?? []), ...(viewer.picks?.among ?? [])];
+  return subjects.some((pattern) => pattern.startsWith('machines/cp-')) || statesDiffer(projection, names);
+}
+
+/**
+ * Whether one of these machines of the control plane has a fault, or its components differ from the others'.
+ *
+ * @type {(projection: Projection, names: string[]) => boolean}
+ */
+export function statesDiffer(projection, names) {
+  const machines = names.map((name) => machineState(projection, name, machineRow(projection, name)));
+  if (machines.some(({ lost, faults }) => lost || faults.length)) return true;
+  const states = rowsOf(projection, 'components')
+    .filter(([, row]) => row.program in STATIC_PODS)
+    .map(([, row]) => `${row.program} ${row.running} ${row.frozen}`);
+  return new Set(states).size > Object.keys(STATIC_PODS).length;
+}

@@ -58,7 +58,7 @@ function readMerged(canvas, names, program) {
 /** @type {(canvas: Canvas, layout: Layout, names: string[]) => Entrance} */
 function drawComponents(canvas, layout, names) {
   const { components: row, record, isNarrow } = layout;
-  const radius = Math.round(clamp(row.height * (isNarrow ? 0.28 : 0.35), 14, 24));
+  const radius = Math.round(clamp(row.height * (isNarrow ? 0.24 : 0.35), 14, 24));
   const [x] = centreOf(row);
   const y = row.y + (isNarrow ? radius + 10 : row.height * 0.6);
   const distance = isNarrow ? row.width * 0.33 : clamp(row.width * 0.27, 136, 280);
@@ -67,7 +67,11 @@ function drawComponents(canvas, layout, names) {
     [x, y],
     [x, bottomOf(record)],
   ];
-  drawLink(canvas, 'etcd', toRecord, { from: readMerged(canvas, names, 'etcd'), isLit: server.isLit });
+  drawLink(canvas, 'etcd', toRecord, {
+    from: readMerged(canvas, names, 'etcd'),
+    isLit: server.isLit,
+    numberAt: 1,
+  });
   canvas.route('*/api-server', '*/etcd', toRecord);
   drawDisc(canvas, server, [x, y], radius);
   const serverStyle = { width: distance - 2 * radius - 14, size: isNarrow ? 12 : 14 };
@@ -90,8 +94,7 @@ function drawComponents(canvas, layout, names) {
   }
   return {
     point: [x, y],
-    radius,
-    address: server.address,
+    fork: [x, bottomOf(layout.plane) - 6],
     isUp: server.state === 'runs' || server.state === 'unknown',
   };
 }
@@ -152,7 +155,7 @@ function drawStrip(canvas, layout, names) {
   hosts.forEach((machine, index) => {
     const width = Math.min((right - left) / hosts.length, 90);
     const box = { ...strip, x: right - (hosts.length - index) * width, width };
-    drawHexagons(canvas, listRunningPods(projection, machine), box, { machine, failing: new Set() });
+    drawHexagons(canvas, listRunningPods(projection, machine), box, { machine });
   });
 }
 

@@ -7,17 +7,17 @@ import { widthOf } from '../kit/canvas.js';
 import { drawBadge, drawHexagon, drawSlip, HEXAGON_RATIO, SLIP_RATIO } from '../kit/hexagons.js';
 import { icon } from '../kit/icons.js';
 import { packCells } from './layout.js';
-import { isRollingOut } from './model.js';
+import { isRollingOut, toneOf } from './model.js';
 
 /** @import { IconNode } from 'lucide' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, ShapeOptions } from '../kit/canvas.js' */
 /** @import { Pod } from './model.js' */
 
-const SLIP = { ratio: SLIP_RATIO, min: 13, max: 44 };
+const SLIP = { ratio: SLIP_RATIO, min: 13, max: 42 };
 const HEXAGON = { ratio: HEXAGON_RATIO, min: 15, max: 72 };
 const GROUP_HEIGHT_MIN = 19; // px, for two digits
-const NAMED_PODS_MAX = 8; // with more, only the pods of the cast have names
+const NAMED_PODS_MAX = 10; // with more, a workload that is not in the cast is named once
 
 /** @type {Record<string, {tone: string, shape: IconNode}>} */
 const BADGES = {
@@ -60,13 +60,13 @@ function arrangePods(pods, box, sizes) {
   return (cells ?? [box]).map((cell, index) => ({ group: groups[index], cell }));
 }
 
-/** @type {(group: Pod[], place: string) => ShapeOptions} */
-function describeGroup(group, place) {
+/** @type {(canvas: Canvas, group: Pod[], place: string) => ShapeOptions} */
+function describeGroup(canvas, group, place) {
   const [{ key, hue, state, label }] = group;
   const isMixed = group.some((pod) => pod.hue !== hue || pod.state !== state);
   const name = group.length > 1 ? t('{count} pods', { count: group.length }) : t('Pod {name}', { name: key });
   return {
-    tone: isMixed ? 'plain' : `app${hue}`,
+    tone: isMixed ? 'plain' : toneOf(canvas.input, hue),
     reference: `pods/${key}`,
     aliases: group.slice(1).map((pod) => `pods/${pod.key}`),
     label: joinLabel(`${name} ${place}`, !isMixed && label),
@@ -82,7 +82,8 @@ const drawTooltip = (group) =>
 
 /** @type {(canvas: Canvas, count: number, cell: Box, color: 'tone' | 'inverse') => ReturnType<Canvas['text']>} */
 const drawCount = (canvas, count, { width, height }, color) =>
-  canvas.text(width / 2, height * 0.53, String(count), {
+  canvas.text(width / 2, height * 0.53, [String(count), ''], {
+    width: width + 1,
     size: height < 30 ? 11 : 14,
     bold: true,
     color,
@@ -100,7 +101,7 @@ const drawCount = (canvas, count, { width, height }, color) =>
 export function drawSlips(canvas, pods, box, { copy = '' } = {}) {
   for (const { group, cell } of arrangePods(pods, box, SLIP)) {
     const [{ key, state }] = group;
-    const options = describeGroup(group, t('in the record'));
+    const options = describeGroup(canvas, group, t('in the record'));
     const className = classes('slip', `is-${state}`, cell.height < 24 && 'small');
     // Another copy repeats what can be selected already.
     const shapeOptions = copy ? { tone: options.tone, motion: 'pod', className } : { ...options, className };
@@ -108,8 +109,7 @@ export function drawSlips(canvas, pods, box, { copy = '' } = {}) {
       drawTooltip(group),
       drawSlip(cell, { hasOutline: group.length === 1, isCrossedOut: state === 'ending' }),
       group.length > 1 && drawCount(canvas, group.length, cell, 'tone'),
-      state in BADGES &&
-        drawBadge([cell.width - 1, cell.height - 3], cell.height < 30 ? 4 : 7, BADGES[state]),
+      state in BADGES && drawBadge([2, 4], cell.height < 30 ? 4 : 7, BADGES[state]),
     ]);
   }
 }
@@ -120,18 +120,19 @@ export function drawSlips(canvas, pods, box, { copy = '' } = {}) {
  * @param {Canvas} canvas
  * @param {Pod[]} pods
  * @param {Box} box
- * @param {{machine: string, failing: Set<string>}} options `failing`: the pods at which requests fail.
+ * @param {{machine: string, failing?: Set<string>, isMinor?: boolean}} options `failing`: the pods at which
+ *   requests fail. `isMinor`: the step is about the control plane, so each workload is named once.
  * @returns {Record<string, Box>} The cell of each pod.
  */
-export function drawHexagons(canvas, pods, box, { machine, failing }) {
+export function drawHexagons(canvas, pods, box, { machine, failing, isMinor = false }) {
   /** @type {Record<string, Box>} */
   const cells = {};
   for (const { group, cell } of arrangePods(pods, box, HEXAGON)) {
     const [pod] = group;
     const { width, height } = cell;
     const isStopped = pod.state === 'dead' || pod.state === 'exited';
-    const isFailing = group.some(({ key }) => failing.has(key));
-    const options = describeGroup(group, t('on {machine}', { machine }));
+    const isFailing = group.some(({ key }) => failing?.has(key));
+    const options = describeGroup(canvas, group, t('on {machine}', { machine }));
     const className = classes('runs', `is-${pod.state}`, pod.state === 'dead' && 'unpowered');
     const stored = rowOf(canvas.input.projection, 'pods', pod.key);
     // A StatefulSet can have two pods of one name, if the old one still runs elsewhere.
@@ -139,9 +140,12 @@ export function drawHexagons(canvas, pods, box, { machine, failing }) {
     const badge = isFailing ? {} : BADGES[pod.state];
     canvas.shape(key, cell, { ...options, className }, () => {
       const text =
-        group.length > 1 ? drawCount(canvas, group.length, cell, 'inverse') : drawName(canvas, pod, cell);
+        group.length > 1
+          ? drawCount(canvas, group.length, cell, 'inverse')
+          : drawName(canvas, pod, cell, isMinor);
       return [
         drawTooltip(group),
+        canvas.isNamed(`pods/${pod.key}`) && drawHexagon([width / 2, height / 2], height + 6, 'outline'),
         drawHexagon([width / 2, height / 2], height - 3),
         text,
         isStopped && !text && icon(X, width * 0.25, (height - width / 2) / 2, width / 2),
@@ -153,11 +157,17 @@ export function drawHexagons(canvas, pods, box, { machine, failing }) {
   return cells;
 }
 
-/** @type {(canvas: Canvas, pod: Pod, cell: Box) => ReturnType<Canvas['text']>[] | null} */
-function drawName(canvas, { key, app }, { width, height }) {
+/**
+ * The name of a pod's workload, and a second line if something tells it from the others.
+ *
+ * @type {(canvas: Canvas, pod: Pod, cell: Box, isMinor: boolean) => ReturnType<Canvas['text']>[] | null}
+ */
+function drawName(canvas, { key, app }, { width, height }, isMinor) {
   const { projection, focus, viewer } = canvas.input;
-  const isInCast = canvas.isInCast(`pods/${key}`);
-  if (!isInCast && Object.keys(projection.tables.pods ?? {}).length > NAMED_PODS_MAX) return null;
+
+  const isCrowded = isMinor || Object.keys(projection.tables.pods ?? {}).length > NAMED_PODS_MAX;
+  const isSingledOut = viewer.cast?.includes(`pods/${key}`) || viewer.selected === `pods/${key}`;
+  if (isCrowded && !isSingledOut && viewer.cast && canvas.texts.some(({ text }) => text === app)) return null;
   const name = key.split('/')[1];
   const style = /** @type {const} */ ({ bold: true, color: 'inverse', anchor: 'middle' });
   const ordinal = name.match(/-\d{1,2}$/)?.[0] ?? '';
@@ -171,7 +181,7 @@ function drawName(canvas, { key, app }, { width, height }) {
   let detail = '';
   if (stored && isRollingOut(projection, stored)) detail = stored.version;
   else if (focus === 'overview' && viewer.introduced?.includes('kubelet')) detail = stored?.ip ?? '';
-  else if (viewer.cast && isInCast && !ordinal && name !== app) detail = name.split('-').at(-1) ?? '';
+  else if (isSingledOut && !ordinal && name !== app) detail = name.split('-').at(-1) ?? '';
   const hasDetail = detail && height >= 52 && widthOf(detail, { size: 11 }) <= width - 6;
   return [
     canvas.text(width / 2, height / 2 - (hasDetail ? 7 : 0), choice.text, { ...style, size: choice.size }),

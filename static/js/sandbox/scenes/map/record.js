@@ -10,7 +10,7 @@ import { drawHexagon } from '../kit/hexagons.js';
 import { machineRow, machinesOf } from '../kit/machines.js';
 import { drawCard } from '../kit/shapes.js';
 import { drawDisc } from './components.js';
-import { listStoredPods } from './model.js';
+import { listStoredPods, toneOf } from './model.js';
 import { drawSlips } from './pods.js';
 
 /** @import { WorkloadRow } from '../../../shared/protocol.js' */
@@ -37,7 +37,7 @@ export function drawRecord(canvas, layout, etcd) {
   const radius = Math.min(header.height / 2 - 3, 16);
   const middle = header.y + header.height / 2;
   drawDisc(canvas, { ...etcd, isLit: true }, [header.x + radius + 6, middle], radius);
-  const titleLeft = header.x + 2 * radius + 13;
+  const titleLeft = header.x + 2 * radius + 16;
   const wanted = listWanted(canvas);
   const needsRoom = isNarrow && wanted.some(({ isLit }) => isLit && canvas.input.viewer.cast);
   const titleRight = drawTitle(
@@ -79,7 +79,9 @@ function drawHostedPods(canvas, header, left) {
   if (!pods.length) return 0;
   const width = Math.min(HOSTED_WIDTH, rightOf(header) - left - 12);
   const box = { x: rightOf(header) - width - 6, y: header.y + 4, width, height: header.height - 8 };
-  drawCard(canvas, 'hosted', box, { layer: 'back', className: 'column', radius: 6 });
+  drawCard(canvas, 'hosted', box, { layer: 'back', className: 'column', radius: 6 }, () =>
+    tag('title', null, t('Pods on the machines of the control plane')),
+  );
   drawSlips(canvas, pods, inset(box, 3));
   return width + 6;
 }
@@ -144,7 +146,7 @@ function drawPill(canvas, { key, name, row }, room) {
   const hue = rowsOf(projection, 'pods').findLast(([, pod]) => pod.app === name)?.[1].hue;
   const options = { reference: `workloads/${key}`, label: `Deployment ${key}`, radius: height / 2 };
   const pill = { ...box, width: box.width + buttonsWidth };
-  const tone = hue ? `app${hue}` : 'plain';
+  const tone = hue ? toneOf(canvas.input, hue) : 'plain';
   drawCard(canvas, `wanted/${key}`, pill, { ...options, tone, layer: 'back', className: 'pill' }, () => [
     drawHexagon([15, height / 2], 13, 'outline'),
     canvas.text(26, height / 2, text, style),
@@ -162,6 +164,8 @@ function drawTray(canvas, { tray, isNarrow }) {
   const hasTitle = pods.length > 0 || !canvas.input.viewer.cast;
   const className = classes('column tray', pods.length > 0 && 'tinted');
   const options = { layer: /** @type {const} */ ('back'), className, tone: 'wait', radius: 8 };
+  const apps = [...new Set(pods.map(({ app }) => app))].join(', ');
+  const hasNames = !isNarrow && tray.height >= 70;
   const titleWidth = isNarrow ? tray.width - 28 : tray.width - 8;
   drawCard(canvas, 'tray', tray, options, () => [
     hasTitle &&
@@ -177,10 +181,18 @@ function drawTray(canvas, { tray, isNarrow }) {
           width: titleWidth,
         },
       ),
+    hasNames &&
+      canvas.text(tray.width / 2, tray.height - 10, [apps, ''], {
+        size: 12,
+        bold: true,
+        color: 'tone',
+        anchor: 'middle',
+        width: titleWidth,
+      }),
   ]);
   const box = isNarrow
     ? { ...inset(tray, 2), x: tray.x + titleWidth + 4, width: 22 }
-    : { ...inset(tray, 4), y: tray.y + 23, height: tray.height - 28 };
+    : { ...inset(tray, 4), y: tray.y + 24, height: tray.height - (hasNames ? 24 + LINE_HEIGHT : 27) };
   drawSlips(canvas, pods, box);
   if (pods.length) canvas.describe(t('Pods without a node: {count}.', { count: pods.length }));
 }
@@ -216,7 +228,7 @@ function drawColumn(canvas, name, box) {
   drawCard(canvas, `column/${name}`, box, options, () => [
     tag('title', null, `${name}: ${status}`),
     title &&
-      canvas.text(box.width / 2, size - 1, title, {
+      canvas.text(box.width / 2, hasRemarkLine ? size : 10, title, {
         ...style,
         size,
         bold: true,
@@ -225,8 +237,8 @@ function drawColumn(canvas, name, box) {
     hasRemarkLine &&
       canvas.text(box.width / 2, box.height - 10, remark, { ...style, size: 12, bold: true, color: 'wait' }),
   ]);
-  const top = box.y + size + 9;
-  const bottom = bottomOf(box) - (hasRemarkLine ? LINE_HEIGHT + 2 : 3);
+  const top = box.y + size + (hasRemarkLine ? 11 : 7);
+  const bottom = bottomOf(box) - (hasRemarkLine ? LINE_HEIGHT : 3);
   drawSlips(canvas, pods, { ...inset(box, 3), y: top, height: bottom - top });
   canvas.describe(
     node ? `${label}.` : t('{name} has no Node in the record.', { name }),

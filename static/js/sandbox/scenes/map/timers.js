@@ -1,7 +1,7 @@
 /** The timers that matter on the map. Each is a ring around the component that waits, with one number. */
 import { inMinutes } from '../../../shared/format.js';
 import { t } from '../../../shared/i18n.js';
-import { rowOf } from '../../projection/projection.js';
+import { rowOf, rowsOf } from '../../projection/projection.js';
 import { listTimers } from '../../projection/timers.js';
 import { machineRow } from '../kit/machines.js';
 
@@ -32,7 +32,7 @@ export function findWait({ projection, now, viewer }, address) {
 }
 
 /** @type {(projection: Projection, now: number, key: string, timer: Timer) => string[] | null} */
-function describeWait(projection, now, key, { about = '', armed, due }) {
+function describeWait(projection, now, key, { about = '', owner = '', armed, due }) {
   const time = inMinutes(Math.ceil((due - now) / 1e6));
   const subject = about.slice(about.indexOf('/') + 1);
   const pod = rowOf(projection, 'pods', subject);
@@ -50,7 +50,7 @@ function describeWait(projection, now, key, { about = '', armed, due }) {
       t('deletes pods in {time}', { time }),
       t('waits {time}', { time }),
     ];
-  if (key.startsWith('old lease '))
+  if (key.startsWith('old lease ') && !hasLeader(projection, owner.split('/')[1]))
     return [t('may take over in {time}', { time }), t('waits {time}', { time })];
   if (key.includes('back-off') && pod)
     return [
@@ -67,3 +67,10 @@ function canReport(projection, node) {
   const kubelet = rowOf(projection, 'components', `${node}/kubelet`);
   return power && cable && kubelet?.running !== false && !kubelet?.frozen;
 }
+
+/** @type {(projection: Projection, program: string) => boolean} */
+const hasLeader = (projection, program) =>
+  rowsOf(projection, 'components').some(
+    ([, row]) =>
+      row.program === program && row.leads && !row.frozen && machineRow(projection, row.machine).cable,
+  );

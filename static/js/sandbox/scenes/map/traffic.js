@@ -1,5 +1,6 @@
 /** What the last visitors got, and where their requests went. The figure and the dots both come from this. */
 import { findVisitorsHop, rowOf, rowsOf } from '../../projection/projection.js';
+import { hidesMachines } from './model.js';
 
 /** @import { Projection } from '../../projection/projection.js' */
 
@@ -14,7 +15,7 @@ import { findVisitorsHop, rowOf, rowsOf } from '../../projection/projection.js';
  * @property {boolean} failsAtEntry Whether that has happened to requests as they entered the cluster.
  */
 
-export const VISITORS_SHOWN = 10;
+export const VISITORS_SHOWN = 20;
 
 /**
  * @param {Projection} projection
@@ -39,7 +40,8 @@ export function readTraffic(projection) {
     isLastServed: !runs[0]?.failed,
     served: new Set(answering.map(([key]) => key)),
     failing: new Set(failing.map(([key]) => key)),
-    failedOn: [...new Set(hops.flatMap((hop) => hop.failed_on ?? []))],
-    failsAtEntry: errors > 0 && Boolean(firstHop?.failed_on?.length),
+    // In an incident, the machine whose rules fail can be the hidden cause.
+    failedOn: hidesMachines(projection) ? [] : [...new Set(hops.flatMap((hop) => hop.failed_on ?? []))],
+    failsAtEntry: errors > 0 && !hidesMachines(projection) && Boolean(firstHop?.failed_on?.length),
   };
 }

@@ -4,7 +4,7 @@ import { inSeconds } from '../../../shared/format.js';
 import { t } from '../../../shared/i18n.js';
 import { classes, tag } from '../../../shared/tag.js';
 import { findOwnService, rowOf } from '../../projection/projection.js';
-import { bottomOf, centreOf, curve, pathOf, port, rightOf } from '../kit/boxes.js';
+import { bottomOf, centreOf, pathOf, port, rightOf } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { machineRow } from '../kit/machines.js';
 import { drawArrow, drawCard, drawMarker } from '../kit/shapes.js';
@@ -19,7 +19,7 @@ import { VISITORS_SHOWN } from './traffic.js';
 /** @import { Worker } from './machines.js' */
 /** @import { Traffic } from './traffic.js' */
 
-const DOT_SPACING = 30; // px; css/scenes/map.css has the length of ten
+const DOT_SPACING = 30; // px; css/scenes/map.css has the length of twenty
 const SLOW_LATENCY = 100e3; // microseconds; the usual latency is 12 ms
 const RULES_SHOWN = 6;
 const GOODS = [Shirt, Coffee, Book];
@@ -64,7 +64,13 @@ export function drawVisitors(canvas, layout, workers, traffic) {
     const { cells, box } = workers.filter((worker) => worker.name === name)[0];
     const isMarkedAtPod = Object.keys(cells).some((key) => traffic.failing.has(key));
     if (!isMarkedAtPod || traffic.failedOn.includes(name))
-      drawMarker(canvas, `failed/${name}`, [centreOf(box)[0], bottomOf(box) + 3], null, 'fail');
+      drawMarker(
+        canvas,
+        `failed/${name}`,
+        [centreOf(box)[0], bottomOf(box) + (box.width < OPEN_FOOTER_FROM ? 9 : 3)],
+        null,
+        'fail',
+      );
   }
   if (hasHop && !layout.isNarrow) drawBalancer(canvas, [centreOf(layout.window)[0], layout.streamY]);
   if (proxy) drawRules(canvas, proxy, workers);
@@ -83,7 +89,7 @@ function tracePipe({ window, streamY, isNarrow }, machine) {
   const [x] = centreOf(machine);
   const [startX] = centreOf(window);
   const startY = isNarrow ? window.y : bottomOf(window);
-  const end = bottomOf(machine) - (machine.width >= OPEN_FOOTER_FROM ? measureFooter(machine) - 6 : 0);
+  const end = bottomOf(machine) - (machine.width >= OPEN_FOOTER_FROM ? measureFooter(machine) - 6 : -5);
   const across = Math.sign(x - startX) * Math.min(6, Math.abs(x - startX) / 2);
   return [
     [startX, startY],
@@ -96,7 +102,7 @@ function tracePipe({ window, streamY, isNarrow }, machine) {
 }
 
 /**
- * The dots repeat the last visitors: as many of ten are red as got an error.
+ * The dots repeat the last visitors: as many are red as got an error.
  *
  * @type {(canvas: Canvas, pipes: Record<string, Point[]>, traffic: Traffic,
  *   hosts: {servingHosts: string[], failingHosts: string[]}) => void}
@@ -106,8 +112,8 @@ function drawDots(canvas, pipes, { count, errors }, { servingHosts, failingHosts
   const spacing = VISITORS_SHOWN * DOT_SPACING;
   const redCount = Math.round((errors * VISITORS_SHOWN) / count);
   for (let index = 0; index < VISITORS_SHOWN; index += 1) {
-    // Multiplying by 3 spreads the red dots, and each further one leaves the others as they are.
-    const isRed = (index * 3) % VISITORS_SHOWN < redCount;
+    // Multiplying by 7 spreads the red dots, and each further one leaves the others as they are.
+    const isRed = (index * 7) % VISITORS_SHOWN < redCount;
     const hosts = isRed ? failingHosts : servingHosts;
     const points = pipes[hosts[index % hosts.length]] ?? Object.values(pipes)[0]?.slice(0, 4);
     if (!points) return;
@@ -201,6 +207,7 @@ function drawBalancer(canvas, [x, y]) {
     tag('circle', { class: 'face', cx: 12, cy: 12, r: 12 }),
     icon(Scale, 5, 5, 14),
   ]);
+  canvas.label('entry-name', [x + 12, y - 19], t('load balancer'), { size: 11, color: 'soft' });
 }
 
 /**
@@ -212,11 +219,22 @@ function drawRules(canvas, { name, box }, workers) {
   const { projection } = canvas.input;
   if (hidesMachines(projection) || !isReachable(projection, name)) return;
   const addresses = rowOf(projection, 'proxies', name)?.rules[findOwnService(projection) ?? 'shop/web'] ?? [];
-  const start = { point: [centreOf(box)[0], bottomOf(box) - measureFooter(box) + 4], direction: [0, -1] };
+  const [x] = centreOf(box);
+  const isOpen = box.width >= OPEN_FOOTER_FROM; // or else the lines would cross the names
+  const top = bottomOf(box) - (isOpen ? measureFooter(box) - 6 : 1);
+  const below = bottomOf(box) + 9;
   const targets = workers
-    .flatMap(({ cells }) => Object.entries(cells))
-    .filter(([key]) => addresses.includes(rowOf(projection, 'pods', key)?.ip ?? ''));
-  for (const [key, cell] of targets.slice(0, RULES_SHOWN))
-    drawArrow(canvas, `rule/${key}`, curve(start, port(cell, 'bottom')), { tone: 'kube-proxy', end: 'none' });
+    .flatMap((worker) => Object.entries(worker.cells).map(([key, cell]) => ({ key, cell, host: worker.box })))
+    .filter(({ key }) => addresses.includes(rowOf(projection, 'pods', key)?.ip ?? ''));
+  for (const { key, cell, host } of targets.slice(0, RULES_SHOWN)) {
+    const [hostX] = centreOf(host);
+    const detour = [
+      [x, below],
+      [hostX, below],
+      [hostX, top],
+    ];
+    const path = [[x, top], ...(hostX === x ? [] : detour), ...(isOpen ? [port(cell, 'bottom').point] : [])];
+    if (path.length > 1) drawArrow(canvas, `rule/${key}`, path, { tone: 'kube-proxy' });
+  }
   canvas.describe(t('The rules of {name} lead to {count} pods.', { name, count: addresses.length }));
 }

@@ -4,7 +4,8 @@ A member is current while it responds, has a leader, and has the same history as
 at which it loses one of these, it keeps the pods that the record had then.
 
 No fact tells what is in a snapshot or in an earlier data directory. A member that starts from one keeps the
-pods that it had, until an API server has read its data.
+pods that it had, until an API server has read its data. Nor does a fact tell which messages a slow or lossy
+network has delivered: such a member counts as current until it loses its leader.
 """
 
 from dataclasses import dataclass, field

@@ -15,7 +15,7 @@ from k8sarch.sandbox.protocol.rows import StoredPod
 
 @dataclass(slots=True)
 class Copy:
-    has_leader: bool = False
+    leader: str = ""  # the address of the member that it follows, or its own
     history: int = 0  # the number of the change that replaced its data, or those of its leader
     pods: dict[str, StoredPod] | None = None  # None while it is current
 

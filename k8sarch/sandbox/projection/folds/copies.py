@@ -33,8 +33,9 @@ def update_copies(projection: Projection) -> None:
             del copies.members[member]
             projection.remove("copies", member)
             continue
-        copy.has_leader = copy.has_leader and components[member]["running"]
-        if copy.has_leader and copy.history == copies.history and projection.responds(member):
+        if not components[member]["running"]:
+            copy.leader = ""
+        if _is_current(projection, member, copy):
             copy.pods = None
         elif copy.pods is None:
             copy.pods = record
@@ -63,6 +64,16 @@ def note_pod_write(projection: Projection, fact: ObjectStored) -> None:
     if leader := _find_leader(projection, fact):
         leader.pods = None
     update_copies(projection)
+
+
+def _is_current(projection: Projection, member: str, copy: Copy) -> bool:
+    if not copy.leader or copy.history != projection.copies.history or not projection.responds(member):
+        return False
+    if copy.pods is None:
+        return True
+    # A thawed member reads old messages, and may follow a leader from which it cannot catch up.
+    leader = projection.tables["components"].get(copy.leader)
+    return leader is not None and leader["leads"] and projection.responds(copy.leader)
 
 
 def _find_leader(projection: Projection, fact: ObjectStored) -> Copy | None:

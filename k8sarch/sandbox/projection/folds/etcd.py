@@ -34,7 +34,7 @@ def _set_role(
     role: EtcdRole,
 ) -> None:
     """Set the role and the term of an etcd member."""
-    get_copy(projection, fact.member).has_leader = role != "no leader"
+    get_copy(projection, fact.member).leader = fact.member if role == "leader" else ""
     projection.set(
         "components",
         fact.member,
@@ -56,7 +56,9 @@ def _leader_elected(projection: Projection, change: Change, fact: LeaderElected)
 def _leader_followed(projection: Projection, change: Change, fact: LeaderFollowed) -> None:
     """A member of etcd follows the leader of this term."""
     _set_role(projection, change, fact, "follower")
-    get_copy(projection, fact.member).history = get_copy(projection, fact.leader).history
+    copy = get_copy(projection, fact.member)
+    copy.leader = fact.leader
+    copy.history = get_copy(projection, fact.leader).history
     update_writable(projection, change)
 
 

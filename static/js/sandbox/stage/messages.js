@@ -13,6 +13,7 @@ import { findNextBeats, holdBack, listBeats } from './beats.js';
 /** @import { FrameMessage } from '../../shared/protocol.js' */
 /** @import { Projection } from '../projection/projection.js' */
 /** @import { Point } from '../scenes/kit/boxes.js' */
+/** @import { SceneTables } from '../scenes/kit/types.js' */
 /** @import { Page } from '../state/page.js' */
 /** @import { Beat } from './beats.js' */
 
@@ -58,6 +59,22 @@ export function tellInOrder(page, projection) {
   }
   if (!story.isTelling && story.waiting.length) tellNextBeats(page);
   return holdBack(projection, story.waiting);
+}
+
+/**
+ * Return the tables of the map without the steps of the components whose dots have not arrived.
+ *
+ * @param {SceneTables | null} tables
+ * @returns {SceneTables | null}
+ */
+export function omitUntoldSteps(tables) {
+  if (!tables?.steps || !story.waiting.length) return tables;
+  const untold = Object.values(tables.steps).filter(({ address }) =>
+    story.waiting.some(({ actor }) => actor.split('/')[1] === address.split('/')[1]),
+  );
+  const first = Math.min(...untold.map(({ number }) => number));
+  const told = Object.entries(tables.steps).filter(([, { number }]) => number < first);
+  return { ...tables, steps: Object.fromEntries(told) };
 }
 
 /** @param {Page} page */

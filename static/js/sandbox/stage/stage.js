@@ -12,7 +12,7 @@ import { findCurrentTurningPoint, listSubjects } from '../state/turning_points.j
 import { placeCaption, showCaption } from './caption.js';
 import { boxAround, findEdgeBetweenLines, fitScene } from './fit.js';
 import { animateFlows } from './flows.js';
-import { tellInOrder } from './messages.js';
+import { omitUntoldSteps, tellInOrder } from './messages.js';
 import { zoomOnChange } from './zoom.js';
 
 /** @import { MachineRow } from '../../shared/protocol.js' */
@@ -75,7 +75,7 @@ export function drawStage(page, now, { width, height }) {
   if (layout !== captionRow.layout) Object.assign(captionRow, { layout, height: 0 });
   const input = {
     projection,
-    tables,
+    tables: omitUntoldSteps(tables),
     focus,
     now,
     width,

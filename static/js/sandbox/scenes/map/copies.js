@@ -264,7 +264,6 @@ function drawSummary(canvas, room, names) {
     width: room.width,
   };
   canvas.label('voters', [x, room.y + 36], count, { ...style, size: 28 });
-  const subject = isHidden ? [t('copies of etcd')] : [t('copies of etcd work:'), t('etcd copies work:')];
   const lines = isHidden ? [t('copies of etcd')] : [t('copies of etcd work:'), verdict];
   const place = { x, y: room.y + 64, width: 0, height: 0 };
   canvas.shape('majority', place, { tone: style.tone, className: 'label' }, () =>

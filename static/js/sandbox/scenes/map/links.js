@@ -2,7 +2,7 @@
 import { SquareTerminal } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { tag } from '../../../shared/tag.js';
-import { bottomOf, curve, port } from '../kit/boxes.js';
+import { bottomOf, curve, lengthOf, port, rightOf } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { machineRow } from '../kit/machines.js';
@@ -110,14 +110,17 @@ export function drawKubectl(canvas, { plane, gap, isNarrow }, entrance) {
   const style = { size: isNarrow ? 12 : 14, bold: true };
   const [width, height] = [widthOf(text, style) + 40, isNarrow ? 20 : 26];
   const box = { x: plane.x, y: bottomOf(plane) + 5, width, height };
-  const [x, y] = entrance.point;
-  const path = [
-    ...curve(port(box, 'right'), {
-      point: [x - 34, showsCopies(canvas.input) ? y : y + 22],
-      direction: [-1, 0],
-    }),
-    entrance.point,
-  ];
+  // The line runs along the lower edge of the control plane, clear of its components.
+  const [x, y] = entrance.fork;
+  const rise = curve(port(box, 'right'), {
+    point: [Math.min(rightOf(box) + 50, x - 30), y],
+    direction: [-1, 0],
+  });
+  const arrival = curve(
+    { point: [x - 30, y], direction: [1, 0] },
+    { point: entrance.point, direction: [-1, 1] },
+  );
+  const path = [...rise, ...arrival];
   canvas.route('workstation/kubectl', '*/api-server', path);
   if (!step && (isNarrow || !canvas.isInCast('kubectl'))) return;
   canvas.shape('kubectl', box, { tone: 'you', aliases: ['kubectl'], radius: height / 2 }, () => [
@@ -126,7 +129,12 @@ export function drawKubectl(canvas, { plane, gap, isNarrow }, entrance) {
     canvas.text(29, height / 2, text, { ...style, color: 'tone' }),
   ]);
   const number = findNumber(canvas, 'kubectl');
-  const line = { tone: step && 'you', dashed: !step || !entrance.isUp, number, numberAt: 0.06 };
+  const line = {
+    tone: step && 'you',
+    dashed: !step || !entrance.isUp,
+    number,
+    numberAt: 22 / lengthOf(path),
+  };
   drawArrow(canvas, 'link/kubectl', path, { ...line, end: 'none' });
 }
 

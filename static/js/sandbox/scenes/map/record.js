@@ -98,7 +98,7 @@ const listWanted = (canvas) =>
   rowsOf(canvas.input.projection, 'workloads')
     .filter(([, row]) => row.kind === 'Deployment')
     .map(([key, row]) => ({ key, row, name: key.split('/')[1], isLit: canvas.isInCast(`workloads/${key}`) }))
-    .sort((one, other) => Number(other.isLit) - Number(one.isLit) || other.row.desired - one.row.desired);
+    .sort((one, other) => Number(other.isLit) - Number(one.isLit));
 
 /**
  * Draw a pill for each workload of the cast, as far as they fit, and one line of text for the others.

@@ -13,6 +13,7 @@ import { machineRow } from '../kit/machines.js';
 
 /** A kubelet renews its Lease every 10 s, and the node controller looks every 5 s. In microseconds. */
 const USUAL_SILENCE_MAX = 16e6;
+const CHECK_PERIOD = 5e6;
 
 /**
  * The first wait of a component to end, or null.
@@ -23,10 +24,10 @@ const USUAL_SILENCE_MAX = 16e6;
  */
 export function findWait({ projection, now, viewer }, address) {
   if (viewer.isAsked) return null; // it would tell who acts next
-  const timers = listTimers(projection, now).filter(([, { owner }]) => owner === address);
+  const timers = listTimers(projection, now - CHECK_PERIOD).filter(([, { owner }]) => owner === address);
   for (const [key, timer] of timers.sort(([, one], [, other]) => one.due - other.due)) {
     const words = describeWait(projection, now, key, timer);
-    if (words) return { fraction: (now - timer.armed) / (timer.due - timer.armed), words };
+    if (words) return { fraction: Math.min((now - timer.armed) / (timer.due - timer.armed), 1), words };
   }
   return null;
 }
@@ -38,12 +39,15 @@ function describeWait(projection, now, key, { about = '', owner = '', armed, due
   const pod = rowOf(projection, 'pods', subject);
   if (key.includes(' silence of ')) {
     if (now - armed < USUAL_SILENCE_MAX && canReport(projection, subject)) return null;
+    if (rowOf(projection, 'nodes', subject)?.ready === 'Unknown') return null;
+    if (due <= now) return [t('has waited long enough for {node}', { node: subject }), t('time is up')];
     return [
       t('waits {time} more for {node} to report', { node: subject, time }),
       t('waits {time} more for {node}', { node: subject, time }),
       t('waits {time} more', { time }),
     ];
   }
+  if (due <= now) return null;
   if (key.includes(' eviction of ') && pod)
     return [
       t('deletes the pods of {node} in {time}', { node: pod.node, time }),

@@ -1,4 +1,4 @@
-"""The rows of the Cluster scene: what the last command caused, and what the picture says about it."""
+"""The rows of the map beyond the projection: what the last command caused, tolerations and Leases."""
 
 from collections.abc import Iterator
 from itertools import islice

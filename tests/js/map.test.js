@@ -313,6 +313,16 @@ describe('visitors', () => {
     );
   });
 
+  test('once the rules are repaired, earlier errors no longer count', () => {
+    const broken = breakWorker(resize(3, 4, 7));
+    const drawing = drawingOf(
+      withRow(broken, 'turning_points', '900', { event: 'errors_over', at: broken.at }),
+    );
+
+    assert.match(wordsOf(drawing), /Visitors reach living pods again/);
+    assert.ok(!shapesOf(drawing, 'visit').some((dot) => hasClass(dot, 'tone-fail')));
+  });
+
   test('a request that fails as it enters shows the load balancer, except in an incident', () => {
     const failing = withRow(breakWorker(resize(3, 4, 7)), 'traffic', 'users>web', {
       failed_on: ['worker-3'],

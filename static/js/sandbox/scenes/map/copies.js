@@ -11,6 +11,7 @@ import { drawComponentName, drawDisc, drawNote, readComponent } from './componen
 import { drawMachineCard, drawStatus, measureFooter } from './machines.js';
 import { hidesMachines, listRunningPods, listStoredPods, statesDiffer } from './model.js';
 import { drawHexagons, drawSlips } from './pods.js';
+import { drawLitWanted } from './record.js';
 
 /** @import { Box, Point } from '../kit/boxes.js' */
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
@@ -55,8 +56,10 @@ export function drawCopies(canvas, layout) {
     drawStatus(canvas, name, box, { components: notable, showsBelief: false });
     return member;
   });
-  connectMembers(canvas, members);
-  if (!isNarrow) drawSummary(canvas, { ...plane, width: components.x - plane.x - 12 }, names);
+  connectMembers(canvas, members, plane.y + 5);
+  const gutter = { ...plane, width: components.x - plane.x - 8 };
+  if (!isNarrow) drawSummary(canvas, gutter, names);
+  if (!isNarrow) drawLitWanted(canvas, { ...gutter, y: gutter.y + 130, height: gutter.height - 130 });
   return drawBalancer(canvas, balancer, names, gap);
 }
 
@@ -223,9 +226,9 @@ function connectServer(canvas, { address, state }, centre, balancer) {
 /**
  * Raft, between the members that reach each other.
  *
- * @type {(canvas: Canvas, members: {component: Component, centre: Point}[]) => void}
+ * @type {(canvas: Canvas, members: {component: Component, centre: Point}[], bypassY: number) => void}
  */
-function connectMembers(canvas, members) {
+function connectMembers(canvas, members, bypassY) {
   const { projection } = canvas.input;
   const working = members.filter(
     ({ component }) =>
@@ -235,7 +238,10 @@ function connectMembers(canvas, members) {
     for (const other of members.slice(index + 1))
       canvas.route(one.component.address, other.component.address, [one.centre, other.centre]);
   working.slice(1).forEach(({ component, centre }, index) => {
-    const path = [working[index].centre, centre].map(([x, y]) => [x, y + 7]);
+    const start = working[index].centre;
+    const areNeighbours = members.indexOf(working[index + 1]) - members.indexOf(working[index]) === 1;
+    const y = areNeighbours ? centre[1] + 7 : bypassY;
+    const path = [start, [start[0], y], [centre[0], y], centre];
     const act = `depth:messages:components/${component.address}`;
     if (!canvas.isPhone)
       drawArrow(canvas, `raft/${component.address}`, path, { tone: 'etcd', end: 'none', act });

@@ -23,6 +23,7 @@ import { drawSlips } from './pods.js';
 // In px.
 const LINE_HEIGHT = 18;
 const BUTTON_SIZE = 24;
+const PILL_PITCH = 32;
 const HOSTED_WIDTH = 170; // for the pods of the control plane
 const NEW_POD_DURATION = 30e6; // microseconds
 
@@ -124,6 +125,18 @@ function drawWanted(canvas, wanted, room) {
   const style = /** @type {TextStyle} */ ({ size: 12, color: 'soft', width: rightOf(room) - x });
   const box = canvas.label('wanted', [x, middle], wordings, style);
   for (const { key } of rest) canvas.places[`workloads/${key}`] = box;
+}
+
+/**
+ * Draw the pills of the cast one below the other, beside the copies of the record.
+ *
+ * @param {Canvas} canvas
+ * @param {Box} room
+ */
+export function drawLitWanted(canvas, room) {
+  const wanted = listWanted(canvas).filter(({ isLit }) => isLit);
+  for (const [index, workload] of wanted.slice(0, Math.max(room.height / PILL_PITCH, 0)).entries())
+    drawPill(canvas, workload, { ...room, y: room.y + index * PILL_PITCH, height: PILL_PITCH });
 }
 
 /**

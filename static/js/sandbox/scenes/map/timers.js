@@ -22,15 +22,27 @@ const CHECK_PERIOD = 5e6;
  * @param {string} address
  * @returns {Wait | null}
  */
-export function findWait({ projection, now, viewer }, address) {
+export function findWait({ projection, now, viewer, tables }, address) {
   if (viewer.isAsked) return null; // it would tell who acts next
   const timers = listTimers(projection, now - CHECK_PERIOD).filter(([, { owner }]) => owner === address);
   for (const [key, timer] of timers.sort(([, one], [, other]) => one.due - other.due)) {
     const words = describeWait(projection, now, key, timer);
     if (words) return { fraction: Math.min((now - timer.armed) / (timer.due - timer.armed), 1), words };
   }
-  return null;
+  // At the instant of a taint, the controller has not started its timers yet.
+  const [node, toleration] = Object.entries(tables?.tolerations ?? {})[0] ?? [];
+  const isEvicting =
+    address.endsWith('/controller-manager') && rowOf(projection, 'components', address)?.leads;
+  if (!node || !toleration || !isEvicting || rowOf(projection, 'nodes', node)?.ready === 'True') return null;
+  return { fraction: 0, words: describeEviction(node, inMinutes(toleration.seconds)) };
 }
+
+/** @type {(node: string, time: string) => string[]} */
+const describeEviction = (node, time) => [
+  t('deletes the pods of {node} in {time}', { node, time }),
+  t('deletes pods in {time}', { time }),
+  t('waits {time}', { time }),
+];
 
 /** @type {(projection: Projection, now: number, key: string, timer: Timer) => string[] | null} */
 function describeWait(projection, now, key, { about = '', owner = '', armed, due }) {
@@ -48,12 +60,7 @@ function describeWait(projection, now, key, { about = '', owner = '', armed, due
     ];
   }
   if (due <= now) return null;
-  if (key.includes(' eviction of ') && pod)
-    return [
-      t('deletes the pods of {node} in {time}', { node: pod.node, time }),
-      t('deletes pods in {time}', { time }),
-      t('waits {time}', { time }),
-    ];
+  if (key.includes(' eviction of ') && pod) return describeEviction(pod.node, time);
   if (key.startsWith('old lease ') && !hasLeader(projection, owner.split('/')[1]))
     return [t('may take over in {time}', { time }), t('waits {time}', { time })];
   if (key.includes('back-off') && pod)

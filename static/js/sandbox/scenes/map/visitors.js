@@ -3,7 +3,7 @@ import { Book, Coffee, Frown, Scale, Shirt } from 'lucide';
 import { inSeconds } from '../../../shared/format.js';
 import { t } from '../../../shared/i18n.js';
 import { classes, tag } from '../../../shared/tag.js';
-import { findOwnService, rowOf } from '../../projection/projection.js';
+import { findOwnService, rowOf, rowsOf } from '../../projection/projection.js';
 import { bottomOf, centreOf, pathOf, port, rightOf } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { machineRow } from '../kit/machines.js';
@@ -33,7 +33,7 @@ const GOODS = [Shirt, Coffee, Book];
 export function drawVisitors(canvas, layout, workers, traffic) {
   drawWindow(canvas, layout.window, traffic);
   drawFigure(canvas, layout, traffic);
-  if (!traffic.count) return;
+  if (!traffic.count && !traffic.isJustRepaired) return;
   const { projection, viewer } = canvas.input;
   const pipes = Object.fromEntries(workers.map(({ name, box }) => [name, tracePipe(layout, box)]));
   const d = Object.values(pipes).map(pathOf).join('');
@@ -110,7 +110,7 @@ function tracePipe({ window, streamY, isNarrow }, machine) {
 function drawDots(canvas, pipes, { count, errors }, { servingHosts, failingHosts }) {
   const { isMoving, isRecording } = canvas.input.viewer;
   const spacing = VISITORS_SHOWN * DOT_SPACING;
-  const redCount = Math.round((errors * VISITORS_SHOWN) / count);
+  const redCount = errors && Math.round((errors * VISITORS_SHOWN) / count);
   for (let index = 0; index < VISITORS_SHOWN; index += 1) {
     // Multiplying by 7 spreads the red dots, and each further one leaves the others as they are.
     const isRed = (index * 7) % VISITORS_SHOWN < redCount;
@@ -130,7 +130,7 @@ function drawDots(canvas, pipes, { count, errors }, { servingHosts, failingHosts
 }
 
 /** @type {(canvas: Canvas, box: Box, traffic: Traffic) => void} */
-function drawWindow(canvas, box, { count, isLastServed }) {
+function drawWindow(canvas, box, { count, isLastServed, isJustRepaired }) {
   const { width, height } = box;
   const bar = height < 50 ? 9 : 20;
   const page = { y: bar + (height - bar) * 0.16, height: (height - bar) * 0.68 };
@@ -138,8 +138,8 @@ function drawWindow(canvas, box, { count, isLastServed }) {
   const iconSize = Math.min(tileWidth * 0.6, page.height * 0.7);
   const faceSize = Math.min(page.height * 1.1, 52);
   const options = {
-    tone: !count ? 'plain' : isLastServed ? 'ok' : 'fail',
-    className: classes('window', !count && 'dashed'),
+    tone: isLastServed ? 'ok' : 'fail',
+    className: classes('window', !count && !isJustRepaired && 'dashed'),
     aliases: ['visitors'],
     radius: height < 50 ? 6 : 10,
   };
@@ -164,9 +164,11 @@ function drawWindow(canvas, box, { count, isLastServed }) {
  *
  * @type {(projection: Projection, traffic: Traffic) => {lines: string[], tone: string}}
  */
-function describeVisitors(projection, { count, errors }) {
+function describeVisitors(projection, { count, errors, isJustRepaired }) {
   const { latency = 0 } = rowOf(projection, 'metrics', 'shop') ?? {};
+  if (isJustRepaired) return { lines: [t('Visitors reach'), t('living pods again')], tone: 'ok' };
   if (!count) return { lines: ['', projection.number ? t('No visitors') : ''], tone: 'plain' };
+  if (errors === 1 && count === 1) return { lines: [t('The last visitor'), t('got an error')], tone: 'fail' };
   if (errors === count) return { lines: [t('All visitors'), t('get an error')], tone: 'fail' };
   if (errors)
     return { lines: [t('{errors} of the last {count}', { errors, count }), t('got an error')], tone: 'fail' };
@@ -235,6 +237,16 @@ function drawRules(canvas, { name, box }, workers) {
     ];
     const path = [[x, top], ...(hostX === x ? [] : detour), ...(isOpen ? [port(cell, 'bottom').point] : [])];
     if (path.length > 1) drawArrow(canvas, `rule/${key}`, path, { tone: 'kube-proxy' });
+  }
+  const living = new Set(rowsOf(projection, 'pods').map(([, { ip }]) => ip));
+  if (addresses.some((address) => !living.has(address))) {
+    const path = [
+      [x, top],
+      [x, below],
+      [x - box.width / 4, below],
+    ]; // to a pod that is gone
+    drawArrow(canvas, 'rule/gone', path, { tone: 'fail', end: 'cross' });
+    canvas.describe(t('A rule of {name} leads to a pod that is gone.', { name }));
   }
   canvas.describe(t('The rules of {name} lead to {count} pods.', { name, count: addresses.length }));
 }

@@ -99,3 +99,16 @@ def test_tables_are_true_where_machines_and_members_differ_from_the_record():
     assert {"deleted but running", "same name", "dead", "old copy"} <= set(+runner.seen)
     assert [row["pods"] for row in runner.tables["copies"].values()] == [None] * 3
     assert runner.tables["containers"].keys() == {"worker-1/default/other", "worker-1/default/twin"}
+
+
+def test_wiped_member_stores_no_pods_until_the_record_is_read_from_it():
+    runner = TruthRunner(Cluster(ClusterSpec(control_planes=1, workers=1)))
+    tables = runner.tables
+
+    runner.play_script(
+        parse_script(["run 20s", "ssh cp-1 'rm -rf /var/lib/etcd/member; pkill etcd'", "run 10s"])
+    )
+    assert tables["pods"] and tables["copies"] == {"cp-1/etcd": {"pods": {}}}
+
+    runner.play_script(parse_script(["ssh cp-1 pkill kube-apiserver", "run 20s"]))
+    assert not tables["pods"] and tables["copies"] == {"cp-1/etcd": {"pods": None}}

@@ -186,6 +186,14 @@ describe('the record and the machines', () => {
     assert.deepEqual([shapesOf(drawing, 'slip').length, shapesOf(drawing, 'is-unlisted').length], [0, 7]);
   });
 
+  test('an earlier pod of the same name is not taken for the stored one', () => {
+    const earlier = { ...shop.tables.containers[`worker-2/${key}`], born: 1 };
+    const drawing = drawingOf(withRow(shop, 'containers', `worker-2/${key}/1`, earlier));
+
+    assert.equal(new Set(shapesOf(drawing, 'runs').map((shape) => shape.key)).size, 8);
+    assert.equal(shapesOf(drawing, 'is-unlisted').length, 1);
+  });
+
   test('a slip keeps its key from the tray to its column, so that it glides', () => {
     const [waiting, bound] = ['', 'worker-2'].map((node) =>
       shapesOf(drawingOf(withRow(shop, 'pods', key, { node })), 'slip').find(
@@ -323,18 +331,14 @@ describe('visitors', () => {
     assert.ok(!shapesOf(drawing, 'visit').some((dot) => hasClass(dot, 'tone-fail')));
   });
 
-  test('a request that fails as it enters shows the load balancer, except in an incident', () => {
+  test('a request that fails as it enters has a cross there, and shows the load balancer', () => {
     const failing = withRow(breakWorker(resize(3, 4, 7)), 'traffic', 'users>web', {
       failed_on: ['worker-3'],
     });
-    const isMarked = (projection) =>
-      shapesOf(drawingOf(projection), 'marker').some(({ key }) => key === 'failed/worker-3');
+    const drawing = drawingOf(failing);
 
-    assert.match(wordsOf(drawingOf(failing)), /load balancer/);
-    assert.deepEqual([failing, withRow(failing, 'metrics', 'shop', { hides: true })].map(isMarked), [
-      true,
-      false,
-    ]);
+    assert.match(wordsOf(drawing), /load balancer/);
+    assert.ok(shapesOf(drawing, 'marker').some(({ key }) => key === 'failed/worker-3'));
   });
 });
 

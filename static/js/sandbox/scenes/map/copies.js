@@ -105,6 +105,7 @@ function listCopiedPods(input, name) {
   const pods = oldPods
     ? Object.entries(oldPods).map(([key, { app, hue, is_deleting }]) => {
         return {
+          id: key,
           key,
           app,
           hue,

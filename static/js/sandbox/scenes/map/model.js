@@ -14,6 +14,7 @@ import { podsOn } from '../kit/pods.js';
  *
  * @typedef {object} Pod
  * @property {string} key Such as "shop/web-5cc768c749-x7k2p".
+ * @property {string} id Its key, unless that is gone from the record or now belongs to another pod.
  * @property {string} app
  * @property {number} hue
  * @property {string} state In the record, one of `podState`. On a machine, one of RUNTIME_LABELS.
@@ -67,7 +68,7 @@ export const isIntroduced = ({ focus, viewer }, name) =>
 export const listStoredPods = ({ projection, now }, node) =>
   podsOn(projection, node).map(([key, row]) => {
     const { state } = podState(projection, now, { ...row, stopped: false });
-    return { key, app: row.app, hue: row.hue, state, label: row.word, isUsual: state === 'ready' };
+    return { id: key, key, app: row.app, hue: row.hue, state, label: row.word, isUsual: state === 'ready' };
   });
 
 /**
@@ -85,7 +86,8 @@ export function listRunningPods(projection, machine) {
     .map((row) => {
       const state = findRuntimeState(projection, row);
       const { pod: key, app, hue } = row;
-      return { key, app, hue, state, label: RUNTIME_LABELS[state], isUsual: state === 'running' };
+      const id = findStoredPod(projection, row) ? key : `${machine}/${key}/${row.born}`;
+      return { id, key, app, hue, state, label: RUNTIME_LABELS[state], isUsual: state === 'running' };
     });
 }
 
@@ -103,13 +105,26 @@ function listContainers({ tables }) {
   });
 }
 
-/** @type {(projection: Projection, row: ContainersRow) => keyof typeof RUNTIME_LABELS} */
-function findRuntimeState(projection, { node, pod, running, has_run }) {
-  if (!machineRow(projection, node).power) return 'dead';
+/**
+ * The record of some containers. A StatefulSet gives the name of a pod to the next one.
+ *
+ * @type {(projection: Projection, row: Pick<ContainersRow, 'node' | 'pod' | 'born'>) => PodRow | undefined}
+ */
+function findStoredPod(projection, { node, pod, born }) {
   const stored = rowOf(projection, 'pods', pod);
+  // A static pod runs before its record is created.
+  return stored?.node === node && (stored.born === born || stored.owner.startsWith('Node '))
+    ? stored
+    : undefined;
+}
+
+/** @type {(projection: Projection, row: ContainersRow) => keyof typeof RUNTIME_LABELS} */
+function findRuntimeState(projection, { node, pod, born, running, has_run }) {
+  if (!machineRow(projection, node).power) return 'dead';
+  const stored = findStoredPod(projection, { node, pod, born });
   if (!running && stored?.phase === 'Succeeded') return 'completed';
-  if (!running) return has_run ? 'exited' : 'starting';
-  if (stored?.node !== node) return 'unlisted';
+  if (!running) return has_run && stored?.phase !== 'Pending' ? 'exited' : 'starting'; // or between two init containers
+  if (!stored) return 'unlisted';
   if (stored.deleting !== null) return 'deleted';
   return stored.ready ? 'running' : 'unready';
 }

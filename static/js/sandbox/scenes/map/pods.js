@@ -134,11 +134,8 @@ export function drawHexagons(canvas, pods, box, { machine, failing, isMinor = fa
     const isFailing = group.some(({ key }) => failing?.has(key));
     const options = describeGroup(canvas, group, t('on {machine}', { machine }));
     const className = classes('runs', `is-${pod.state}`, pod.state === 'dead' && 'unpowered');
-    const stored = rowOf(canvas.input.projection, 'pods', pod.key);
-    // A StatefulSet can have two pods of one name, if the old one still runs elsewhere.
-    const key = stored?.node === machine ? `pods/${pod.key}` : `unlisted/${machine}/${pod.key}`;
     const badge = isFailing ? {} : BADGES[pod.state];
-    canvas.shape(key, cell, { ...options, className }, () => {
+    canvas.shape(`pods/${pod.id}`, cell, { ...options, className }, () => {
       const text =
         group.length > 1
           ? drawCount(canvas, group.length, cell, 'inverse')

@@ -1,6 +1,5 @@
 /** What the last visitors got, and where their requests went. The figure and the dots both come from this. */
 import { findOwnService, findVisitorsHop, rowOf, rowsOf } from '../../projection/projection.js';
-import { hidesMachines } from './model.js';
 
 /** @import { VisitorsRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../projection/projection.js' */
@@ -52,9 +51,8 @@ export function readTraffic(projection) {
     isJustRepaired: repairs.length > 0 && count === 0,
     served: new Set(count ? answering.map(([key]) => key) : service?.ready),
     failing: new Set(failing.map(([key]) => key)),
-    // In an incident, the machine whose rules fail can be the hidden cause.
-    failedOn: hidesMachines(projection) ? [] : [...new Set(hops.flatMap((hop) => hop.failed_on ?? []))],
-    failsAtEntry: errors > 0 && !hidesMachines(projection) && Boolean(firstHop?.failed_on?.length),
+    failedOn: [...new Set(hops.flatMap((hop) => hop.failed_on ?? []))],
+    failsAtEntry: errors > 0 && Boolean(firstHop?.failed_on?.length),
   };
 }
 

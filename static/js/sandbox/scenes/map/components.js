@@ -83,7 +83,9 @@ function chooseNote({ input }, { address, program, state, isLit }) {
     return { words: row.word === 'no writes' ? [t('cannot write'), row.word] : [row.word], tone: 'fail' };
   const version = tables?.versions?.[address]?.version;
   if (version && isLit) return { words: [version, version.replace(/^v|\.\d+$/g, '')], tone: program };
-  const step = viewer.isAsked ? null : tables?.steps?.[program];
+  // A tour that builds the map tells in its own words what a part does after a fault.
+  const isTold = viewer.isAsked || (input.focus === 'overview' && !tables?.steps?.kubectl);
+  const step = isTold ? null : tables?.steps?.[program];
   return isLit && step?.address === address && step.result ? { words: [step.result], tone: program } : null;
 }
 
@@ -131,7 +133,7 @@ export function drawDisc(canvas, component, [x, y], radius, { hasCrown = false }
       ? canvas.text(radius, radius, '?', { size: 14, bold: true, color: 'soft', anchor: 'middle' })
       : icon(shape, radius * 0.45, radius * 0.45, radius * 1.1),
     hasCrown && drawBadge([radius * 1.75, radius * 0.2], 8, { tone: program, shape: Crown }),
-    state === 'stopped' && note?.tone === 'fail' && drawBadge([radius * 1.75, radius * 1.7], radius * 0.42),
+    note?.tone === 'fail' && drawBadge([radius * 1.75, radius * 1.7], radius * 0.42),
   ]);
   if (note && state !== 'unknown') canvas.describe(`${name}: ${note.words[0]}.`);
   drawOfferedSwitch(canvas, component, [x + radius + 4, y - radius + 2]);
@@ -162,7 +164,7 @@ function drawOfferedSwitch(canvas, { address, program }, centre) {
  */
 export function drawComponentName(canvas, { program, state, isLit }, point, style) {
   if (state === 'blank') return;
-  const size = isLit ? (style.size ?? 14) : 12;
+  const size = Math.min(style.size ?? 14, isLit ? Infinity : 12);
   const names = [...(NAMES[program] ?? [COMPONENTS[program].name]), ''];
   const color = isLit ? 'tone' : 'soft';
   canvas.label(`name/${program}`, point, names, { ...style, size, bold: isLit, tone: program, color });

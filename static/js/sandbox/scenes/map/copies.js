@@ -13,6 +13,7 @@ import { hidesMachines, listRunningPods, listStoredPods, statesDiffer } from './
 import { drawHexagons, drawSlips } from './pods.js';
 import { drawLitWanted } from './record.js';
 
+/** @import { Projection } from '../../projection/projection.js' */
 /** @import { Box, Point } from '../kit/boxes.js' */
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
 /** @import { Input } from '../kit/types.js' */
@@ -22,7 +23,9 @@ import { drawLitWanted } from './record.js';
 /** @import { Pod } from './model.js' */
 
 const PROGRAMS = ['controller-manager', 'api-server', 'scheduler']; // from the left
-const BALANCER_RADIUS = 13; // px
+// In px.
+const BALANCER_RADIUS = 13;
+const ALL_NAMES_FROM = 205; // of a machine's width
 
 /**
  * @param {Canvas} canvas
@@ -39,6 +42,7 @@ export function drawCopies(canvas, layout) {
   // One copy can be selected. It is that of a member that is up to date, if possible the leader's.
   const current = names.filter((name) => !rowOf(projection, 'copies', `${name}/etcd`)?.pods);
   const main = current.find((name) => rowOf(projection, 'components', `${name}/etcd`)?.leads) ?? current[0];
+  const namedOn = chooseNamedMachines(projection, names, boxes[0].width);
   const members = names.map((name, index) => {
     const box = boxes[index];
     drawMachineCard(canvas, name, box);
@@ -47,8 +51,7 @@ export function drawCopies(canvas, layout) {
     const member = drawCopy(canvas, name, copy, name === main);
     const parts = drawComponents(canvas, name, box, {
       top: bottomOf(copy),
-      namedIndex: index,
-      count: names.length,
+      namedOn,
       balancer,
     });
     canvas.isDark = false;
@@ -121,10 +124,10 @@ function listCopiedPods(input, name) {
 /**
  * The components below a copy. Each kind is named on one machine, and a leader has a crown.
  *
- * @type {(canvas: Canvas, name: string, box: Box, options: {top: number, namedIndex: number, count: number,
+ * @type {(canvas: Canvas, name: string, box: Box, options: {top: number, namedOn: string[],
  *   balancer: Point}) => Component[]}
  */
-function drawComponents(canvas, name, box, { top, namedIndex, count, balancer }) {
+function drawComponents(canvas, name, box, { top, namedOn, balancer }) {
   const { projection } = canvas.input;
   const height = bottomOf(box) - measureFooter(box) - top;
   const radius = Math.round(clamp(Math.min(height / 4.6, box.width / 8), 7, 18));
@@ -132,25 +135,14 @@ function drawComponents(canvas, name, box, { top, namedIndex, count, balancer })
   const [middle] = centreOf(box);
   const components = PROGRAMS.map((program, index) => {
     const component = readReplica(canvas, `${name}/${program}`);
-    const centre = [middle + (index - 1) * Math.min(box.width * 0.31, 100), y];
+    const centre = [middle + (index - 1) * Math.min(box.width / 3 - 1, 110), y];
     const leads =
       component.state !== 'unpowered' && rowOf(projection, 'components', component.address)?.leads;
     drawDisc(canvas, component, centre, radius, { hasCrown: leads });
     if (leads)
       canvas.describe(t('The {name} on {machine} leads.', { name: COMPONENTS[program].name, machine: name }));
     if (program === 'api-server') connectServer(canvas, component, centre, balancer);
-    if (Math.round((index * (count - 1)) / 2) === namedIndex) {
-      const anchor = /** @type {const} */ (['start', 'middle', 'end'])[index];
-      const x = [Math.max(box.x + 4, centre[0] - 60), middle, Math.min(rightOf(box) - 4, centre[0] + 32)][
-        index
-      ];
-      const width = (count === 2 && namedIndex ? box.width / 3 : box.width) - 8;
-      drawComponentName(canvas, component, [x, y + radius + 11], {
-        anchor,
-        width,
-        size: box.width < 150 ? 12 : 14,
-      });
-    }
+    if (namedOn[index] === name) drawName(canvas, component, [centre[0], y + radius + 11], box);
     return component;
   });
   const waiting = components.find(({ wait }) => wait);
@@ -161,6 +153,25 @@ function drawComponents(canvas, name, box, { top, namedIndex, count, balancer })
       width: box.width - 8,
     });
   return [...components, ...drawNodeParts(canvas, name, box)];
+}
+
+/**
+ * The machine on which each kind of component is named: the last one with power. Narrow machines share the names.
+ *
+ * @type {(projection: Projection, names: string[], width: number) => string[]}
+ */
+function chooseNamedMachines(projection, names, width) {
+  const last = names.findLast((name) => machineRow(projection, name).power) ?? names[0];
+  if (width >= ALL_NAMES_FROM) return PROGRAMS.map(() => last);
+  return PROGRAMS.map((_, index) => names[Math.round((index * (names.length - 1)) / 2)]);
+}
+
+/** @type {(canvas: Canvas, component: Component, point: Point, machine: Box) => void} */
+function drawName(canvas, component, [x, y], machine) {
+  const isShared = machine.width < ALL_NAMES_FROM;
+  const width = isShared ? machine.width - 4 : machine.width / 3 - 3;
+  const point = [isShared ? centreOf(machine)[0] : x, y];
+  drawComponentName(canvas, component, point, { anchor: 'middle', width, size: 12 });
 }
 
 /**

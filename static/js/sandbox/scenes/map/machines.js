@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n.js';
 import { classes, joinLabel } from '../../../shared/tag.js';
 import { rowOf } from '../../projection/projection.js';
 import { machineState } from '../../projection/states.js';
-import { bottomOf, centreOf, clamp, rightOf } from '../kit/boxes.js';
+import { bottomOf, centreOf, clamp, overlaps, rightOf } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { drawPowerSwitch, SWITCH_WIDTH } from '../kit/controls.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
@@ -206,44 +206,41 @@ function chooseStatus(canvas, name, { components, showsBelief }) {
 }
 
 /**
- * Name each kind of component once: where the step is about it, or else where its name has the most room.
+ * Name each kind of component once: where the step is about it, or else on the first machine with power and
+ * room. Spread over the machines, the names were taken for their roles.
  *
  * @type {(canvas: Canvas, workers: Worker[]) => void}
  */
 function drawNames(canvas, workers) {
-  /** @type {{left: number, right: number}[]} */
+  /** @type {Box[]} */
   const taken = [];
-  const candidatesByProgram = PROGRAMS.map((program, position) => {
-    const candidates = workers.flatMap((worker) =>
-      worker.parts
-        .filter(({ component }) => component.program === program)
-        .map((part) => ({ ...part, worker })),
-    );
-    const preferred = Math.round((position * (candidates.length - 1)) / 2);
-    return [...candidates.splice(preferred, 1), ...candidates].sort(
-      (one, other) => Number(other.component.isLit) - Number(one.component.isLit),
-    );
-  });
-  for (const candidates of candidatesByProgram)
-    for (const { component, centre, worker } of candidates) {
-      const { box } = worker;
-      const size = box.width < 120 ? 12 : 14;
-      const width =
-        2 + widthOf(component.program, { size: component.isLit ? size : 12, bold: component.isLit });
-      const reach = Math.max((box.width - width) / 2 - 4, 0);
-      const x = clamp(
-        clamp(centre[0], centreOf(box)[0] - reach, centreOf(box)[0] + reach),
-        width / 2,
-        canvas.input.width - width / 2,
-      );
-      const span = { left: x - width / 2 - 3, right: x + width / 2 + 3 };
-      if (taken.some(({ left, right }) => left < span.right && span.left < right)) continue;
-      taken.push(span);
+  const parts = workers.flatMap((worker) => worker.parts.map((part) => ({ ...part, worker })));
+  const rank = (/** @type {Component} */ { isLit, state }) =>
+    2 * Number(isLit) + Number(state !== 'unpowered');
+  // The outer names come first, because the middle one can move aside.
+  for (const program of ['kubelet', 'kube-proxy', 'runtime']) {
+    const candidates = parts.filter(({ component }) => component.program === program);
+    for (const { component, centre, worker } of candidates.sort(
+      (one, other) => rank(other.component) - rank(one.component),
+    )) {
+      const { box, namesY } = worker;
+      const isLarge = component.isLit && box.width >= (canvas.input.viewer.cast ? 120 : 200);
+      const size = isLarge ? 14 : box.width >= 200 ? 12 : 11;
+      const width = widthOf(program, { size, bold: component.isLit }) + 7;
+      const reach = Math.max((box.width - width) / 2, 0);
+      const [middle] = centreOf(box);
+      const place = [0, -5, -10]
+        .map((shift) => clamp(centre[0] + shift, middle - reach, middle + reach) - width / 2)
+        .map((x) => ({ x: clamp(x, 0, canvas.input.width - width), y: 0, width, height: 1 }))
+        .find((candidate) => !taken.some((other) => overlaps(candidate, other)));
+      if (!place) continue;
+      taken.push(place);
       canvas.isDark = component.state === 'unpowered';
-      drawComponentName(canvas, component, [x, worker.namesY], { anchor: 'middle', size });
+      drawComponentName(canvas, component, [centreOf(place)[0], namesY], { anchor: 'middle', size });
       canvas.isDark = false;
       break;
     }
+  }
 }
 
 /**

@@ -174,26 +174,25 @@ function drawPill(canvas, { key, name, row }, room) {
 /** @type {(canvas: Canvas, layout: Layout) => void} */
 function drawTray(canvas, { tray, isNarrow }) {
   const pods = listStoredPods(canvas.input, '');
-  const hasTitle = pods.length > 0 || !canvas.input.viewer.cast;
+  if (!pods.length && canvas.input.viewer.cast) return;
   const className = classes('column tray', pods.length > 0 && 'tinted');
   const options = { layer: /** @type {const} */ ('back'), className, tone: 'wait', radius: 8 };
   const apps = [...new Set(pods.map(({ app }) => app))].join(', ');
   const hasNames = !isNarrow && tray.height >= 70;
   const titleWidth = isNarrow ? tray.width - 28 : tray.width - 8;
   drawCard(canvas, 'tray', tray, options, () => [
-    hasTitle &&
-      canvas.text(
-        titleWidth / 2 + 4,
-        isNarrow ? tray.height / 2 : 13,
-        [t('no worker yet'), t('no worker'), ''],
-        {
-          size: isNarrow ? 11 : 13,
-          bold: pods.length > 0,
-          color: pods.length ? 'tone' : 'soft',
-          anchor: 'middle',
-          width: titleWidth,
-        },
-      ),
+    canvas.text(
+      titleWidth / 2 + 4,
+      isNarrow ? tray.height / 2 : 13,
+      [t('pods without a worker'), t('no worker yet'), t('no worker'), ''],
+      {
+        size: isNarrow ? 11 : 12,
+        bold: pods.length > 0,
+        color: pods.length ? 'tone' : 'soft',
+        anchor: 'middle',
+        width: titleWidth,
+      },
+    ),
     hasNames &&
       canvas.text(tray.width / 2, tray.height - 10, [apps, ''], {
         size: 12,
@@ -220,7 +219,7 @@ function drawColumn(canvas, name, box) {
   const isWrong = node?.ready === 'True' && !(power && cable);
   const isReady = node?.ready === 'True';
   const isLit = isWrong || (projection.number > 0 && !isReady) || canvas.isInCast(`machines/${name}`);
-  const taints = node ? listTaints(node) : [];
+  const taints = node && canvas.input.focus !== 'overview' ? listTaints(node) : [];
   const remark = taints.length ? joinWordings(taints) : describeNews(canvas, pods);
   const hasRemarkLine = box.height >= 70;
   const titles = [`${name}: ${status}`, status, isReady ? '' : '?'];

@@ -4,6 +4,7 @@ import { t } from '../../../shared/i18n.js';
 import { rowOf, rowsOf } from '../../projection/projection.js';
 import { listTimers } from '../../projection/timers.js';
 import { machineRow } from '../kit/machines.js';
+import { podsOn } from '../kit/pods.js';
 
 /** @import { Projection } from '../../projection/projection.js' */
 /** @import { Timer } from '../../projection/timers.js' */
@@ -34,6 +35,7 @@ export function findWait({ projection, now, viewer, tables }, address) {
   const isEvicting =
     address.endsWith('/controller-manager') && rowOf(projection, 'components', address)?.leads;
   if (!node || !toleration || !isEvicting || rowOf(projection, 'nodes', node)?.ready === 'True') return null;
+  if (podsOn(projection, node).some(([, pod]) => pod.deleting !== null)) return null;
   return { fraction: 0, words: describeEviction(node, inMinutes(toleration.seconds)) };
 }
 

@@ -107,6 +107,7 @@ from .etcd.facts import (
     machine_of,
 )
 from .faults import FAULTS
+from .faults.fault import spoken_name
 from .fingerprint import load_release, release
 from .installation.versions import LATEST_PATCHES
 from .kernel import cost
@@ -353,6 +354,7 @@ __all__ = [
     "release",
     "pod_requests",
     "seconds",
+    "spoken_name",
     "parse_spec",
     "parse_tape",
     "transitions",

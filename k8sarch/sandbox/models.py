@@ -18,6 +18,7 @@ class SandboxRecord(models.Model):
     EXERCISE = "exercise"  # outside of a lesson; `lesson` identifies the attempt
     RUN = "run"  # a copy in which a run of a failure report is watched
     MANY = (OWN, HELP, RUN)  # kinds that one person may have several of
+    FREE = (OWN, HOME)  # on their full page, no lesson and no task decides where the clock stops
     KINDS = [(kind, kind) for kind in (HOME, LESSON, OWN, HELP, EXERCISE, RUN)]
     id = models.UUIDField(primary_key=True, default=uuid4, editable=False)
     owner = models.CharField(max_length=64, db_index=True)

@@ -11,7 +11,7 @@ The pages in `k8sarch/sandbox/` run these steps as jobs, and `k8sarch/cli/whatif
 """
 
 from .causes import Cause
-from .cells import Cell, Outcome
+from .cells import PLUGIN_CAUSES, Cell, Outcome
 from .importing.application import (
     COMMAND_LIMITS,
     SANDBOX_LIMITS,
@@ -36,6 +36,7 @@ EXPORT_COMMAND = (
 __all__ = [
     "COMMAND_LIMITS",
     "EXPORT_COMMAND",
+    "PLUGIN_CAUSES",
     "SANDBOX_LIMITS",
     "Application",
     "Cause",

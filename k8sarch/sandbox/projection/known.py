@@ -29,6 +29,7 @@ class KnownProjection(Projection):
     def __init__(self, system_pods: str, arrival: int) -> None:
         super().__init__(system_pods)
         self.arrival = arrival
+        self.turning_points.hides = True
 
     def add_event(
         self, change: Change, kind: str, subject: str, text: str = "", *, warning: bool = False

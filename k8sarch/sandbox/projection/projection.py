@@ -10,6 +10,7 @@ from typing import Any, Literal, Unpack, cast, overload
 
 from k8sarch.cluster import Change
 from k8sarch.explain import Scope
+from k8sarch.sandbox.projection.endings.stories import Stories
 from k8sarch.sandbox.projection.folds import FOLDS
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.rows import Row, truncate
@@ -62,6 +63,7 @@ class Projection:
         self.older: dict[str, list[Segment]] = {}  # track → the segments that are no longer in its row
         self.tally = Tally()
         self.turning_points = TurningPoints(self.tables)
+        self.stories = Stories(self.turning_points)
         self.known: Projection | None = None  # what the cluster can know, if it hides the rest; see known.py
 
     # Rows
@@ -148,6 +150,7 @@ class Projection:
             fold(self, change, change.fact)
         self._update_tally(change)
         self.turning_points.take(change)
+        self.stories.take(change)
         if self.known is not None:
             self.known.fold(change)
 

@@ -11,8 +11,9 @@
     sender  who gave the command, only in its own row
     pod     the key of the pod, if it happened to one
     timeout the microseconds of the grace period or toleration that ran out, if one did
+    ending  the card of the event ENDING
 
-Pages get neither of the last two. In a lesson they get the `scene` and `focus`, and the `names` of the
+Pages get neither `pod` nor `timeout`. In a lesson they get the `scene` and `focus`, and the `names` of the
 things to mark.
 
 An event counts once after each such command. The learner's commands have rows too, with the event COMMAND.
@@ -84,6 +85,7 @@ F = TypeVar("F", bound=Fact)
 
 COMMAND = "command"
 TIME = "time"
+ENDING = "ending"  # see the package `endings`; no lesson can name it
 SHOP_COMPLETE = "shop_complete"  # any fact can complete the shop, so it has no rule
 ROWS_MAX = 100  # rows of one cluster; a command has about ten
 POD = "{pod}"  # in the sentence of a lesson, it stands for the pod of the event
@@ -172,6 +174,8 @@ def _to_page_row(row: Row, stop: Named) -> TurningPointRow:
         shown["line"] = row["line"]
     if "sender" in row:
         shown["sender"] = row["sender"]
+    if "ending" in row:
+        shown["ending"] = row["ending"]
     if stop.wait:
         shown["wait"] = stop.wait
     return shown

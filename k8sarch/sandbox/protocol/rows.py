@@ -9,6 +9,7 @@ from typing import Any, Literal, NotRequired, TypedDict, get_origin, get_type_hi
 RowPatch = tuple[str, str, Mapping[str, object] | None]  # table, key, and fields or None for a removed row
 Segment = tuple[int, int | None, str, str]  # start, end or None while it lasts, state, text
 MachineRole = Literal["control-plane", "worker", "outside"]
+EndingOutcome = Literal["well", "waiting", "stuck"]
 # Why a component does not run; see projection/folds/processes.py.
 StopReason = Literal["", "stopped", "starting", "failed", "gone", "invalid", "image", "exited", "unhealthy"]
 # The states of components and pods. Pages show these values as they are.
@@ -262,6 +263,27 @@ class StopPicture(TypedDict, total=False):
     names: list[str]  # references of what its caption is about
 
 
+class EndingWait(TypedDict):
+    duration: int
+    text: str  # follows the duration: "until worker-3 was tainted"
+
+
+class Ending(TypedDict):
+    """How the story of a fault ended; see projection/endings/."""
+
+    outcome: EndingOutcome
+    commands: list[str]  # the last ones of the story, as sentences
+    requests: int  # of visitors, in the whole story
+    failed: int
+    slow: int
+    outage: int  # for how long requests failed
+    served_meanwhile: int  # requests that were answered in that time
+    waits: list[EndingWait]
+    reasons: list[str]
+    remedies: list[str]
+    lesson: str  # its number
+
+
 class TurningPointRow(StopPicture):
     at: int
     event: str
@@ -273,6 +295,7 @@ class TurningPointRow(StopPicture):
     stop: NotRequired[int]  # its position among the turning points that the lesson names
     wait: NotRequired[str]
     pod: NotRequired[str]
+    ending: NotRequired[Ending]
 
 
 class Tables(TypedDict, total=False):

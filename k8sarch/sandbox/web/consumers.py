@@ -40,6 +40,7 @@ from k8sarch.sandbox.limits import (
     SOCKETS_PER_SANDBOX,
 )
 from k8sarch.sandbox.models import SandboxRecord
+from k8sarch.sandbox.projection.endings.stories import SANDBOX_STOPS
 from k8sarch.sandbox.projection.reading import answer_read
 from k8sarch.sandbox.projection.turning_points import Named
 from k8sarch.sandbox.protocol import requests
@@ -100,6 +101,7 @@ class SandboxConsumer(PromptConsumer):
     has_joined = False  # `hello` has opened the sandbox
     right = WATCH
     is_exercise = False  # it may be the task of an exam
+    has_endings = False  # it belongs to no lesson and no task
     viewers_max = SOCKETS_PER_SANDBOX
     files: Mapping[str, str] = MappingProxyType({})  # the text of each file that kubectl can read, by name
 
@@ -152,6 +154,7 @@ class SandboxConsumer(PromptConsumer):
             raise RequestError(_("This sandbox does not exist, or you do not have access to it."))
         kind = await sync_to_async(store.load_kind)(sandbox_id)
         self.is_exercise = kind == SandboxRecord.EXERCISE
+        self.has_endings = kind in SandboxRecord.FREE
         return sandbox_id, right
 
     def _count_personal_socket(self) -> None:
@@ -401,7 +404,9 @@ class SandboxConsumer(PromptConsumer):
         return self.connection in host.connections.get_viewers(self.sandbox_id)
 
     async def before_projection(self, sandbox: Sandbox) -> None:
-        """Hook for subclasses: the sandbox is in memory, and its projection is about to be sent."""
+        """Choose where the clock stops. The sandbox is in memory, and its projection is about to be sent."""
+        if self.has_endings:
+            sandbox.turning_points = SANDBOX_STOPS
 
     # Sending
 
@@ -513,6 +518,7 @@ class LatestSandboxConsumer(SandboxConsumer):
         if owner is None:
             raise RequestError(_("A sandbox needs a cookie. Allow cookies, and reload this page."))
         record = await sync_to_async(self._find_or_create)(owner)
+        self.has_endings = True
         return record.id, DRIVE
 
     def _find_or_create(self, owner: str) -> SandboxRecord:
@@ -553,4 +559,4 @@ class ComponentConsumer(HomeConsumer):
         return name
 
     async def before_projection(self, sandbox: Sandbox) -> None:
-        """Keep the usual turning points."""
+        sandbox.turning_points = ()  # the usual ones

@@ -16,6 +16,7 @@ from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import SANDBOXES_PER_PERSON
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.policy import get_policy
+from k8sarch.sandbox.projection.endings.card import LESSONS
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.forms import DEFAULT_NAME, DEFAULT_SPEC, NewSandboxForm, TapeFileForm
 from k8sarch.sandbox.web.identity import known_owner, owner_of
@@ -33,7 +34,13 @@ def open_latest(request: HttpRequest) -> HttpResponse:
     sandbox = {"name": DEFAULT_NAME, "spec": DEFAULT_SPEC}
     context = {"sandbox": sandbox, "drives": True, "is_own": True, "socket": ""}
     context["report_url"] = "report/"  # relative, because the sandbox gets its ID after the page has loaded
+    context["ending_lessons"] = _find_ending_lessons()
     return render(request, "sandbox/show.html", context)
+
+
+def _find_ending_lessons() -> dict[str, tuple[str, str] | None]:
+    """Return the title and the URL of each lesson that the ending of a fault can link to, by its number."""
+    return {number: get_policy().find_lesson(number) for number in sorted(LESSONS)}
 
 
 @require_http_methods(["GET", "POST"])
@@ -103,6 +110,7 @@ def show(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
             "is_own": right == DRIVE and not page and record.kind != SandboxRecord.RUN,
             "page": page,
             "report_url": report_url,
+            "ending_lessons": _find_ending_lessons() if record.kind in SandboxRecord.FREE else None,
             "socket": f"/ws{page or request.path}",
         },
     )

@@ -197,6 +197,25 @@ export interface StopPicture {
   names?: Array<string>;
 }
 
+export interface EndingWait {
+  duration: number;
+  text: string;
+}
+
+export interface Ending {
+  outcome: "well" | "waiting" | "stuck";
+  commands: Array<string>;
+  requests: number;
+  failed: number;
+  slow: number;
+  outage: number;
+  served_meanwhile: number;
+  waits: Array<EndingWait>;
+  reasons: Array<string>;
+  remedies: Array<string>;
+  lesson: string;
+}
+
 export interface TurningPointRow {
   scene?: string;
   focus?: string;
@@ -211,6 +230,7 @@ export interface TurningPointRow {
   stop?: number;
   wait?: string;
   pod?: string;
+  ending?: Ending;
 }
 
 export interface Tables {

@@ -15,7 +15,7 @@ from k8sarch.sandbox.checks.evidence import DONE, MISSED
 from k8sarch.sandbox.checks.links import Find
 from k8sarch.sandbox.limits import INCIDENT_FORECAST_MAX, LOOK_AHEAD_MAX
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.turning_points import COMMAND, Named, find_stop_deadline
+from k8sarch.sandbox.projection.turning_points import COMMAND, ENDING, Named, find_stop_deadline
 from k8sarch.sandbox.protocol.messages import Measurement, NextCommand, Verdict
 from k8sarch.sandbox.timeline.look_ahead import Forecast
 
@@ -75,7 +75,8 @@ class OpenTask:
                         **result.plain(),
                         "message": projection.insert_pod_names(result.message),
                     }
-        latest = max((point["at"] for point in self.evidence.turning_points.values()), default=0)
+        points = self.evidence.turning_points.values()
+        latest = max((point["at"] for point in points if point["event"] != ENDING), default=0)
         if self.judge.is_passed and not self.has_chain:
             self.has_chain = self.find_chain(find)
         verdict: Verdict = {

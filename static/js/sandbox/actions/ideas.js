@@ -12,7 +12,7 @@ const READING_TIME = 2500; // milliseconds for which a caption stays
 
 /** @type {Actions} */
 export const ideaActions = {
-  'idea-off': (page, machine) => play(page, () => setPower(page, 'inject', machine), 'shop_complete'),
+  'idea-off': (page, machine) => play(page, () => setPower(page, 'inject', machine), 'ending'),
   'idea-leader': (page, machine) => play(page, () => setPower(page, 'inject', machine), 'leader_elected'),
   'idea-on': (page, machine) => play(page, () => setPower(page, 'heal', machine), 'node_ready'),
   'idea-visitors': (page, service) => send(page, { do: 'send_visitors', service }),

@@ -50,6 +50,10 @@ export const playbackActions = {
   'hide-difference'(page) {
     page.playback.isDifferenceSeen = true;
   },
+  'close-ending'(page) {
+    page.playback.endingCard = 'closed';
+    if (page.part('ending').contains(document.activeElement)) page.root.focus({ preventScroll: true });
+  },
   axis({ timeline }, range) {
     timeline.showsAll = range === 'whole';
     timeline.span = null;

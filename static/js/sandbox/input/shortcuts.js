@@ -55,6 +55,7 @@ function closeTopmost(page) {
   else if (page.depths.isOpen) closeMessages(page);
   else if (causes.trail.length) act(page, 'back');
   else if (drawer.tab === 'because' && (page.usesCard || !page.hasText)) closePanel(page);
+  else if (page.playback.endingCard === 'open') act(page, 'close-ending');
   else selection.reference = null;
 }
 

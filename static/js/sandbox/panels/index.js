@@ -5,6 +5,7 @@ import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
 import { findLastChange, listUnvisitedServices } from '../projection/projection.js';
 import { requestCauses } from '../requests/causes.js';
+import { findEnding } from '../state/turning_points.js';
 import * as because from './causes.js';
 import * as counter from './counter.js';
 import * as events from './events.js';
@@ -73,6 +74,7 @@ export function drawPanels(page, wall, now, sizes) {
       part('menu'),
       faultmenu.draw(projection, page.faults, page.selection.menu, { mayBuild: page.mayBuild }),
     );
+  if (part('ending')) drawEnding(page);
   drawConnection(page, wall);
   drawToast(page, wall);
   narrate(page, wall);
@@ -115,6 +117,28 @@ function getOrLoadEvidence(page) {
     );
   }
   return evidenceModule;
+}
+
+let endingModule = /** @type {typeof import('./ending.js') | 'loading' | null} */ (null);
+
+/**
+ * Draw the card of an ending. The first one loads its module.
+ *
+ * @param {Page} page
+ */
+function drawEnding(page) {
+  const { playback, root } = page;
+  const point = findEnding(page.projection);
+  playback.endingCard = point ? playback.endingCard || 'open' : '';
+  if (point && !endingModule) {
+    endingModule = 'loading';
+    Promise.all([import('./ending.js'), loadStylesheet(root.dataset.endingSheet)]).then(([module]) => {
+      endingModule = module;
+      page.redraw();
+    });
+  }
+  if (endingModule && endingModule !== 'loading')
+    endingModule.showEnding(page, playback.endingCard === 'open' ? point : null);
 }
 
 /**

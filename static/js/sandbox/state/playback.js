@@ -42,6 +42,8 @@ export class Playback {
   isDifferenceSeen = false;
   /** The number of the turning point at which the clock is paused, or empty. */
   currentPoint = '';
+  /** Whether the card of an ending is shown, or the user has closed it. Empty without an ending. */
+  endingCard = /** @type {'' | 'open' | 'closed'} */ ('');
   /** Until when "Start over" waits for its confirmation (`performance.now()`), or 0. */
   confirmUntil = 0;
 

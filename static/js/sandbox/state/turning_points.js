@@ -1,11 +1,12 @@
 /** The turning points of a projection, and the one at which the clock stands. Pure. */
 import { rowsOf } from '../projection/projection.js';
 
-/** @import { TurningPointRow } from '../../shared/protocol.js' */
+/** @import { Ending, TurningPointRow } from '../../shared/protocol.js' */
 /** @import { Projection } from '../projection/projection.js' */
 /** @import { Page } from './page.js' */
 
 /** @typedef {TurningPointRow & {number: string}} TurningPoint */
+/** @typedef {TurningPoint & {ending: Ending}} EndingPoint */
 
 const AT_POINT_TOLERANCE = 1e6; // microseconds
 
@@ -23,7 +24,8 @@ export const listTurningPoints = (projection, recorded = {}) =>
 
 /**
  * The turning point at which the clock stands, or null. A clock that was paused soon after one does not stand
- * at it, nor does one at which a command was given since, or that has found no further one.
+ * at it, nor does one at which a command was given since, or that has found no further one. An ending has a
+ * card instead; see `findEnding`.
  *
  * @param {Page} page
  */
@@ -31,8 +33,21 @@ export function findCurrentTurningPoint({ projection, playback }) {
   const { paused, speed } = playback.playhead; // a recording plays at speed 0
   if ((!paused && speed) || playback.isOver) return null;
   const point = listTurningPoints(projection).findLast((candidate) => isAt(candidate, projection.at));
-  if (!point || point.event === 'command') return null;
+  if (!point || point.event === 'command' || point.ending) return null;
   return point.at === projection.at || point.number === playback.currentPoint ? point : null;
+}
+
+/**
+ * The ending of a fault's story, for as long as it is the last word, or null.
+ *
+ * @param {Projection} projection
+ * @returns {EndingPoint | null}
+ */
+export function findEnding(projection) {
+  const point = listTurningPoints(projection).at(-1);
+  if (!point?.ending) return null;
+  const hasFailedSince = (projection.tables.metrics?.shop?.last_failure ?? 0) > Number(point.number);
+  return point.ending.outcome === 'well' && hasFailedSince ? null : { ...point, ending: point.ending };
 }
 
 /**

@@ -1,0 +1,116 @@
+/**
+ * The card at the end of a fault's story (projection/endings/ on the server): what visitors suffered, which
+ * waits took the time, and what made it this bad.
+ */
+import { X } from 'lucide';
+import { inMinutes } from '../../shared/format.js';
+import { t } from '../../shared/i18n.js';
+import { inlineIcon } from '../../shared/icons.js';
+import { render } from '../../shared/svg.js';
+import { tag } from '../../shared/tag.js';
+
+/** @import { Ending } from '../../shared/protocol.js' */
+/** @import { Page } from '../state/page.js' */
+/** @import { EndingPoint } from '../state/turning_points.js' */
+
+/** @param {number} duration In microseconds. */
+const formatDuration = (duration) => inMinutes(Math.max(Math.round(duration / 1e6), 1));
+
+/**
+ * Keep a name such as worker-2 on one line.
+ *
+ * @param {string} text
+ */
+const keepNames = (text) => text.replace(/\b-(?=\d)/g, '\u2011');
+
+/**
+ * Draw the card into its live region, or remove it.
+ *
+ * @param {Page} page
+ * @param {EndingPoint | null} point
+ */
+export function showEnding(page, point) {
+  if (!point) return render(page.part('ending'), []);
+  const lessons = JSON.parse(document.getElementById('ending-lessons')?.textContent ?? '{}');
+  render(page.part('ending'), [drawCard(point, lessons[point.ending.lesson])]);
+}
+
+/**
+ * @param {EndingPoint} point
+ * @param {[title: string, url: string] | undefined} lesson
+ */
+export function drawCard({ number, message, ending }, lesson) {
+  const { outcome, commands, reasons, remedies, waits } = ending;
+  const harm = describeHarm(ending);
+  return tag(
+    'section',
+    { key: number, class: `ending-card ${outcome}`, 'aria-labelledby': 'ending-title' },
+    tag(
+      'header',
+      null,
+      tag('h2', { id: 'ending-title', lang: 'en' }, message.replace(/\.$/, '')),
+      tag('p', { lang: 'en' }, keepNames(commands.join(' '))),
+    ),
+    tag(
+      'div',
+      { class: 'account' },
+      harm && tag('p', { class: ending.failed ? 'harm failed' : 'harm' }, harm),
+      reasons.map((reason) => tag('p', { lang: 'en' }, keepNames(reason))),
+    ),
+    waits.length > 0 && drawWaits(waits),
+    tag(
+      'footer',
+      null,
+      remedies.length > 0 &&
+        tag(
+          'p',
+          null,
+          tag('b', null, outcome === 'well' ? t('The fault is still there.') : t('Your move:')),
+          tag('span', { lang: 'en' }, ` ${keepNames(remedies.join(' '))}`),
+        ),
+      lesson && tag('a', { href: lesson[1] }, t('Lesson: {title}', { title: lesson[0] })),
+    ),
+    tag(
+      'button',
+      { type: 'button', 'data-act': 'close-ending', 'aria-label': t('Close'), title: t('Close (Esc)') },
+      inlineIcon(X),
+    ),
+  );
+}
+
+/**
+ * What the visitors suffered, or "" if nothing.
+ *
+ * @param {Ending} ending
+ */
+export function describeHarm({ requests, failed, slow, outage, served_meanwhile: served }) {
+  if (!failed) return slow ? t('{slow} of {requests} pages were slow.', { slow, requests }) : '';
+  if (failed === 1) return t('One visitor got an error.');
+  if (!outage) return t('{failed} visitors got an error.', { failed });
+  const values = { time: formatDuration(outage), failed, count: failed + served };
+  return served
+    ? t('For {time}, {failed} of {count} visitors got an error.', values)
+    : t('For {time}, all {failed} visitors got an error.', values);
+}
+
+/** @param {Ending['waits']} waits */
+function drawWaits(waits) {
+  const longest = Math.max(...waits.map(({ duration }) => duration));
+  return tag(
+    'ol',
+    { 'aria-label': t('Where the time went') },
+    waits.map(({ duration, text }) =>
+      tag(
+        'li',
+        null,
+        tag('b', null, formatDuration(duration)),
+        tag('span', { lang: 'en' }, ` ${keepNames(text)}`),
+        tag(
+          'svg',
+          { 'aria-hidden': 'true' },
+          tag('rect', { width: `${Math.max((100 * duration) / longest, 1.5)}%`, height: 4, rx: 2 }),
+        ),
+      ),
+    ),
+  );
+}

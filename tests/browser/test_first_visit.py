@@ -9,7 +9,7 @@ from tests.browser.axe import axe_violations
 from tests.browser.conftest import PHONE
 from tests.browser.layout import find_overflow
 from tests.browser.lessons import Lesson, find_lesson
-from tests.browser.stage import Picture, Stage
+from tests.browser.stage import LESSON, Picture, Stage
 from tests.support.servers import Server
 
 READING_TIME = 2500  # milliseconds for which a caption stays; see ideas.js
@@ -114,6 +114,7 @@ def test_first_click_opens_a_sandbox_and_the_second_plays_a_recovery(site, page)
     read_the_captions(stage)
 
     expect(stage.metric("ready")).to_have_text("7 of 7")
+    read_and_close_the_ending(stage)
     assert page.request.get(f"{site.address}/sandbox/").url == address
 
 
@@ -124,6 +125,21 @@ def read_the_captions(stage: Stage) -> None:
         point = caption.get_attribute("data-point")
         stage.page.clock.fast_forward(READING_TIME)
         expect(caption).not_to_have_attribute("data-point", re.compile(f"^({point})?$"))
+
+
+def read_and_close_the_ending(stage: Stage) -> None:
+    page = stage.page
+    size = stage.part("picture").bounding_box()
+    page.clock.fast_forward(READING_TIME)
+    card = page.get_by_role("region", name="Visitors are served again")
+    expect(card).to_contain_text("5 min of waiting in case")
+    expect(card.get_by_role("link")).to_have_attribute("href", LESSON)
+    assert stage.part("picture").bounding_box() == size
+    assert not axe_violations(page)
+
+    card.get_by_role("link").press("Escape")
+    expect(card).to_be_hidden()
+    expect(stage.root).to_be_focused()
 
 
 def test_map_leads_to_components_that_can_be_switched_off(site, new_page):

@@ -4,9 +4,11 @@ import { describe, test } from 'node:test';
 import { computeDifferences } from '../../static/js/sandbox/compare/numbers.js';
 import { lineOfError } from '../../static/js/sandbox/editor/error_lines.js';
 import * as counter from '../../static/js/sandbox/panels/counter.js';
+import { describeHarm } from '../../static/js/sandbox/panels/ending.js';
 import * as faultmenu from '../../static/js/sandbox/panels/faultmenu.js';
 import * as ideas from '../../static/js/sandbox/panels/ideas.js';
 import * as metrics from '../../static/js/sandbox/panels/metrics.js';
+import { findEnding } from '../../static/js/sandbox/state/turning_points.js';
 import { commandsIn } from '../../static/js/sandbox/terminal/syntax.js';
 import { tag, withCode } from '../../static/js/shared/tag.js';
 import { keysOf, textsOf } from './support.js';
@@ -155,4 +157,30 @@ spec:
 
 test('text in backticks becomes code', () => {
   assert.deepEqual(withCode('Use `kubectl <x>`.'), ['Use ', tag('code', null, 'kubectl <x>'), '.']);
+});
+
+describe('ending', () => {
+  const ending = { outcome: 'well', requests: 800, failed: 700, slow: 0, outage: 350e6, served_meanwhile: 0 };
+
+  test('says how long how many visitors suffered', () => {
+    const sentences = [
+      [{}, 'For 5 min 50 s, all 700 visitors got an error.'],
+      [{ served_meanwhile: 20 }, 'For 5 min 50 s, 700 of 720 visitors got an error.'],
+      [{ outcome: 'stuck' }, 'For 5 min 50 s so far, all 700 visitors got an error.'],
+      [{ failed: 2, outage: 0 }, '2 visitors got an error.'],
+      [{ failed: 0, slow: 30 }, '30 of 800 pages were slow.'],
+      [{ failed: 0 }, ''],
+    ];
+    for (const [fields, sentence] of sentences)
+      assert.equal(describeHarm({ ...ending, ...fields }), sentence);
+  });
+
+  test('is shown only while it is the last word', () => {
+    const find = (later, shop) =>
+      findEnding({ tables: { turning_points: { 9: { at: 1, ending }, ...later }, metrics: { shop } } });
+
+    assert.equal(find({}, { last_failure: 8 })?.number, '9');
+    assert.equal(find({}, { last_failure: 10 }), null);
+    assert.equal(find({ 10: { at: 2, event: 'command' } }, {}), null);
+  });
 });

@@ -3,14 +3,16 @@
 from collections.abc import Iterable, Iterator
 
 from k8sarch.sandbox.projection.endings import faults, obstacles
+from k8sarch.sandbox.projection.endings.faults import Fault
 from k8sarch.sandbox.projection.endings.harm import Placement, describe_placement, join_names
 from k8sarch.sandbox.projection.endings.obstacles import Obstacle
-from k8sarch.sandbox.projection.endings.story import Story, is_active
+from k8sarch.sandbox.projection.endings.story import Story, is_active, is_failing
 from k8sarch.sandbox.projection.endings.waits import list_waits
 from k8sarch.sandbox.protocol.rows import Ending, EndingOutcome
 
 LESSONS = faults.LESSONS | obstacles.LESSONS  # the numbers of all that an ending can name
 ITEMS_SHOWN = 3  # commands, reasons and remedies
+DELAY_MIN = 30  # seconds; an ordinary failover is shorter
 HARMLESS_PROGRAMS = {
     "kube-proxy": "kube-proxy carries no traffic. Without it, its rules stay, but no longer follow the pods.",
     "kubelet": "Containers keep running without their kubelet.",
@@ -23,6 +25,8 @@ def choose_title(story: Story, outcome: EndingOutcome, *, has_recent_errors: boo
     harm = story.harm
     if outcome == "waiting":
         return "The cluster is still waiting."
+    if outcome == "stuck" and RELAPSE in _list_obstacles(story, is_eviction_due=False):
+        return "The cluster does not settle."
     if outcome == "stuck" and harm.requests and not has_recent_errors:
         return "Visitors are served, but the cluster needs you."
     if outcome == "stuck":
@@ -36,21 +40,22 @@ def build_ending(story: Story, outcome: EndingOutcome, commands: list[str]) -> E
     """Return the card. `commands`: the sentences of those that belong to the story."""
     harm = story.harm
     blockers = [] if outcome == "well" else _list_obstacles(story, is_eviction_due=outcome == "waiting")
-    remedies = [fault.remedy for fault in story.list_lasting_faults()]
+    remedies = _list_remedies(story.list_lasting_faults())
     remedies += [obstacle.remedy for obstacle in blockers]
-    reasons = _select([*_explain_harm(story), *_explain_silence(story)], ITEMS_SHOWN - bool(blockers))
+    reasons = _select([*_explain_harm(story), *_explain_nodes(story)], ITEMS_SHOWN - 1)
+    reasons += [obstacle.text for obstacle in blockers] or _explain_delay(story)
     lessons = (obstacle.lesson for obstacle in blockers if obstacle.lesson)
-    path = story.recovery if outcome == "well" and story.recovery else story.waits.latest
+    path = story.waits.recovery if outcome == "well" and story.waits.recovery else story.waits.latest
     return {
         "outcome": outcome,
-        "commands": commands[-ITEMS_SHOWN:],
+        "commands": commands if len(commands) <= ITEMS_SHOWN else [commands[0], "…", commands[-1]],
         "requests": harm.requests,
         "failed": harm.failed,
         "slow": harm.slow,
         "outage": harm.duration,
         "served_meanwhile": harm.served_in_outages,
         "waits": [] if RELAPSE in blockers else list_waits(path),
-        "reasons": _select([*reasons, *(obstacle.text for obstacle in blockers)], ITEMS_SHOWN),
+        "reasons": _select(reasons, ITEMS_SHOWN),
         "remedies": _select(remedies, ITEMS_SHOWN),
         "lesson": next(lessons, story.fault.choose_lesson(story.tables)),
     }
@@ -61,14 +66,21 @@ def _select(sentences: Iterable[str], count: int) -> list[str]:
     return list(dict.fromkeys(filter(None, sentences)))[:count]
 
 
+def _list_remedies(lasting: list[Fault]) -> list[str]:
+    """Return one sentence for all machines that have the same fault."""
+    machines: dict[Fault, list[str]] = {}
+    for fault in lasting:
+        machines.setdefault(fault._replace(machine=""), []).append(fault.machine)
+    return [fault._replace(machine=join_names(names)).remedy for fault, names in machines.items()]
+
+
 def _list_obstacles(story: Story, *, is_eviction_due: bool) -> list[Obstacle]:
     if obstacle := obstacles.find_cluster_obstacle(story.tables):
         return [obstacle]
     blockers = list(
         obstacles.list_pod_obstacles(story.tables, story.refusals, is_eviction_due=is_eviction_due)
     )
-    is_failing = story.tables["metrics"].get("shop", {}).get("success") not in (None, 100)
-    return blockers if blockers or is_failing or story.is_troubled() else [RELAPSE]
+    return blockers if blockers or is_failing(story.tables) or story.is_troubled() else [RELAPSE]
 
 
 def _explain_harm(story: Story) -> Iterator[str]:
@@ -91,7 +103,21 @@ def _explain_harm(story: Story) -> Iterator[str]:
             yield from _list_lost_workloads(story)
 
 
-def _explain_silence(story: Story) -> Iterator[str]:
+def _explain_delay(story: Story) -> list[str]:
+    """Return a sentence if no pod could be replaced for a long part of the outage."""
+    longest = story.blockages.most_common(1)
+    return [
+        f"For a while {past}, so no pod could be replaced." for past, count in longest if count >= DELAY_MIN
+    ]
+
+
+def _explain_nodes(story: Story) -> Iterator[str]:
+    """Yield where the cluster's belief about a worker was wrong."""
+    fault = story.fault
+    node = story.tables["nodes"].get(fault.machine)
+    is_unnoticed = node and node["ready"] == "True" and node["since"] < story.begun and not node["taints"]
+    if is_unnoticed and not fault.process and fault.lasts(story.tables):
+        yield f"{fault.machine} stayed Ready, so Kubernetes saw no reason to move pods."
     if story.unheard:
         names = join_names(story.unheard)
         yield f"Nothing was wrong with {names}: heartbeats got lost in the faulty control plane."

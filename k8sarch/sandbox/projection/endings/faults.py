@@ -36,12 +36,18 @@ SWITCH_LESSONS = PROCESS_LESSONS | {
     "scheduler": "3.1",
     "controller-manager": "4.1",
 }
-WORKER_LESSONS = {"power_off": "6.1", "isolate": "6.1", REMOVAL: "6.1", "memory_pressure": "5.4"}
+WORKER_LESSONS = {
+    "power_off": "6.1",
+    "isolate": "6.1",
+    REMOVAL: "6.1",
+    "memory_pressure": "5.4",
+    "full_disk": "6.2",
+}
 CONTROL_PLANE_LESSON = "7.1"
-NODE_TROUBLE_LESSON = "6.2"
+HEARTBEAT_LESSON = "6.0"
 LESSONS = frozenset(
     (*PROCESS_LESSONS.values(), *SWITCH_LESSONS.values(), *WORKER_LESSONS.values())
-    + (CONTROL_PLANE_LESSON, NODE_TROUBLE_LESSON)
+    + (CONTROL_PLANE_LESSON, HEARTBEAT_LESSON)
 )
 
 
@@ -91,7 +97,7 @@ class Fault(NamedTuple):
             return PROCESS_LESSONS[self.process]
         if self.is_in_control_plane(tables):
             return CONTROL_PLANE_LESSON
-        return WORKER_LESSONS.get(self.name, NODE_TROUBLE_LESSON)
+        return WORKER_LESSONS.get(self.name, HEARTBEAT_LESSON)
 
 
 def parse_fault(line: str) -> Fault | None:

@@ -76,6 +76,8 @@ class Harm:
         ready = tables["services"].get(service, {}).get("ready", [])
         if self.is_struck(placement, tables) and not any(_answers(key, tables) for key in ready):
             return _explain_total_loss(placement, tables)
+        if not ready:
+            return f"The Service {service.partition('/')[2]} had no ready pod."
         if failure.at_pod in ready and not _answers(failure.at_pod, tables):
             node = tables["pods"].get(failure.at_pod, {}).get("node")
             if node and not _is_reachable(node, tables):
@@ -127,8 +129,8 @@ def _explain_total_loss(placement: Placement, tables: Tables) -> str:
     """Say where the pods of a Service were, of which none takes requests now."""
     reason = describe_placement(placement)
     nodes = [tables["nodes"].get(node, {}).get("ready") for _app, node in placement.values()]
-    if all(_answers(key, tables) for key in placement) and "True" not in nodes:
-        return f"{reason} A Service drops the pods of a node that is not Ready, even if they still run."
+    if all(_answers(key, tables) for key in placement) and set(nodes) == {"Unknown"}:
+        return f"{reason} A Service drops the pods of a silent node, even if they still run."
     return reason
 
 

@@ -17,11 +17,13 @@ IDLE_CONSEQUENCES = {
 
 
 class Obstacle(NamedTuple):
-    """`lesson` is empty if that of the fault fits best. `remedy`: what helps, besides ending the fault."""
+    """`lesson` is empty if that of the fault fits best. `remedy`: what helps, besides ending the fault.
+    `past`: a few words for an obstacle of the whole cluster, after it is gone."""
 
     text: str
     lesson: str = ""
     remedy: str = ""
+    past: str = ""
 
 
 def find_cluster_obstacle(tables: Tables) -> Obstacle | None:
@@ -29,17 +31,19 @@ def find_cluster_obstacle(tables: Tables) -> Obstacle | None:
     metrics = tables["metrics"].get("shop", {})
     voters, members = metrics.get("voters", 0), metrics.get("members", 0)
     if members and 2 * voters <= members:
-        text = f"etcd has no majority ({voters} of {members} members answer), so no object can change."
-        return Obstacle(text, QUORUM_LESSON)
+        text = f"etcd has no majority, so no object can change. Members that answer: {voters} of {members}."
+        return Obstacle(text, QUORUM_LESSON, past="etcd had no majority")
     if not metrics.get("writable"):
-        return Obstacle("No API server accepts writes, so no object can change.")
+        return Obstacle(
+            "No API server accepts writes, so no object can change.", past="no write was accepted"
+        )
     leading = {row["program"] for row in tables["components"].values() if row["leads"] and not row["frozen"]}
     for program, consequence in IDLE_CONSEQUENCES.items():
         if program not in leading:
-            return Obstacle(consequence)
+            return Obstacle(consequence, past=f"no {program} led")
     workers = [name for name, row in tables["machines"].items() if row["role"] == "worker"]
     if not any(is_node_ready(name, tables) for name in workers):
-        return Obstacle("No worker is Ready, so no new pod can start.")
+        return Obstacle("No worker is Ready, so no new pod can start.", past="no worker was Ready")
     return None
 
 
@@ -63,7 +67,10 @@ def list_pod_obstacles(
 def _explain_refusal(pod: PodRow, refusal: PodUnschedulable) -> Obstacle:
     plugins = {plugin for _node, plugin, _reason in refusal.refusals}
     cause = next((cause for plugin, cause in PLUGIN_CAUSES.items() if plugin in plugins), Cause.PINNED)
-    return Obstacle(f"A new pod of {pod['app']} finds no node. {cause.text}", cause.lesson)
+    subject = f"A new pod of {pod['app']} finds no node"
+    if cause is Cause.PINNED and "NodeUnschedulable" in plugins:
+        return Obstacle(f"{subject}: those that are not cordoned do not fit.", Cause.EVICTION.lesson)
+    return Obstacle(f"{subject}. {cause.text}", cause.lesson)
 
 
 def _explain_stranded(pod: PodRow, *, is_eviction_due: bool) -> Iterator[Obstacle]:

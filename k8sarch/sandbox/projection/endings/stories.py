@@ -27,7 +27,6 @@ from k8sarch.sandbox.projection.endings.waits import Step
 from k8sarch.sandbox.projection.turning_points import (
     COMMAND,
     ENDING,
-    SHOP_COMPLETE,
     USUAL_EVENTS,
     Named,
     Point,
@@ -38,6 +37,7 @@ from k8sarch.sandbox.protocol.rows import EndingOutcome
 CALM = seconds(20)  # longer than the Lease of a leader, and than the time over which success is measured
 LATENT_CALM = minutes(3)  # a kubelet needs more than two minutes to notice a frozen runtime
 STANDSTILL = minutes(7)  # a disk is detached by force after six minutes, and a back-off ends after five
+SILENT_STANDSTILL = seconds(10)  # an ending needs a change, and the last one comes after half a minute
 AFTER_STOP_MAX = LOOK_AHEAD_MAX - seconds(30)  # so that "Let time pass" always finds the ending
 CHECK_PERIOD = seconds(1)
 
@@ -90,6 +90,7 @@ class Stories:
     def _end_if_due(self, story: Story, change: Change) -> None:
         now = change.at
         story.harm.note_endpoints(story.tables)
+        story.note_blockage()
         is_eviction_due = any(
             eviction.due > now and pod in story.tables["pods"]
             for pod, eviction in self.turning_points.evictions.items()
@@ -99,7 +100,8 @@ class Stories:
         calm = LATENT_CALM if story.may_more_follow() else CALM
         is_overdue = now - story.stopped_at >= AFTER_STOP_MAX
         silence = now - story.progressed_at
-        is_standstill = silence >= STANDSTILL and now - story.troubled_at < CALM
+        timeout = SILENT_STANDSTILL if story.is_falling_silent() else STANDSTILL
+        is_standstill = silence >= timeout and now - story.troubled_at < CALM
         if now - story.troubled_at >= calm and (silence >= calm or is_overdue):
             self._end(story, change, "well")
         elif story.outcome is None and (is_overdue or is_standstill):
@@ -145,7 +147,5 @@ def _record(story: Story, change: Change, event: str | None) -> None:
     path = story.waits.follow(change, story.tables)
     if path and path[-1].at == change.at:
         story.progressed_at = change.at
-    if event == SHOP_COMPLETE:
-        story.recovery = path
     if event == COMMAND or event in USUAL_EVENTS:
         story.resume(change.at)

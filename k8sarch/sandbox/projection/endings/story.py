@@ -1,11 +1,13 @@
 """What has happened since a fault, and whether more is to come."""
 
+from collections import Counter
+
 from k8sarch.cluster import Change, PodUnschedulable
 from k8sarch.sandbox.projection.application import list_counted_pods
 from k8sarch.sandbox.projection.endings.faults import Fault
 from k8sarch.sandbox.projection.endings.harm import Harm, Placement
 from k8sarch.sandbox.projection.endings.obstacles import find_cluster_obstacle, is_node_ready
-from k8sarch.sandbox.projection.endings.waits import Path, Waits
+from k8sarch.sandbox.projection.endings.waits import Waits
 from k8sarch.sandbox.protocol.rows import EndingOutcome, PodRow, Tables
 
 
@@ -22,12 +24,14 @@ class Story:
         self.waits = Waits()
         self.harm = Harm()
         self.harm.note_endpoints(tables)
-        self.recovery: Path = ()  # to the change that last completed the application
+        self.blockages: Counter[str] = (
+            Counter()
+        )  # seconds in which visitors failed, by the cluster's obstacle
         self.refusals: dict[str, PodUnschedulable] = {}  # the last one of each pod
         self.unheard: set[str] = set()  # sound workers that became Unknown
         self.placement: Placement = {key: (pod["app"], pod["node"]) for key, pod in list_counted_pods(tables)}
         self.missing_before = _count_missing(tables)
-        self.had_errors_before = tables["metrics"].get("shop", {}).get("success") not in (None, 100)
+        self.had_errors_before = is_failing(tables)
         # The instants of the last turning point, end of a wait, sign of trouble, and check for the ending.
         self.stopped_at = self.progressed_at = self.troubled_at = self.checked_at = change.at
         self.outcome: EndingOutcome | None = None  # None while it continues
@@ -44,6 +48,18 @@ class Story:
         """Whether pods are missing, or none could be replaced."""
         is_short = _count_missing(self.tables) > self.missing_before
         return is_short or find_cluster_obstacle(self.tables) is not None
+
+    def is_falling_silent(self) -> bool:
+        """Whether the cluster will soon record nothing more: no visitors come, and no API server can return."""
+        if self.harm.requests or self.tables["metrics"].get("shop", {}).get("servers"):
+            return False
+        faults = (fault for fault in self.list_lasting_faults() if fault.is_in_control_plane(self.tables))
+        return any(fault.name in ("power_off", "isolate", "kill_process", "switch_off") for fault in faults)
+
+    def note_blockage(self) -> None:
+        """Count this second if visitors fail while no pod could be replaced."""
+        if is_failing(self.tables) and (obstacle := find_cluster_obstacle(self.tables)):
+            self.blockages[obstacle.past] += 1
 
     def may_more_follow(self) -> bool:
         """Whether a fault may still be noticed, or a node without one may still come back."""
@@ -72,6 +88,11 @@ class Story:
         lasting = self.list_lasting_faults()
         is_spared = node not in self.harm.targets and all(fault.machine != node for fault in lasting)
         return is_spared and any(fault.is_in_control_plane(self.tables) for fault in lasting)
+
+
+def is_failing(tables: Tables) -> bool:
+    """Whether a visitor got an error in the last seconds."""
+    return tables["metrics"].get("shop", {}).get("success") not in (None, 100)
 
 
 def is_active(pod: PodRow) -> bool:

@@ -40,6 +40,7 @@ class Waits:
     def __init__(self) -> None:
         self.paths: dict[int, Path] = {}  # by the number of a change
         self.latest: Path = ()  # the one whose last wait ended last
+        self.recovery: Path = ()  # to the last pod that became ready
         self.restarts: set[str] = set()  # the addresses of processes that were crashed and do not run yet
 
     def begin(self, change: Change, path: Path) -> None:
@@ -54,6 +55,8 @@ class Waits:
         path = max(paths, key=lambda candidate: candidate[-1].at)
         if len(path) < STEPS_MAX and (text := self._describe_wait(change, tables, path[0].at)):
             path = self.latest = (*path, Step(change.at, text))
+            if events.POD_READY.matches(change):
+                self.recovery = path
         self.paths[change.number] = path
         if len(self.paths) > PATHS_MAX:
             del self.paths[next(iter(self.paths))]
@@ -101,7 +104,7 @@ def _describe_write(change: Change, write: ObjectStored, tables: Tables, since: 
         )
     is_node_lost = tables["nodes"].get(pod["node"], {}).get("ready", "True") != "True"
     if events.POD_MARKED.matches(change) and is_node_lost:
-        return f"in case {pod['node']} came back, until its pods were evicted"
+        return f"of waiting in case {pod['node']} came back"
     return ""
 
 

@@ -1,16 +1,14 @@
 /**
  * The card at the end of a fault's story (projection/endings/ on the server): what visitors suffered, which
- * waits took the time, and what made it this bad.
+ * waits took the time, and what made it this bad. Pure.
  */
 import { X } from 'lucide';
 import { inMinutes } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { inlineIcon } from '../../shared/icons.js';
-import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
 
 /** @import { Ending } from '../../shared/protocol.js' */
-/** @import { Page } from '../state/page.js' */
 /** @import { EndingPoint } from '../state/turning_points.js' */
 
 /** @param {number} duration In microseconds. */
@@ -24,22 +22,11 @@ const formatDuration = (duration) => inMinutes(Math.max(Math.round(duration / 1e
 const keepNames = (text) => text.replace(/\b-(?=\d)/g, '\u2011');
 
 /**
- * Draw the card into its live region, or remove it.
- *
- * @param {Page} page
- * @param {EndingPoint | null} point
- */
-export function showEnding(page, point) {
-  if (!point) return render(page.part('ending'), []);
-  const lessons = JSON.parse(document.getElementById('ending-lessons')?.textContent ?? '{}');
-  render(page.part('ending'), [drawCard(point, lessons[point.ending.lesson])]);
-}
-
-/**
  * @param {EndingPoint} point
- * @param {[title: string, url: string] | undefined} lesson
+ * @param {Record<string, [title: string, url: string] | null>} lessons By number.
  */
-export function drawCard({ number, message, ending }, lesson) {
+export function draw({ number, message, ending }, lessons) {
+  const lesson = lessons[ending.lesson];
   const { outcome, commands, reasons, remedies, waits } = ending;
   const harm = describeHarm(ending);
   return tag(
@@ -83,11 +70,13 @@ export function drawCard({ number, message, ending }, lesson) {
  *
  * @param {Ending} ending
  */
-export function describeHarm({ requests, failed, slow, outage, served_meanwhile: served }) {
+export function describeHarm({ outcome, requests, failed, slow, outage, served_meanwhile: served }) {
   if (!failed) return slow ? t('{slow} of {requests} pages were slow.', { slow, requests }) : '';
   if (failed === 1) return t('One visitor got an error.');
   if (!outage) return t('{failed} visitors got an error.', { failed });
-  const values = { time: formatDuration(outage), failed, count: failed + served };
+  const duration = formatDuration(outage);
+  const time = outcome === 'well' ? duration : t('{duration} so far', { duration });
+  const values = { time, failed, count: failed + served };
   return served
     ? t('For {time}, {failed} of {count} visitors got an error.', values)
     : t('For {time}, all {failed} visitors got an error.', values);
@@ -104,12 +93,12 @@ function drawWaits(waits) {
         'li',
         null,
         tag('b', null, formatDuration(duration)),
-        tag('span', { lang: 'en' }, ` ${keepNames(text)}`),
         tag(
           'svg',
           { 'aria-hidden': 'true' },
-          tag('rect', { width: `${Math.max((100 * duration) / longest, 1.5)}%`, height: 4, rx: 2 }),
+          tag('rect', { width: `${Math.max((100 * duration) / longest, 5)}%`, height: 8, rx: 2 }),
         ),
+        tag('span', { lang: 'en' }, ` ${keepNames(text)}`),
       ),
     ),
   );

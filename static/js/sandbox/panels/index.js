@@ -120,6 +120,7 @@ function getOrLoadEvidence(page) {
 }
 
 let endingModule = /** @type {typeof import('./ending.js') | 'loading' | null} */ (null);
+let endingLessons = {};
 
 /**
  * Draw the card of an ending. The first one loads its module.
@@ -132,13 +133,15 @@ function drawEnding(page) {
   playback.endingCard = point ? playback.endingCard || 'open' : '';
   if (point && !endingModule) {
     endingModule = 'loading';
+    endingLessons = JSON.parse(document.getElementById('ending-lessons')?.textContent ?? '{}');
     Promise.all([import('./ending.js'), loadStylesheet(root.dataset.endingSheet)]).then(([module]) => {
       endingModule = module;
       page.redraw();
     });
   }
-  if (endingModule && endingModule !== 'loading')
-    endingModule.showEnding(page, playback.endingCard === 'open' ? point : null);
+  if (!endingModule || endingModule === 'loading') return;
+  const isShown = point && playback.endingCard === 'open';
+  render(page.part('ending'), isShown ? [endingModule.draw(point, endingLessons)] : []);
 }
 
 /**

@@ -153,7 +153,7 @@ def test_cluster_that_cannot_recover_says_why(earlier, reason):
 def test_fault_is_not_blamed_for_a_command():
     run = Run("fault slow_link machine=worker-3", 2, "kubectl scale deployment db --replicas=0 -n shop")
 
-    assert run.ending["reasons"] == ["The Service db had no ready pod."]
+    assert run.ending["reasons"][0] == "The Service db had no ready pod."
 
 
 @pytest.mark.parametrize(

@@ -15,6 +15,7 @@ from k8sarch.sandbox.limits import PAUSED_READ_TIMEOUT
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import (
+    ENDING,
     EVENTS,
     ROWS_MAX,
     TIME,
@@ -73,7 +74,7 @@ def test_power_cut_has_the_expected_turning_points():
     assert 40 <= after["node_unknown"] <= 55
     assert after["pod_evicted"] - after["node_tainted"] == pytest.approx(300, abs=1)
     assert all(len(row["message"].split()) <= 12 for row in rows)
-    assert {row["event"] for row in rows} <= EVENTS | {"command"}
+    assert {row["event"] for row in rows} <= EVENTS | {"command", ENDING}
 
 
 @pytest.mark.parametrize("status", ["Unknown", "True"])

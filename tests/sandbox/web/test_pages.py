@@ -3,15 +3,19 @@
 from uuid import uuid4
 
 import pytest
+from asgiref.sync import sync_to_async
 from django.test import Client
 
 from k8sarch.cluster import ClusterSpec
+from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import SANDBOXES_PER_PERSON
 from k8sarch.sandbox.models import SandboxRecord
+from k8sarch.sandbox.projection.endings.stories import SANDBOX_STOPS
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.web.forms import NewSandboxForm
 from k8sarch.sandbox.web.rights import DRIVE, right_to
 from tests.support.sandboxes import SANDBOX_FORM, Viewer, cookie_of
+from tests.support.workers import SMALL
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -153,3 +157,17 @@ def test_owner_has_one_home_sandbox_and_one_per_lesson():
     assert (
         store.get_or_create(owner="a", kind=SandboxRecord.LESSON, lesson="6.1", name="x", spec=spec) != first
     )
+
+
+@pytest.mark.parametrize(
+    ("kind", "has_endings"),
+    [(SandboxRecord.OWN, True), (SandboxRecord.HOME, True), (SandboxRecord.LESSON, False)],
+)
+async def test_only_a_free_sandbox_stops_at_endings(kind, has_endings):
+    record = await sync_to_async(store.create)(owner="a", kind=kind, name="x", spec=SMALL)
+
+    async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+
+        assert (host.worker.sandboxes[record.id].turning_points == SANDBOX_STOPS) is has_endings

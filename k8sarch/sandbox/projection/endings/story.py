@@ -50,7 +50,7 @@ class Story:
         return is_short or find_cluster_obstacle(self.tables) is not None
 
     def is_falling_silent(self) -> bool:
-        """Whether the cluster will soon record nothing more: no visitors come, and no API server can return."""
+        """Whether soon nothing more is recorded: no visitors come, and no API server can return."""
         if self.harm.requests or self.tables["metrics"].get("shop", {}).get("servers"):
             return False
         faults = (fault for fault in self.list_lasting_faults() if fault.is_in_control_plane(self.tables))

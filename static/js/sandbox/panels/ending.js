@@ -35,7 +35,7 @@ export function draw({ number, message, ending }, lessons) {
     tag(
       'header',
       null,
-      tag('h2', { id: 'ending-title', lang: 'en' }, message.replace(/\.$/, '')),
+      tag('h2', { id: 'ending-title', lang: 'en' }, message),
       tag('p', { lang: 'en' }, keepNames(commands.join(' '))),
     ),
     tag(

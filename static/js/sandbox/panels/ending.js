@@ -11,6 +11,8 @@ import { tag } from '../../shared/tag.js';
 /** @import { Ending } from '../../shared/protocol.js' */
 /** @import { EndingPoint } from '../state/turning_points.js' */
 
+const BAR_MIN = 5; // per cent of the longest wait
+
 /** @param {number} duration In microseconds. */
 const formatDuration = (duration) => inMinutes(Math.max(Math.round(duration / 1e6), 1));
 
@@ -85,21 +87,16 @@ export function describeHarm({ outcome, requests, failed, slow, outage, served_m
 /** @param {Ending['waits']} waits */
 function drawWaits(waits) {
   const longest = Math.max(...waits.map(({ duration }) => duration));
-  return tag(
-    'ol',
-    { 'aria-label': t('Where the time went') },
-    waits.map(({ duration, text }) =>
-      tag(
-        'li',
-        null,
-        tag('b', null, formatDuration(duration)),
-        tag(
-          'svg',
-          { 'aria-hidden': 'true' },
-          tag('rect', { width: `${Math.max((100 * duration) / longest, 5)}%`, height: 8, rx: 2 }),
-        ),
-        tag('span', { lang: 'en' }, ` ${keepNames(text)}`),
-      ),
-    ),
-  );
+  const items = waits.map(({ duration, text }) => {
+    const share = Math.max((100 * duration) / longest, BAR_MIN);
+    const bar = tag('rect', { x: `${100 - share}%`, width: `${share}%`, height: 8, rx: 2 });
+    return tag(
+      'li',
+      null,
+      tag('svg', { 'aria-hidden': 'true' }, bar),
+      tag('b', null, formatDuration(duration)),
+      tag('span', { lang: 'en' }, ` ${keepNames(text)}`),
+    );
+  });
+  return tag('ol', { 'aria-label': t('Where the time went') }, items);
 }

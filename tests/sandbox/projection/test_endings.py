@@ -127,6 +127,13 @@ def test_healed_fault_waited_for_the_user():
     assert not run.ending["remedies"]
 
 
+def test_waits_of_several_faults_are_those_that_the_visitors_felt():
+    run = Run(CUT, 70, "fault power_off machine=worker-1")
+
+    assert run.waits[-2] == (300, "of waiting in case worker-3 came back")
+    assert run.ending["remedies"] == ["Restore the power of worker-1 and worker-3."]
+
+
 def test_fault_after_an_ending_begins_a_new_story():
     run = Run("fault full_disk machine=worker-3", 60, "fault crash_process machine=worker-1 process=kubelet")
 

@@ -4,10 +4,10 @@ from collections.abc import Iterable, Iterator
 
 from k8sarch.sandbox.projection.endings import faults, obstacles
 from k8sarch.sandbox.projection.endings.faults import Fault
-from k8sarch.sandbox.projection.endings.harm import Placement, describe_placement, join_names
+from k8sarch.sandbox.projection.endings.harm import OUTAGE_GAP, Placement, describe_placement, join_names
 from k8sarch.sandbox.projection.endings.obstacles import Obstacle
 from k8sarch.sandbox.projection.endings.story import Story, is_active, is_failing
-from k8sarch.sandbox.projection.endings.waits import list_waits
+from k8sarch.sandbox.projection.endings.waits import Path, list_waits
 from k8sarch.sandbox.protocol.rows import Ending, EndingOutcome
 
 LESSONS = faults.LESSONS | obstacles.LESSONS  # the numbers of all that an ending can name
@@ -45,7 +45,6 @@ def build_ending(story: Story, outcome: EndingOutcome, commands: list[str]) -> E
     reasons = _select([*_explain_harm(story), *_explain_nodes(story)], ITEMS_SHOWN - 1)
     reasons += [obstacle.text for obstacle in blockers] or _explain_delay(story)
     lessons = (obstacle.lesson for obstacle in blockers if obstacle.lesson)
-    path = story.waits.recovery if outcome == "well" and story.waits.recovery else story.waits.latest
     return {
         "outcome": outcome,
         "commands": commands if len(commands) <= ITEMS_SHOWN else [commands[0], "…", commands[-1]],
@@ -54,11 +53,20 @@ def build_ending(story: Story, outcome: EndingOutcome, commands: list[str]) -> E
         "slow": harm.slow,
         "outage": harm.duration,
         "served_meanwhile": harm.served_in_outages,
-        "waits": [] if RELAPSE in blockers else list_waits(path),
+        "waits": [] if RELAPSE in blockers else list_waits(_choose_path(story, outcome)),
         "reasons": _select(reasons, ITEMS_SHOWN),
         "remedies": _select(remedies, ITEMS_SHOWN),
         "lesson": next(lessons, story.fault.choose_lesson(story.tables)),
     }
+
+
+def _choose_path(story: Story, outcome: EndingOutcome) -> Path:
+    """Return the path to the pod that ended the errors, or else to the last ready pod, or else the latest."""
+    if outcome != "well":
+        return story.waits.latest
+    if story.relief and (story.harm.last_failure or 0) <= story.relief[-1].at + OUTAGE_GAP:
+        return story.relief
+    return story.waits.recovery or story.waits.latest
 
 
 def _select(sentences: Iterable[str], count: int) -> list[str]:

@@ -22,7 +22,7 @@ from k8sarch.explain import events
 from k8sarch.sandbox.limits import LOOK_AHEAD_MAX
 from k8sarch.sandbox.projection.endings.card import build_ending, choose_title
 from k8sarch.sandbox.projection.endings.faults import Fault, parse_fault
-from k8sarch.sandbox.projection.endings.story import Story
+from k8sarch.sandbox.projection.endings.story import Story, is_failing
 from k8sarch.sandbox.projection.endings.waits import Step
 from k8sarch.sandbox.projection.turning_points import (
     COMMAND,
@@ -147,5 +147,7 @@ def _record(story: Story, change: Change, event: str | None) -> None:
     path = story.waits.follow(change, story.tables)
     if path and path[-1].at == change.at:
         story.progressed_at = change.at
+        if path is story.waits.recovery and is_failing(story.tables):
+            story.relief = path
     if event == COMMAND or event in USUAL_EVENTS:
         story.resume(change.at)

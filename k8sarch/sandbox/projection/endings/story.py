@@ -7,7 +7,7 @@ from k8sarch.sandbox.projection.application import list_counted_pods
 from k8sarch.sandbox.projection.endings.faults import Fault
 from k8sarch.sandbox.projection.endings.harm import Harm, Placement
 from k8sarch.sandbox.projection.endings.obstacles import find_cluster_obstacle, is_node_ready
-from k8sarch.sandbox.projection.endings.waits import Waits
+from k8sarch.sandbox.projection.endings.waits import Path, Waits
 from k8sarch.sandbox.protocol.rows import EndingOutcome, PodRow, Tables
 
 
@@ -27,6 +27,7 @@ class Story:
         self.blockages: Counter[str] = (
             Counter()
         )  # seconds in which visitors failed, by the cluster's obstacle
+        self.relief: Path = ()  # to the last pod that became ready while visitors failed
         self.refusals: dict[str, PodUnschedulable] = {}  # the last one of each pod
         self.unheard: set[str] = set()  # sound workers that became Unknown
         self.placement: Placement = {key: (pod["app"], pod["node"]) for key, pod in list_counted_pods(tables)}

@@ -41,6 +41,7 @@ class KnownProjection(Projection):
     def __init__(self, system_pods: str, arrival: int) -> None:
         super().__init__(system_pods)
         self.arrival = arrival
+        self.turning_points.hides = True
         self.set("metrics", "shop", hides=True)
 
     def get_writer(self, change: Change, fact: ObjectStored) -> str:

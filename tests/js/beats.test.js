@@ -42,3 +42,10 @@ test('the record does not change before the first dot has arrived', () => {
 
   assert.deepEqual(holdBack(after, listBeats(BEFORE, after)).tables, BEFORE.tables);
 });
+
+test('further new pods do not keep the first one in the tray', () => {
+  const [, ...rest] = listBeats(BEFORE, AFTER);
+  const [told] = findNextBeats([...rest, { kind: 'created', key: 'shop/later' }]);
+
+  assert.equal(told.kind, 'bound');
+});

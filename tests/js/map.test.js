@@ -259,6 +259,14 @@ describe('the control plane', () => {
     );
   });
 
+  test('beside the copies, a dark worker says what the cluster believes', () => {
+    const drawing = drawingOf(withRow(HEALTHY, 'machines', 'worker-2', { power: false }), {
+      focus: 'control-plane',
+    });
+
+    assert.match(wordsOf(drawing), /believed Ready/);
+  });
+
   test('a member that is behind has its old copy', () => {
     const pods = { 'shop/old': { app: 'web', hue: 1, node: 'worker-1', is_deleting: false } };
     const drawing = drawingOf(withRow(HEALTHY, 'copies', 'cp-3/etcd', { pods }), { focus: 'control-plane' });
@@ -353,6 +361,12 @@ describe('cast and controls', () => {
     );
     assert.equal(wordsOf(drawing).match(/kubelet/g).length, 1);
     assert.ok(drawing.texts.length <= 25);
+  });
+
+  test('no switch can be hit by mistake while the learner picks an answer', () => {
+    const viewer = { mayAct: true, picks: { among: ['machines/worker-*'] } };
+
+    assert.deepEqual(shapesOf(drawingOf(HEALTHY, { viewer }), 'switch'), []);
   });
 
   test('a new sandbox has at most 35 texts', () => {

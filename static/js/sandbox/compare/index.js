@@ -169,7 +169,7 @@ function describeOrigin({ letter, branch }, fork) {
  * @param {number} height
  */
 function drawScene(page, { projection, letter }, now, width, height) {
-  const viewer = { highlighted: page.selection.highlighted };
+  const viewer = { highlighted: page.selection.highlighted, isRecording: true };
   const drawing = fitScene(drawCluster, { projection, tables: null, focus: '', now, width, height, viewer });
   return tag(
     'svg',

@@ -48,7 +48,8 @@ function onStageClick(page, event) {
   const control = closestToTarget(event, '[data-act]');
   const shape = closestToTarget(event, '[data-see]');
   if (control && page.root.contains(control)) {
-    if (!control.matches(':disabled')) act(page, control.dataset.act ?? '', control);
+    const isRepeated = event.detail > 1 && control.matches('.switch'); // it would undo the first click
+    if (!control.matches(':disabled') && !isRepeated) act(page, control.dataset.act ?? '', control);
   } else if (shape) {
     moveTabStop(page.root, shape);
     select(page, shape.dataset.see ?? '', { origin: shape });

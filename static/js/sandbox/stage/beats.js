@@ -53,18 +53,18 @@ export function listBeats(previous, next) {
     if (isNewOnMachine && rowOf(next, 'containers', `${node}/${key}`))
       beats.push({ kind: 'started', key, actor: `${node}/kubelet`, before: NOT_STARTED });
   }
-  return beats;
+  return beats.sort((one, other) => KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind));
 }
 
 /**
- * The beats that come next: all of the earliest kind.
+ * The beats that come next: the one that has waited longest, and all of its kind that wait for no other.
  *
- * @param {Beat[]} beats
+ * @param {Beat[]} beats Oldest first.
  */
-export function findNextBeats(beats) {
-  const kind = KINDS.find((candidate) => beats.some((beat) => beat.kind === candidate));
-  return beats.filter((beat) => beat.kind === kind);
-}
+export const findNextBeats = (beats) =>
+  beats.filter(
+    (beat, index) => beat.kind === beats[0].kind && beats.findIndex(({ key }) => key === beat.key) === index,
+  );
 
 /**
  * Return a projection in which these beats have not happened yet.

@@ -32,6 +32,7 @@ const BEAT_PAUSE = 400; // in which the change is seen before the next dot start
 const story = {
   waiting: /** @type {Beat[]} */ ([]),
   isTelling: false,
+  branch: '',
   projection: /** @type {Projection | null} */ (null),
 };
 
@@ -45,7 +46,8 @@ const mayAnimate = (page) => page.drawing !== null && !document.hidden && !prefe
  * @param {Projection} projection
  */
 export function tellInOrder(page, projection) {
-  const previous = story.projection;
+  const previous = story.branch === page.branches.current ? story.projection : null;
+  story.branch = page.branches.current;
   story.projection = page.hasProjection && page.scene.isMap ? projection : null;
   const isOnward =
     previous && story.projection && previous.at <= projection.at && page.timeline.dragAt === null;
@@ -59,6 +61,11 @@ export function tellInOrder(page, projection) {
   }
   if (!story.isTelling && story.waiting.length) tellNextBeats(page);
   return holdBack(projection, story.waiting);
+}
+
+/** Tell nothing of what happens until the map is drawn again. */
+export function forgetStory() {
+  story.projection = null;
 }
 
 /**

@@ -12,7 +12,7 @@ import { findCurrentTurningPoint, listSubjects } from '../state/turning_points.j
 import { placeCaption, showCaption } from './caption.js';
 import { boxAround, findEdgeBetweenLines, fitScene } from './fit.js';
 import { animateFlows } from './flows.js';
-import { omitUntoldSteps, tellInOrder } from './messages.js';
+import { forgetStory, omitUntoldSteps, tellInOrder } from './messages.js';
 import { zoomOnChange } from './zoom.js';
 
 /** @import { MachineRow } from '../../shared/protocol.js' */
@@ -140,6 +140,7 @@ function resizePicture({ part }, { width, height }) {
  * @param {Page} page
  */
 export function clearStage(page) {
+  forgetStory();
   render(page.part('things'), []);
   animateFlows(page.part('flows'), []);
   showCaption(page, null);

@@ -79,6 +79,9 @@ function chooseNote({ input }, { address, program, state, isLit }) {
   // Rules are behind for a moment after every change. That matters only if the step is about them.
   if (state === 'runs' && isLit && viewer.cast && componentState(projection, now, row).behind)
     return { words: [t('stale rules'), t('stale')], tone: 'wait' };
+  const { full, writable } = rowOf(projection, 'metrics', 'shop') ?? {};
+  if (program === 'api-server' && full && !writable)
+    return { words: [t('cannot write: etcd is full'), t('etcd is full')], tone: 'fail' };
   if (state === 'runs' && program === 'api-server' && row.word !== 'serving' && row.word)
     return { words: row.word === 'no writes' ? [t('cannot write'), row.word] : [row.word], tone: 'fail' };
   const version = tables?.versions?.[address]?.version;
@@ -135,7 +138,7 @@ export function drawDisc(canvas, component, [x, y], radius, { hasCrown = false }
     hasCrown && drawBadge([radius * 1.75, radius * 0.2], 8, { tone: program, shape: Crown }),
     note?.tone === 'fail' && drawBadge([radius * 1.75, radius * 1.7], radius * 0.42),
   ]);
-  if (note && state !== 'unknown') canvas.describe(`${name}: ${note.words[0]}.`);
+  if (note) canvas.describe(`${name}: ${note.words[0]}.`);
   drawOfferedSwitch(canvas, component, [x + radius + 4, y - radius + 2]);
   return box;
 }

@@ -28,7 +28,7 @@ export function drawMap(input) {
 /** @type {(input: Input) => Drawing} */
 function drawAtUsualSize(input) {
   const canvas = new Canvas(input);
-  const hasPlane = isIntroduced(input, 'etcd');
+  const hasPlane = isIntroduced(input, 'etcd') && machinesOf(input.projection, 'control-plane').length > 0;
   const names = machinesOf(input.projection, 'worker').filter((name) => isIntroduced(input, name));
   const layout = computeLayout(input, names, { hasPlane });
   const hasCopies = showsCopies(input);

@@ -3,7 +3,7 @@ import { CircleQuestionMark, Unplug, ZapOff } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { classes, joinLabel } from '../../../shared/tag.js';
 import { rowOf } from '../../projection/projection.js';
-import { machineState } from '../../projection/states.js';
+import { machineState, NODE_STATUSES } from '../../projection/states.js';
 import { bottomOf, centreOf, clamp, overlaps, rightOf } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { drawPowerSwitch, SWITCH_WIDTH } from '../kit/controls.js';
@@ -12,7 +12,7 @@ import { machineRow } from '../kit/machines.js';
 import { CHIP_HEIGHT, drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 import { drawComponentName, drawDisc, readComponent } from './components.js';
 import { drawKubeletLink } from './links.js';
-import { hidesMachines, isIntroduced, listRunningPods } from './model.js';
+import { hasSwitches, hidesMachines, isIntroduced, listRunningPods } from './model.js';
 import { drawHexagons } from './pods.js';
 
 /** @import { Box, Point } from '../kit/boxes.js' */
@@ -99,11 +99,11 @@ function arrangeWorker(canvas, name, box) {
  * @param {Box} box
  */
 export function drawMachineCard(canvas, name, box) {
-  const { projection, viewer } = canvas.input;
+  const { projection } = canvas.input;
   const row = machineRow(projection, name);
   const isHidden = hidesMachines(projection);
   const { label, lost, faults } = machineState(projection, name, row);
-  const hasSwitch = viewer.mayAct && !isHidden;
+  const hasSwitch = hasSwitches(canvas.input);
   const isSmall = box.width < 120 || box.height < 130;
   const switchWidth = isSmall ? clamp(box.width * 0.5, 22, 28) : SWITCH_WIDTH;
   const padding = box.width < 120 ? 4 : 10;
@@ -169,12 +169,14 @@ export function drawStatus(canvas, name, box, options) {
   if (!status) return;
   const { power, cable } = machineRow(canvas.input.projection, name);
   const shape = !power ? ZapOff : !cable ? Unplug : undefined;
-  const width = box.width - (box.width < 120 ? 0 : 12);
+  const margin = box.width < 120 ? 0 : 6;
+  // Beside the copies, the load balancer can be above the middle of a wide machine.
+  const width = options.showsBelief && box.width > 290 ? box.width / 2 - 22 : box.width - 2 * margin;
   const extra = shape ? 32 : 16;
   const text = status.words.find((words) => widthOf(words, { size: 12, bold: true }) + extra <= width) ?? '';
   if (!text && !shape) return;
   const chipWidth = widthOf(text, { size: 12, bold: true }) + (text ? extra : 26);
-  const corner = [rightOf(box) - (box.width - width) / 2 - chipWidth, box.y - CHIP_HEIGHT / 2 - 2];
+  const corner = [rightOf(box) - margin - chipWidth, box.y - CHIP_HEIGHT / 2 - 2];
   drawChip(canvas, `status/${name}`, corner, text, {
     tone: status.tone,
     icon: shape,
@@ -187,7 +189,13 @@ function chooseStatus(canvas, name, { components, showsBelief }) {
   const { projection } = canvas.input;
   const row = machineRow(projection, name);
   const { label, lost, faults, isHealthy } = machineState(projection, name, row);
-  if (lost) return { words: [label, row.power ? t('cut off') : t('off')], tone: 'fail' };
+  const node = rowOf(projection, 'nodes', name);
+  const belief = showsBelief && node ? NODE_STATUSES[node.ready] : '';
+  const shortLabel = row.power ? t('cut off') : t('off');
+  const withBelief = belief
+    ? [label, shortLabel].map((state) => t('{state}, believed {belief}', { state, belief }))
+    : [];
+  if (lost) return { words: [...withBelief, label, shortLabel], tone: 'fail' };
   if (faults.length) return { words: [label, faults[0], t('faulty')], tone: 'wait' };
   const noted = components.filter(({ note }) => note);
   const { note, program, wait, state } =
@@ -199,8 +207,7 @@ function chooseStatus(canvas, name, { components, showsBelief }) {
     return { words: [...named, ...note.words], tone: note.tone };
   }
   if (showsBelief && !isHealthy) return { words: [t('believed: {label}', { label }), label], tone: 'wait' };
-  if (rowOf(projection, 'nodes', name)?.unschedulable && showsBelief)
-    return { words: [t('cordoned')], tone: 'wait' };
+  if (node?.unschedulable && showsBelief) return { words: [t('cordoned')], tone: 'wait' };
 
   return null;
 }

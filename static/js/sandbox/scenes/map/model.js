@@ -50,6 +50,14 @@ const COMPONENT_POD = new RegExp(`^kube-system/(kube-proxy|${Object.values(STATI
 export const hidesMachines = (projection) => Boolean(rowOf(projection, 'metrics', 'shop')?.hides);
 
 /**
+ * Whether machines have switches. While the learner picks an answer, a near miss must not cut the power.
+ *
+ * @param {Input} input
+ */
+export const hasSwitches = ({ projection, viewer }) =>
+  Boolean(viewer.mayAct) && !viewer.picks?.among.length && !hidesMachines(projection);
+
+/**
  * Whether a tour that builds the map part by part has got to a worker or a component.
  *
  * @param {Input} input
@@ -126,7 +134,8 @@ function findRuntimeState(projection, { node, pod, born, running, has_run }) {
   if (!running) return has_run && stored?.phase !== 'Pending' ? 'exited' : 'starting'; // or between two init containers
   if (!stored) return 'unlisted';
   if (stored.deleting !== null) return 'deleted';
-  return stored.ready ? 'running' : 'unready';
+  // The pods of a silent node are marked as not ready, whatever their probes say.
+  return stored.ready || rowOf(projection, 'nodes', node)?.ready === 'Unknown' ? 'running' : 'unready';
 }
 
 /**
@@ -182,6 +191,6 @@ export function statesDiffer(projection, names) {
   if (machines.some(({ lost, faults }) => lost || faults.length)) return true;
   const states = rowsOf(projection, 'components')
     .filter(([, row]) => row.program in STATIC_PODS)
-    .map(([, row]) => `${row.program} ${row.running} ${row.frozen}`);
+    .map(([, row]) => `${row.program} ${row.running} ${row.frozen} ${Boolean(row.left_out)}`);
   return new Set(states).size > Object.keys(STATIC_PODS).length;
 }

@@ -12,7 +12,7 @@ import { machineRow, machinesOf } from '../kit/machines.js';
 import { drawCard } from '../kit/shapes.js';
 import { drawComponentName, drawDisc, drawNote, readComponent } from './components.js';
 import { drawLink } from './links.js';
-import { hidesMachines, isIntroduced, listRunningPods } from './model.js';
+import { hasSwitches, hidesMachines, isIntroduced, listRunningPods } from './model.js';
 import { drawHexagons } from './pods.js';
 import { drawRecord } from './record.js';
 
@@ -202,11 +202,13 @@ function drawOpener(canvas, names, room) {
     className: 'stepper',
     radius: 12,
   };
-  canvas.shape('show-copies', box, options, () => [
-    tag('title', null, label),
-    tag('rect', { class: 'rail', width: 24, height: 24, rx: 12 }),
-    icon(Maximize2, 6, 6, 12),
-  ]);
+  // A recording and a comparison cannot change their picture.
+  if (!canvas.input.viewer.isRecording)
+    canvas.shape('show-copies', box, options, () => [
+      tag('title', null, label),
+      tag('rect', { class: 'rail', width: 24, height: 24, rx: 12 }),
+      icon(Maximize2, 6, 6, 12),
+    ]);
   for (const name of names) canvas.fallbackPlaces[`machines/${name}`] = box;
   canvas.describe(t('The control plane has {count} machines.', { count: names.length }));
   return box.x - 8;
@@ -218,11 +220,11 @@ function drawOpener(canvas, names, room) {
  * @type {(canvas: Canvas, name: string, right: number, row: Box, isNarrow: boolean) => number}
  */
 function drawMachineName(canvas, name, right, row, isNarrow) {
-  const { projection, viewer } = canvas.input;
+  const { projection } = canvas.input;
   const machine = machineRow(projection, name);
   const isHidden = hidesMachines(projection);
   const { label, isHealthy, lost } = machineState(projection, name, machine);
-  const hasSwitch = viewer.mayAct && !isHidden;
+  const hasSwitch = hasSwitches(canvas.input);
   const text = isHealthy || isHidden || isNarrow ? name : `${name}: ${label}`;
   /** @type {TextStyle} */
   const style = { size: 12, bold: true, color: lost ? 'fail' : isHealthy || isHidden ? 'soft' : 'wait' };

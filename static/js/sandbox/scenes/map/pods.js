@@ -27,6 +27,7 @@ const BADGES = {
   unknown: { tone: 'wait', shape: CircleQuestionMark },
   unlisted: { tone: 'wait', shape: CircleQuestionMark },
   deleted: { tone: 'wait', shape: Hourglass },
+  mixed: { tone: 'wait', shape: TriangleAlert },
   completed: { tone: 'plain', shape: Check },
 };
 
@@ -60,10 +61,15 @@ function arrangePods(pods, box, sizes) {
   return (cells ?? [box]).map((cell, index) => ({ group: groups[index], cell }));
 }
 
+/** @param {Pod[]} group */
+const findGroupState = ([{ state }, ...others]) =>
+  others.every((pod) => pod.state === state) ? state : 'mixed';
+
 /** @type {(canvas: Canvas, group: Pod[], place: string) => ShapeOptions} */
 function describeGroup(canvas, group, place) {
-  const [{ key, hue, state, label }] = group;
-  const isMixed = group.some((pod) => pod.hue !== hue || pod.state !== state);
+  const [{ key, hue, label }] = group;
+  const state = findGroupState(group);
+  const isMixed = state === 'mixed' || group.some((pod) => pod.hue !== hue);
   const name = group.length > 1 ? t('{count} pods', { count: group.length }) : t('Pod {name}', { name: key });
   return {
     tone: isMixed ? 'plain' : toneOf(canvas.input, hue),
@@ -100,7 +106,8 @@ const drawCount = (canvas, count, { width, height }, color) =>
  */
 export function drawSlips(canvas, pods, box, { copy = '' } = {}) {
   for (const { group, cell } of arrangePods(pods, box, SLIP)) {
-    const [{ key, state }] = group;
+    const [{ key }] = group;
+    const state = findGroupState(group);
     const options = describeGroup(canvas, group, t('in the record'));
     const className = classes('slip', `is-${state}`, cell.height < 24 && 'small');
     // Another copy repeats what can be selected already.
@@ -128,7 +135,7 @@ export function drawHexagons(canvas, pods, box, { machine, failing, isMinor = fa
   /** @type {Record<string, Box>} */
   const cells = {};
   for (const { group, cell } of arrangePods(pods, box, HEXAGON)) {
-    const [pod] = group;
+    const pod = { ...group[0], state: findGroupState(group) };
     const { width, height } = cell;
     const isStopped = pod.state === 'dead' || pod.state === 'exited';
     const isFailing = group.some(({ key }) => failing?.has(key));

@@ -70,18 +70,29 @@ function drawTitle(canvas, { state, note }, point, width) {
 }
 
 /**
- * Draw the pods that are stored for machines of the control plane. Returns the width that they take.
+ * Draw the pods that have no column: those of the control plane, and of nodes without a machine.
+ * Returns the width that they take.
  *
  * @type {(canvas: Canvas, header: Box, left: number) => number}
  */
 function drawHostedPods(canvas, header, left) {
   const { input } = canvas;
-  const pods = machinesOf(input.projection, 'control-plane').flatMap((name) => listStoredPods(input, name));
+  const workers = ['', ...machinesOf(input.projection, 'worker')];
+  const nodes = new Set(rowsOf(input.projection, 'pods').map(([, { node }]) => node));
+  const pods = [...nodes]
+    .filter((node) => !workers.includes(node))
+    .flatMap((node) => listStoredPods(input, node));
   if (!pods.length) return 0;
   const width = Math.min(HOSTED_WIDTH, rightOf(header) - left - 12);
   const box = { x: rightOf(header) - width - 6, y: header.y + 4, width, height: header.height - 8 };
   drawCard(canvas, 'hosted', box, { layer: 'back', className: 'column', radius: 6 }, () =>
-    tag('title', null, t('Pods on the machines of the control plane')),
+    tag(
+      'title',
+      null,
+      t('Pods of other nodes: {nodes}', {
+        nodes: [...nodes].filter((node) => !workers.includes(node)).join(', '),
+      }),
+    ),
   );
   drawSlips(canvas, pods, inset(box, 3));
   return width + 6;
@@ -277,7 +288,7 @@ const joinWordings = ([first, ...others]) => [
  */
 function describeNews({ input: { projection, now } }, pods) {
   const unusual = pods.findLast((pod) => !pod.isUsual && pod.state !== 'completed');
-  if (unusual?.state === 'starting') return [t('{app}: new, not started', unusual), t('new'), ''];
+  if (unusual?.label === 'starting') return [t('{app}: new, not started', unusual), t('new'), ''];
   if (unusual) return [`${unusual.app}: ${unusual.label}`, unusual.label, ''];
   const replacement = pods.findLast(({ key }) => {
     const row = rowOf(projection, 'pods', key);

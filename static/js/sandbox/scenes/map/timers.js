@@ -15,6 +15,7 @@ import { podsOn } from '../kit/pods.js';
 /** A kubelet renews its Lease every 10 s, and the node controller looks every 5 s. In microseconds. */
 const USUAL_SILENCE_MAX = 16e6;
 const CHECK_PERIOD = 5e6;
+const TAINT_DELAY_MAX = 30e6; // after the node has become Unknown
 
 /**
  * The first wait of a component to end, or null.
@@ -34,7 +35,9 @@ export function findWait({ projection, now, viewer, tables }, address) {
   const [node, toleration] = Object.entries(tables?.tolerations ?? {})[0] ?? [];
   const isEvicting =
     address.endsWith('/controller-manager') && rowOf(projection, 'components', address)?.leads;
-  if (!node || !toleration || !isEvicting || rowOf(projection, 'nodes', node)?.ready === 'True') return null;
+  if (!node || !toleration || !isEvicting) return null;
+  const { ready = 'True', since = 0 } = rowOf(projection, 'nodes', node) ?? {};
+  if (ready === 'True' || now - since > TAINT_DELAY_MAX) return null;
   if (podsOn(projection, node).some(([, pod]) => pod.deleting !== null)) return null;
   return { fraction: 0, words: describeEviction(node, inMinutes(toleration.seconds)) };
 }

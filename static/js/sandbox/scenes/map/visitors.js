@@ -72,7 +72,9 @@ export function drawVisitors(canvas, layout, workers, traffic) {
         'fail',
       );
   }
-  if (hasHop && !layout.isNarrow) drawBalancer(canvas, [centreOf(layout.window)[0], layout.streamY]);
+  const entry = [centreOf(layout.window)[0], layout.streamY];
+  if (traffic.errors && !failingHosts.length) drawMarker(canvas, 'failed', entry, null, 'fail');
+  else if (hasHop && !layout.isNarrow) drawBalancer(canvas, entry);
   if (proxy) drawRules(canvas, proxy, workers);
 }
 
@@ -115,7 +117,8 @@ function drawDots(canvas, pipes, { count, errors }, { servingHosts, failingHosts
     // Multiplying by 7 spreads the red dots, and each further one leaves the others as they are.
     const isRed = (index * 7) % VISITORS_SHOWN < redCount;
     const hosts = isRed ? failingHosts : servingHosts;
-    const points = pipes[hosts[index % hosts.length]] ?? Object.values(pipes)[0]?.slice(0, 4);
+    // A request whose way is not known ends where it enters the stream.
+    const points = pipes[hosts[index % hosts.length]] ?? Object.values(pipes)[0]?.slice(0, 3);
     if (!points) return;
     const [tone, offset] = [isRed ? 'fail' : 'ok', index * DOT_SPACING + DOT_SPACING / 3];
     const className = classes('visit', `tone-${tone}`, canvas.isPhone && 'thin');

@@ -4,6 +4,7 @@ The measure: the page, every file that its HTML names, and every module that tho
 import() loads when it is first needed does not count), each with `Accept-Encoding: br, gzip`.
 """
 
+import gzip
 import http.client
 import re
 from collections.abc import Iterator
@@ -49,8 +50,11 @@ class Browser:
 
 
 def opened(body: bytes, headers: http.client.HTTPMessage) -> str:
-    """The text of a body that may have come compressed."""
-    return (brotli.decompress(body) if headers.get("Content-Encoding") == "br" else body).decode()
+    """The text of a body that may have come compressed. A tiny file can be smaller with gzip."""
+    decompress = {"br": brotli.decompress, "gzip": gzip.decompress}.get(
+        headers.get("Content-Encoding", ""), bytes
+    )
+    return decompress(body).decode()
 
 
 def new_sandbox(browser: Browser) -> str:

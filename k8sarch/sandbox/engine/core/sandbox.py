@@ -44,7 +44,10 @@ from k8sarch.site.asgi_types import Receive, Scope, Send
 
 FRAME_PERIOD = 0.05  # real seconds: twenty frames a second look smooth, so no frame is ever sent sooner
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet
-FIRST_COMMAND_STEP = 30_000_000  # the experiment on the home page begins at a multiple of these microseconds
+# The experiment on the home page begins at 35 s, 65 s and so on. That is soon after a heartbeat of its
+# worker, so the cluster notices after 50 s on the clock. Both are in microseconds.
+FIRST_COMMAND_STEP = 30_000_000
+FIRST_COMMAND_OFFSET = 5_000_000
 
 LEFT_BRANCH = gettext_noop("The cluster changed to another branch before the command ended.")
 FAILURES_SHOWN = 4  # failed requests of one frame
@@ -159,10 +162,11 @@ class Sandbox:
 
     def choose_command_instant(self) -> int:
         """Return the instant for a command that is given now. On the home page, the first command is
-        delayed to a round instant, so that visitors have the same tape."""
+        delayed to a fixed instant, so that visitors have the same tape."""
         if self.offered is None or self.is_stepped or self.tape.lines or self.is_past:
             return self.now
-        return (self.now // FIRST_COMMAND_STEP + 1) * FIRST_COMMAND_STEP
+        steps = (self.now - FIRST_COMMAND_OFFSET) // FIRST_COMMAND_STEP + 1
+        return steps * FIRST_COMMAND_STEP + FIRST_COMMAND_OFFSET
 
     def wait_for_first_command(self) -> None:
         """Pause the clock of a lesson that has not begun."""

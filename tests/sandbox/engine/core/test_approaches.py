@@ -486,11 +486,11 @@ async def test_command_in_the_middle_of_a_recording_is_saved_with_its_instant():
 @pytest.mark.django_db(transaction=True)
 async def test_visitors_of_the_home_page_cut_the_power_at_the_same_instant():
     tapes = []
-    for owner, instant in (("a", seconds(33)), ("b", seconds(48))):
+    for owner, instant in (("a", seconds(38)), ("b", seconds(63))):
         sandbox = await host.open((await sandbox_of(owner, SMALL)).id)
         sandbox.offered = ()
         host.worker.run_until(sandbox, instant)
         await host.execute(sandbox.id, parse_command(CUT), approach=4)
         tapes.append(sandbox.tape.lines)
 
-    assert tapes == [((seconds(60), CUT),)] * 2
+    assert tapes == [((seconds(65), CUT),)] * 2

@@ -34,11 +34,11 @@
 - 0:03 A request followed the rules of worker-1 to web-hx9mk and failed.
 '6.1':
 - 0:00 You cut the power of worker-2.
-- 0:45 The node controller heard nothing from worker-2 for 50 s.
-- 0:45 The node controller marked worker-2 as Unknown.
-- 0:50 The node controller gave worker-2 a taint that asks its pods to leave.
-- 5:50 The taint eviction controller waited 300 s and deleted the pod on worker-2.
-- 5:50 The ReplicaSet controller created a new web pod.
+- 0:50 The node controller heard nothing from worker-2 for 50 s.
+- 0:50 The node controller marked worker-2 as Unknown.
+- 0:55 The node controller gave worker-2 a taint that asks its pods to leave.
+- 5:55 The taint eviction controller waited 300 s and deleted the pod on worker-2.
+- 5:55 The ReplicaSet controller created a new web pod.
 '6.2':
 - 0:00 A colleague pulled the cable of worker-2.
 - 0:43 The node controller heard nothing from worker-2 for 50 s.

@@ -33,7 +33,7 @@ def in_seconds(at: int) -> str:
 
 
 def in_clock(duration: int) -> str:
-    """Format microseconds as the clock of a lesson shows them: "5:50", and "−0:12" before its start."""
+    """Format microseconds for a column of a report or a handout: "5:50", and "−0:12" before the start."""
     minutes, seconds = divmod(abs(duration) // SECOND, MINUTE)
     return f"{'−' if duration <= -SECOND else ''}{minutes}:{seconds:02d}"
 

@@ -125,7 +125,7 @@ def in_minutes(text: str) -> str:
 
 @register.filter
 def in_offset(duration: int) -> str:
-    """Write microseconds as the line above the picture does: "+5 ms", "+45 s", "+5 min 50 s"."""
+    """Write microseconds as the clock of a cluster does, with a sign: "+5 ms", "+45 s", "+5 min 50 s"."""
     if 0 < duration < formats.SECOND:
         return f"+{round(duration / 1000)} ms"
     return "+" + in_minutes(f"{duration // formats.SECOND} s")

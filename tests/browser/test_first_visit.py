@@ -31,12 +31,12 @@ def test_home_page_takes_a_guess_and_shows_the_recovery(site, page, take_picture
 
 
 def guess_and_cut_the_power(stage: Stage) -> None:
-    expect(stage.part("counter")).to_be_empty()
+    expect(stage.root.locator("[data-clock]")).to_be_empty()
     stage.page.get_by_label("1 min").check()
     stage.page.get_by_role("button", name="Cut the power", exact=True).click()
     stage.expect_off("worker-2")
     assert stage.arrive() == "A visitor gets no answer: worker-2 is dead."
-    expect(stage.part("counter")).to_contain_text("got an error")
+    expect(stage.part("timeline")).to_contain_text("errors")
 
 
 def watch_the_recovery(stage: Stage) -> None:
@@ -45,7 +45,7 @@ def watch_the_recovery(stage: Stage) -> None:
     stage.expect_belief("worker-2", "Unknown")
     expect(page.locator("[data-noticed]")).to_contain_text("now the cluster notices")
     stage.run_to("the shop is complete")
-    expect(page.locator("[data-answer]")).to_have_text(re.compile(r"[56]\smin \d+\ss\. You said 1\smin\."))
+    expect(page.locator("[data-answer]")).to_have_text(re.compile(r"[56]\smin( \d+\ss)?\. You said 1\smin\."))
     expect(page.locator("[data-run]")).to_contain_text("s in case it comes back")
 
 

@@ -64,7 +64,7 @@ def cut_the_power(lesson: Lesson) -> None:
     stage.expect_off("worker-2")
     lesson.press("Let time pass")
     stage.expect_belief("worker-2", "True")
-    expect(stage.part("counter")).to_contain_text("got an error")
+    expect(stage.part("timeline")).to_contain_text("errors")
     expect(stage.part("timeline")).to_contain_text("you said 5 min 50 s")
 
 
@@ -74,6 +74,8 @@ def see_the_cluster_notice(lesson: Lesson, cut_at: float) -> None:
     expect(stage.part("turning")).to_contain_text("Unknown")
     stage.expect_belief("worker-2", "Unknown")
     assert GRACE[0] <= stage.now - cut_at <= GRACE[1]
+    expect(stage.root.locator("[data-clock]")).to_have_text("50 s")
+    expect(stage.part("timeline")).to_contain_text("50 s to be sure")
     lesson.step.get_by_role("button", name="kubectl get nodes").click()
     expect(lesson.terminal.locator("mark")).to_have_text(re.compile("worker-2 +NotReady"))
     assert axe_violations(lesson.page) == []
@@ -98,7 +100,7 @@ def read_the_result_and_ask_why(lesson: Lesson, pod: str) -> None:
     stage = lesson.stage
     lesson.go_to("result")
     expect(lesson.step.locator(".headline")).to_contain_text(
-        re.compile(r"5\smin \d+\ss\.\s+You said\s+5\smin 50\ss")
+        re.compile(r"6\smin\.\s+You said\s+5\smin 50\ss")
     )
     stage.expect_off("worker-2")  # the picture shows the moment that decided it
     stage.thing(pod).click()

@@ -62,7 +62,7 @@ def expect_the_same_picture(page: Page, original: Stage) -> Stage:
 
 def look_at_the_moment(moment: Stage) -> None:
     description = moment.page.locator(".moment-line")
-    expect(description).to_contain_text(f"A saved cluster at {moment.now:.1f} s")
+    expect(description).to_contain_text("A saved cluster.")
     expect(description).to_contain_text("Somebody cut the power of worker-2.")
     expect(moment.root.locator("[data-act='pause'], [data-act='play']")).to_be_hidden()
     moment.thing(min(moment.pods_on("worker-2"))).click()

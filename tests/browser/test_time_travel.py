@@ -22,6 +22,13 @@ ARROWS_MAX = 30  # from a machine to the other branch
 FOCUSED_BRANCH = "document.activeElement.closest('[data-branch]').dataset.branch"
 
 
+def parse_duration(text: str) -> float:
+    """Return the seconds of "45 s" or "5 min 50.3 s"."""
+    return sum(
+        float(number) * (60 if unit == "min" else 1) for number, unit in re.findall(r"(\S+)\s(min|s)\b", text)
+    )
+
+
 class Dock:
     """The timeline and the transport of a stage."""
 
@@ -87,7 +94,10 @@ def step_by_the_arrow_keys(stage: Stage, dock: Dock) -> None:
     dock.expect_past(END - 10, within=0.2)
     dock.timeline.press("ArrowRight")
     dock.expect_past(END - 9, within=0.2)
-    assert dock.timeline.get_attribute("aria-valuetext").startswith(f"At {stage.now:.1f} s, in the past")
+    clock = stage.root.locator("[data-clock]").inner_text().replace("\xa0", " ")
+    assert 0 <= stage.now - CUT_AT - parse_duration(clock) < 1.1
+    assert dock.timeline.get_attribute("aria-valuetext").startswith(f"At {clock}, in the past")
+    expect(dock.timeline).to_contain_text("waiting in case worker-2 comes back")
 
 
 def jump_to_the_start_and_the_end(stage: Stage, dock: Dock) -> None:
@@ -225,17 +235,18 @@ def read_the_differences(stage: Stage) -> None:
         return [cell.replace("\xa0", " ") for cell in cells]
 
     *totals, difference = read_row("in-all")
-    total_of_a, total_of_b = (float(total.split()[0]) for total in totals)
+    total_of_a, total_of_b = (parse_duration(total) for total in totals)
     # Pods are evicted after 50 s of grace and their toleration, which is 300 s in A and 30 s in B.
     assert 340 < total_of_a < 365
     assert 70 < total_of_b < 95
-    assert difference == f"{total_of_a - total_of_b:.1f} s less in B"
-    assert read_row("so-far")[0] == f"{COMPARED_AT - LATE_CUT_AT:.1f} s"
+    assert difference.endswith(" less in B")
+    assert round(parse_duration(difference), 1) == round(total_of_a - total_of_b, 1)
+    assert parse_duration(read_row("so-far")[0]) == COMPARED_AT - LATE_CUT_AT
     assert read_row("anew")[0] == "0"
     assert read_row("refused") == ["0", "0", "none"]
     assert "believed Running" in read_row("left")[0]
     assert "Terminating" in read_row("left")[1]
     summary = stage.root.locator(".seen")
-    expect(summary).to_contain_text(f"B forked from A at {FORK_AT:.1f} s")
+    expect(summary).to_contain_text(f"B forked from A at {LATE_CUT_AT - FORK_AT} s before the last action")
     expect(summary).to_contain_text(f"shortage of pods is {difference.removesuffix(' less in B')} shorter")
     expect(summary).to_contain_text("worker-2 becomes Ready=Unknown at")

@@ -3,7 +3,6 @@ import { describe, test } from 'node:test';
 
 import { computeDifferences } from '../../static/js/sandbox/compare/numbers.js';
 import { lineOfError } from '../../static/js/sandbox/editor/error_lines.js';
-import * as counter from '../../static/js/sandbox/panels/counter.js';
 import * as faultmenu from '../../static/js/sandbox/panels/faultmenu.js';
 import * as ideas from '../../static/js/sandbox/panels/ideas.js';
 import * as metrics from '../../static/js/sandbox/panels/metrics.js';
@@ -12,27 +11,6 @@ import { tag, withCode } from '../../static/js/shared/tag.js';
 import { keysOf, textsOf } from './support.js';
 
 const withMetrics = (shop) => ({ tables: { metrics: { shop } }, at: 1, number: 1 });
-
-describe('counter', () => {
-  test('is empty before the first projection', () => {
-    assert.deepEqual(counter.draw({ tables: {}, at: 0, number: 0 }, 0), []);
-  });
-
-  test('names the visitors only if some got an error since the command', () => {
-    const shop = { act: 1, did: 'You cut the power of worker-2', answered: 12, before: [9, 2] };
-    const texts = (failed) =>
-      textsOf(tag('p', null, counter.draw(withMetrics({ ...shop, failed }), 52e6 + 1)));
-
-    assert.deepEqual(texts(2), ['52 s', 'after you cut the power of worker-2']);
-    assert.equal(texts(3).at(-1), '1 of 4 visitors got an error');
-  });
-
-  test('does not quote a typed command', () => {
-    const shop = { act: 1, did: 'You typed: kubectl delete pods --all', is_typed: true };
-
-    assert.equal(textsOf(tag('p', null, counter.draw(withMetrics(shop), 1e6))).at(-1), 'after your command');
-  });
-});
 
 describe('metrics', () => {
   const draw = (fields) => metrics.draw(withMetrics({ writable: true, servers: 1, members: 1, ...fields }));

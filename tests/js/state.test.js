@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
-import { formatInstant, setClockStart } from '../../static/js/sandbox/projection/instants.js';
+import { describeInstant, formatInstant, setClock } from '../../static/js/sandbox/projection/instants.js';
 import { applyFrame, readProjection, rowsOf } from '../../static/js/sandbox/projection/projection.js';
 import { chooseInterval } from '../../static/js/sandbox/state/pacing.js';
 import { Playback } from '../../static/js/sandbox/state/playback.js';
@@ -152,11 +152,13 @@ test('with many pods, frames and the clock wait longer for a drawing than the us
   assert.deepEqual(listIntervals(40), [100, 200, 200]);
 });
 
-test('instants are cluster time, except on the clock of a lesson', () => {
-  assert.equal(formatInstant(205_672_000, 3), '205.672 s');
-  setClockStart(140e6);
-  const shown = [formatInstant(205_672_000, 3), formatInstant(199_990_000), formatInstant(128e6, 0)];
-  setClockStart(null);
+test('instants count from the last action, in one style', () => {
+  setClock({ start: 140e6, hasAction: true });
+  const shown = [140e6, 140.12e6, 141.6e6, 185.5e6, 490.4e6, 4040e6, 128e6].map((at) => formatInstant(at));
+  const exact = formatInstant(205_672_000, 3);
+  const earlier = describeInstant(128e6);
+  setClock({ start: 0, hasAction: false });
 
-  assert.deepEqual(shown, ['1:05.672', '0:59.9', '−0:12']);
+  assert.deepEqual(shown, ['0 s', '120 ms', '1.6 s', '45 s', '5 min 50 s', '1 h 5 min', '−12 s']);
+  assert.deepEqual([exact, earlier], ['1 min 5.672 s', '12 s before the last action']);
 });

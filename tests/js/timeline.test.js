@@ -6,7 +6,9 @@ import { listPredictionMarks } from '../../static/js/sandbox/panels/labels.js';
 import { instantAt, instantForKey, positionOf, computeSpan } from '../../static/js/sandbox/panels/axis.js';
 import { drawResultLine } from '../../static/js/sandbox/panels/result.js';
 import * as timeline from '../../static/js/sandbox/panels/timeline.js';
-import { drawVisitorMarks } from '../../static/js/sandbox/panels/tracks.js';
+import { drawVisitorMarks, findClock } from '../../static/js/sandbox/panels/tracks.js';
+import { textWidth } from '../../static/js/sandbox/scenes/kit/text.js';
+import { Branches } from '../../static/js/sandbox/state/branches.js';
 import { elementsOf, NODE_LOST, textsOf, withTables } from './support.js';
 
 describe('axis', () => {
@@ -92,18 +94,103 @@ test('the recorded future is drawn and labelled', () => {
   const elements = elementsOf([svg]);
   const withClass = (name) => elements.filter(({ attributes }) => attributes.class === name);
 
-  assert.equal(svg.attributes['aria-valuetext'], 'At 100.0 s, in the past; the record ends at 200.0 s');
+  assert.equal(svg.attributes['aria-valuetext'], 'At 1 min 40 s, in the past; the record ends at 3 min 20 s');
   assert.deepEqual(
-    withClass('point tone-kubelet').map((point) => textsOf(point)[0]),
+    withClass('point').map((point) => textsOf(point)[0]),
     ['worker-2 is Ready again.'],
   );
+});
+
+test('the clock starts at the last action before the shown instant, or at the arrival', () => {
+  const findAt = (seekTarget) => {
+    const page = { projection: NODE_LOST, branches: new Branches(), playback: { seekTarget } };
+    const { start, hasAction } = findClock({ ...page, timeline: { arrival: 30e6 } }, NODE_LOST.at);
+    return [start, hasAction];
+  };
+
+  assert.deepEqual(findAt(null), [60e6, true]);
+  assert.deepEqual(findAt(59e6), [30e6, false]);
+});
+
+describe('waits', () => {
+  const of = 'machines/worker-2';
+  const RECOVERY = {
+    1: { at: 60e6, event: 'command', of: '', line: 'fault power_off machine=worker-2', message: 'Cut.' },
+    3: { at: 110e6, event: 'node_unknown', of },
+    4: { at: 115e6, event: 'node_tainted', of },
+    5: { at: 415e6, event: 'pod_evicted', of },
+    6: { at: 420e6, event: 'shop_complete', of: 'pods/shop/web' },
+  };
+  const visitors = { 1: { start: 62e6, end: 111e6, served: 0, failed: 60 } };
+  const timers = { eviction: { about: 'pods/shop/web-5cc768c749-c7qtf', armed: 115e6, due: 415e6 } };
+
+  function drawLabels(now, { points = RECOVERY, width = 900, ...options } = {}) {
+    const projection = withTables(NODE_LOST, { turning_points: points, timers, visitors });
+    const elements = elementsOf(timeline.draw(projection, now, width, 59, options));
+    return elements.filter(({ attributes }) => attributes.y && !attributes.height);
+  }
+  const readNames = (...given) =>
+    drawLabels(...given)
+      .filter(({ attributes }) => attributes.class === 'wait')
+      .flatMap(textsOf);
+
+  test('those that have passed have a length and a name', () => {
+    assert.deepEqual(readNames(420e6), [
+      '5 min in case worker-2 comes back',
+      '50 s to notice',
+      '5 s to start',
+    ]);
+  });
+
+  test('one that has not passed has no length, even if its end is recorded', () => {
+    assert.deepEqual(readNames(100e6), []);
+    assert.deepEqual(readNames(300e6), ['waiting in case worker-2 comes back', '50 s to notice']);
+  });
+
+  test('none has a length while a cause is hidden', () => {
+    assert.deepEqual(readNames(420e6, { hidesCause: true }), []);
+  });
+
+  test('a command about something else does not shorten one', () => {
+    const points = { ...RECOVERY, 2: { at: 90e6, event: 'command', line: 'kubectl scale', message: '' } };
+
+    assert.deepEqual(readNames(112e6, { points }), ['50 s to notice']);
+  });
+
+  test('a taint that a user has set is no wait for the machine', () => {
+    assert.deepEqual(readNames(416e6, { points: { ...RECOVERY, 3: { at: 110e6, event: 'other' } } }), []);
+  });
+
+  test('labels are whole, inside the timeline and apart at every width', () => {
+    const prediction = listPredictionMarks(60e6, 5, 400);
+    for (let width = 160; width <= 1200; width += 20) {
+      const boxes = drawLabels(420e6, { width, prediction }).map((label) => {
+        const { x, y } = label.attributes;
+        return { y, left: x, right: x + textWidth(textsOf(label)[0], 12, true), text: textsOf(label)[0] };
+      });
+      for (const words of ['5 min', 'errors', 'you said 5 s'])
+        assert.ok(
+          boxes.some(({ text }) => text.includes(words)),
+          `${words} in ${width} px`,
+        );
+      for (const box of boxes) {
+        const where = `${box.text} in ${width} px`;
+        assert.ok(box.left >= 0 && box.right <= width + 0.01, where);
+        const neighbours = boxes.filter((other) => other !== box && other.y === box.y);
+        assert.ok(
+          neighbours.every((other) => other.right < box.left || other.left > box.right),
+          where,
+        );
+      }
+    }
+  });
 });
 
 describe('result', () => {
   test('names the waits, the prediction and the outcome', () => {
     const projection = withTables(NODE_LOST, {
       turning_points: {
-        7: { at: 105e6, event: 'node_unknown', message: 'Now Unknown.' },
+        7: { at: 105e6, event: 'node_unknown', message: 'Now Unknown.', stop: 0 },
         8: { at: 110e6, event: 'node_tainted', message: 'A taint.', wait: 'to be sure' },
         9: { at: 111.6e6, event: 'shop_complete', message: 'All are ready.', wait: 'to start' },
       },

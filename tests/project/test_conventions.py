@@ -22,7 +22,7 @@ from k8sarch.cluster.kubectl.verbs import VERBS
 from k8sarch.cluster.scheduler.plugins import PLUGINS as SCHEDULER_PLUGINS
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.projection.folds import FOLDS
-from k8sarch.sandbox.projection.turning_points import EVENTS
+from k8sarch.sandbox.projection.turning_points import USUAL_EVENTS
 from tests.support.servers import ROOT
 
 pytestmark = pytest.mark.slow  # like lint, they parse every source file
@@ -351,12 +351,12 @@ def test_each_controller_plugin_fault_and_verb_has_a_story(folder):
 def test_page_and_server_know_the_same_scenes_and_turning_points():
     scripts = ROOT / "static/js/sandbox"
     scenes, events = (
-        set(re.findall(r"^  (\w+): \{", (scripts / name).read_text(encoding="utf-8"), re.MULTILINE))
-        for name in ("scenes/index.js", "panels/event_names.js")
+        set(re.findall(r"^  (\w+): [{(]", (scripts / name).read_text(encoding="utf-8"), re.MULTILINE))
+        for name in ("scenes/index.js", "panels/waits.js")
     )
 
     assert scenes == set(SCENES)
-    assert events == EVENTS
+    assert events and events <= USUAL_EVENTS
 
 
 # Facts that are not shown, because their consequences are (a stored object, a new rule), or because only

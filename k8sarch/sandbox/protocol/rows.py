@@ -187,9 +187,6 @@ class MetricsRow(TypedDict, total=False):
     latency: int | None  # 95th percentile
     last_failure: int  # the number of its change
     act: int  # the instant of the last command
-    did: str  # that command, in words
-    is_typed: bool  # whether the learner gave it in a terminal
-    before: tuple[int, int]  # `answered` and `failed` at that command
 
 
 class EventRow(TypedDict):

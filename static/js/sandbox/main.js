@@ -18,8 +18,9 @@ import { ensureTabStop, restoreFocus } from './input/focus.js';
 import { listenForGestures } from './input/gestures.js';
 import { listenForScrubbing } from './input/scrub.js';
 import { drawPanels } from './panels/index.js';
+import { findClock } from './panels/tracks.js';
 import { showToast } from './state/toast.js';
-import { setClockStart } from './projection/instants.js';
+import { setClock } from './projection/instants.js';
 import { setLetterWidths } from './scenes/kit/text.js';
 import { drawRole } from './role/loader.js';
 import { measureLetters } from './stage/letter_widths.js';
@@ -194,7 +195,7 @@ function drawPage(page, wall, sizes) {
   const { playback, root } = page;
   if (wall > playback.confirmUntil) playback.confirmUntil = 0;
   const now = instantAt(playback.playhead, wall);
-  setClockStart(page.clockStart);
+  setClock(findClock(page, now));
   if (drawComparison(page, now)) {
     clearStage(page);
   } else {

@@ -1,5 +1,5 @@
 /** Durations and rates as text. Pure. */
-import { formatDecimal, t } from './i18n.js';
+import { formatDecimal, formatNumber, t } from './i18n.js';
 
 /**
  * Join each number to its unit with a no-break space.
@@ -17,29 +17,33 @@ export const keepUnitsWithNumbers = (text) =>
 export const inSeconds = (duration, digits = 1) => `${formatDecimal(duration / 1e6, digits)} s`;
 
 /**
- * Microseconds as minutes and seconds: "5:56", "−0:12", or with decimals "5:56.4".
+ * Microseconds as the clock shows them: "120 ms", "1.6 s", "45 s", "5 min 50 s". The first steps after a
+ * command are milliseconds apart.
  *
  * @param {number} duration
  */
-export function formatClock(duration, digits = 0) {
-  const unit = 10 ** digits,
-    units = Math.floor((Math.abs(duration) * unit) / 1e6),
-    seconds = (units % (60 * unit)) / unit;
-  return `${duration < 0 && units ? '−' : ''}${Math.floor(units / unit / 60)}:${seconds < 10 ? '0' : ''}${formatDecimal(seconds, digits)}`;
+export function formatDuration(duration) {
+  const milliseconds = Math.round(duration / 1e3);
+  if (milliseconds > 0 && milliseconds < 1000) return t('{milliseconds} ms', { milliseconds });
+  const seconds = Math.round(duration / 1e5) / 10;
+  return seconds < 10 ? t('{seconds} s', { seconds: formatNumber(seconds) }) : inMinutes(seconds);
 }
 
 /**
- * A number of seconds in words: "5 min 56 s".
+ * A number of seconds in words: "5 min 56 s", or with decimals "5 min 56.4 s". Without decimals, it has the
+ * seconds that have ended, and from an hour on only the minutes.
  *
- * @param {number} seconds
+ * @param {number} total
  */
-export function inMinutes(seconds) {
-  const wholeSeconds = Math.floor(seconds),
-    minutes = Math.floor(wholeSeconds / 60);
-  if (!minutes) return t('{seconds} s', { seconds: wholeSeconds });
-  return wholeSeconds % 60
-    ? t('{minutes} min {seconds} s', { minutes, seconds: wholeSeconds % 60 })
-    : t('{minutes} min', { minutes });
+export function inMinutes(total, digits = 0) {
+  const rounded = digits ? Number(total.toFixed(digits)) : Math.floor(total);
+  const minutes = Math.floor(rounded / 60);
+  const seconds = formatDecimal(rounded % 60, digits);
+  if (minutes === 0) return t('{seconds} s', { seconds });
+  if (minutes >= 60 && !digits)
+    return t('{hours} h {minutes} min', { hours: Math.floor(minutes / 60), minutes: minutes % 60 });
+  if (rounded % 60 === 0) return t('{minutes} min', { minutes });
+  return t('{minutes} min {seconds} s', { minutes, seconds });
 }
 
 /**

@@ -136,9 +136,6 @@ export interface MetricsRow {
   latency?: number | null;
   last_failure?: number;
   act?: number;
-  did?: string;
-  is_typed?: boolean;
-  before?: [number, number];
 }
 
 export interface EventRow {

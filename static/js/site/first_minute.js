@@ -1,6 +1,6 @@
 /** The first minute of the home page: guess, cut the power, and see how long the shop takes to heal. */
 import { stage } from '../sandbox/main.js';
-import { formatClock, inMinutes, keepUnitsWithNumbers } from '../shared/format.js';
+import { formatDuration, keepUnitsWithNumbers } from '../shared/format.js';
 import { t } from '../shared/i18n.js';
 import { readStored, store } from '../shared/storage.js';
 import { render } from '../shared/svg.js';
@@ -35,8 +35,7 @@ function paint(points) {
   section.dataset.beat = finalPoint ? '4' : points.length ? '3' : '2';
   section.querySelector('[data-noticed]')?.replaceChildren(...points.map(createListItem));
   const answer = section.querySelector('[data-answer]');
-  if (answer)
-    answer.textContent = finalPoint ? keepUnitsWithNumbers(formatAnswer(finalPoint.after / 1e6)) : '';
+  if (answer) answer.textContent = finalPoint ? keepUnitsWithNumbers(formatAnswer(finalPoint.after)) : '';
   const resultBox = section.querySelector('[data-run]');
   if (resultBox && finalPoint) stage?.showResult(resultBox, describeResult(finalPoint));
   else if (resultBox) render(resultBox, []);
@@ -57,7 +56,7 @@ function describeResult({ at, after }) {
 function createListItem({ after, message }) {
   const item = document.createElement('li'),
     time = document.createElement('time');
-  time.textContent = formatClock(after);
+  time.textContent = formatDuration(after);
   item.append(time, ` ${keepUnitsWithNumbers(message)}`);
   return item;
 }
@@ -65,13 +64,13 @@ function createListItem({ after, message }) {
 /**
  * "5 min 56 s. You said 30 s."
  *
- * @param {number} seconds
+ * @param {number} duration In microseconds.
  */
-function formatAnswer(seconds) {
+function formatAnswer(duration) {
   const guess = /** @type {HTMLInputElement | null} */ (
     section?.querySelector(`[name="guess"][value="${readStored(GUESS_KEY)}"]`)
   );
-  const actualTime = `${inMinutes(seconds)}.`;
+  const actualTime = `${formatDuration(duration)}.`;
   return guess
     ? `${actualTime} ${t('You said {guess}.', { guess: guess.nextElementSibling?.textContent })}`
     : actualTime;

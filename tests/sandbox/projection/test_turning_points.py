@@ -300,7 +300,7 @@ def test_commands_of_the_warm_up_are_not_turning_points():
 
     assert projection.tables["nodes"]["worker-3"]["unschedulable"]
     assert not projection.turning_points.rows
-    assert "act" not in projection.tables["metrics"]["shop"], "the line above the stage would name it"
+    assert "act" not in projection.tables["metrics"]["shop"], "it would count as the learner's action"
     [setup] = [event for event in projection.tables["events"].values() if "A colleague" in event["text"]]
     assert setup["kind"] != "act", "the list of events would label it as the learner's"
 

@@ -2,10 +2,10 @@
  * The time axis of a comparison: running pods and answered requests of both branches, with actions above.
  * What is recorded after the playhead is dotted. Pure.
  */
-import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
 import { instantAt, positionOf } from '../panels/axis.js';
+import { describeInstant, formatInstant, getClock } from '../projection/instants.js';
 import { textWidth, truncate } from '../scenes/kit/text.js';
 import { getSegments } from './numbers.js';
 import { findUnknownInBoth } from './sentences.js';
@@ -63,10 +63,11 @@ export function draw(halves, now, width, height, isPhone) {
   const top = isPhone ? 26 : 36;
   const branchHeight = Math.min((bottom - top) / 2, 66);
   const step =
-    TICK_STEPS.find((candidate) => (to - from) / candidate <= Math.max(Math.floor((right - left) / 60), 2)) ??
+    TICK_STEPS.find((candidate) => (to - from) / candidate <= Math.max(Math.floor((right - left) / 80), 2)) ??
     TICK_STEPS[TICK_STEPS.length - 1];
   const ticks = [];
-  for (let at = Math.ceil(from / step) * step; at <= to; at += step) ticks.push(at);
+  const { start } = getClock();
+  for (let at = start + Math.ceil((from - start) / step) * step; at <= to; at += step) ticks.push(at);
   return [
     tag(
       'svg',
@@ -77,7 +78,11 @@ export function draw(halves, now, width, height, isPhone) {
           'g',
           { key: `unknown/${node}`, class: 'belief' },
           tag('path', { d: `M${x(at)} ${top - 8}V${bottom}` }),
-          tag('title', null, t('{node} becomes Ready=Unknown at {at} in both.', { node, at: inSeconds(at) })),
+          tag(
+            'title',
+            null,
+            t('{node} becomes Ready=Unknown at {at} in both.', { node, at: describeInstant(at) }),
+          ),
         ),
       ),
       halves.map((half, index) => drawTracks(half, now, scale, top + index * branchHeight, isPhone)),
@@ -89,7 +94,7 @@ export function draw(halves, now, width, height, isPhone) {
             'g',
             { key: String(at) },
             tag('path', { d: `M${x(at)} ${bottom}v5` }),
-            tag('text', { x: x(at), y: bottom + 17, 'text-anchor': 'middle' }, `${at / 1e6} s`),
+            tag('text', { x: x(at), y: bottom + 17, 'text-anchor': 'middle' }, formatInstant(at)),
           ),
         ),
       ),
@@ -185,7 +190,11 @@ function drawSegment({ key, kind, start, stop, text }, { now, x, y, height }) {
           ],
     ),
     kind !== 'whole' &&
-      tag('title', { key: 'title' }, `${inSeconds(start)} – ${inSeconds(stop)}${text ? `: ${text}` : ''}`),
+      tag(
+        'title',
+        { key: 'title' },
+        `${formatInstant(start)} – ${formatInstant(stop)}${text ? `: ${text}` : ''}`,
+      ),
   );
 }
 
@@ -218,11 +227,11 @@ function drawActions(halves, now, { x, right }, top, bottom) {
       const nextX = actions[index + 1] ? x(actions[index + 1].at) : right;
       const sentence =
         branches.length > 1
-          ? t('At {at}: {act}, in both', { at: inSeconds(at), act: text })
-          : t('At {at}, {branch}: {act}', { at: inSeconds(at), branch: branches[0], act: text });
+          ? t('At {at}: {act}, in both', { at: formatInstant(at), act: text })
+          : t('At {at}, {branch}: {act}', { at: formatInstant(at), branch: branches[0], act: text });
       const rightLimit = x(now) > x(at) + 2 ? x(now) - 8 : right; // no text under the playhead
       const room = Math.min(nextX, rightLimit) - x(at) - 14;
-      const shortLabel = `${inSeconds(at)}${branches.length > 1 ? '' : `, ${branches[0]}`}`;
+      const shortLabel = `${formatInstant(at)}${branches.length > 1 ? '' : `, ${branches[0]}`}`;
       const isLabelled = room >= textWidth(shortLabel, 11, true) && x(at) >= freeFromX;
       const label = !isLabelled
         ? ''
@@ -249,15 +258,15 @@ function drawActions(halves, now, { x, right }, top, bottom) {
  */
 function describeAxis(halves, now) {
   return [
-    t('Both branches on one axis, now at {now}.', { now: inSeconds(now) }),
+    t('Both branches on one axis, now at {now}.', { now: describeInstant(now) }),
     ...halves.map((half) => {
       const gaps = getSegments(half, 'up', now)
         .filter(([, , state]) => state !== 'ok')
         .map(([from, to, , text]) =>
           t('{up} pods from {from} to {to}', {
             up: text,
-            from: inSeconds(from),
-            to: inSeconds(to ?? Math.max(half.branch?.end ?? 0, now)),
+            from: describeInstant(from),
+            to: describeInstant(to ?? Math.max(half.branch?.end ?? 0, now)),
           }),
         );
       return gaps.length

@@ -1,8 +1,8 @@
 /** Compares two branches: two small stages, a table of differences, a summary, and a shared time axis. */
-import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
+import { describeInstant } from '../projection/instants.js';
 import { rowOf } from '../projection/projection.js';
 import { goTo } from '../requests/go.js';
 import { draw as drawCluster } from '../scenes/cluster/index.js';
@@ -154,8 +154,8 @@ function drawHalf(page, half, now, { width, height }, fork) {
  * @param {Fork | null} fork
  */
 function describeOrigin({ letter, branch }, fork) {
-  if (fork?.letter === letter) return fork.first || t('your fork at {at}', { at: inSeconds(fork.at) });
-  if (branch?.parent) return t('your fork at {at}', { at: inSeconds(branch.forked_at) });
+  if (fork?.letter === letter) return fork.first || t('your fork at {at}', { at: describeInstant(fork.at) });
+  if (branch?.parent) return t('your fork at {at}', { at: describeInstant(branch.forked_at) });
   return t('your first branch');
 }
 

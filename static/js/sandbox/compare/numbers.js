@@ -1,8 +1,9 @@
 /** Computes the table of differences between two branches at one instant, from recorded facts. Pure. */
-import { inSeconds } from '../../shared/format.js';
+import { inMinutes } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { rowOf } from '../projection/projection.js';
 import { getTracks } from '../state/branches.js';
+import { describeInstant } from '../projection/instants.js';
 
 /** @import { BandRow, Branch, TallyRow } from '../../shared/protocol.js' */
 /** @import { Projection } from '../projection/projection.js' */
@@ -99,7 +100,7 @@ export function computeDifferences(left, right, now) {
       right,
     ),
     notes: shortages.map(({ isOver, end }) =>
-      isOver ? '' : t('still ongoing at {end}, the end of the record', { end: inSeconds(end) }),
+      isOver ? '' : t('still ongoing at {end}, the end of the record', { end: describeInstant(end) }),
     ),
   };
   if (shortages.some(({ isOver }) => !isOver)) totalRow.difference = t('not known yet');
@@ -161,13 +162,13 @@ function compareCounts(counts, { letter: branch }) {
 function compareDurations(durations, { letter: branch }) {
   const [leftTenths, rightTenths] = durations.map((duration) => Math.round(duration / 1e5));
   const excess = rightTenths - leftTenths;
-  const amount = inSeconds(Math.abs(excess) * 1e5);
+  const amount = inMinutes(Math.abs(excess) / 10, 1);
   const difference =
     excess > 0
       ? t('{much} more in {branch}', { much: amount, branch })
       : t('{much} less in {branch}', { much: amount, branch });
   return {
-    values: durations.map((duration) => inSeconds(duration)),
+    values: [leftTenths, rightTenths].map((tenths) => inMinutes(tenths / 10, 1)),
     difference: excess ? difference : t('none'),
   };
 }

@@ -1,8 +1,9 @@
 /**
  * Summarises the differences between two branches. The sentences state recorded facts, never causes. Pure.
  */
-import { inSeconds } from '../../shared/format.js';
+import { inMinutes } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
+import { describeInstant } from '../projection/instants.js';
 import { getSegments, measureShortage } from './numbers.js';
 
 /** @import { BandRow } from '../../shared/protocol.js' */
@@ -30,7 +31,7 @@ export function summarise(left, right, now) {
   if (fork && now < fork.at)
     return [
       t('This is before the fork at {at}. Until then, both branches have the same history.', {
-        at: inSeconds(fork.at),
+        at: describeInstant(fork.at),
       }),
     ];
   return [
@@ -59,7 +60,7 @@ export function findFork(left, right) {
 
 /** @param {Fork} fork */
 function describeFork({ letter, from, at, first }) {
-  if (!letter) return t('The two branches diverged at {at}.', { at: inSeconds(at) });
+  if (!letter) return t('The two branches diverged at {at}.', { at: describeInstant(at) });
   const act =
     first.length > ACTION_LENGTH_MAX
       ? `${first.slice(0, ACTION_LENGTH_MAX).trimEnd()}…`
@@ -68,10 +69,10 @@ function describeFork({ letter, from, at, first }) {
     ? t('{branch} forked from {other} at {at}. {act}.', {
         branch: letter,
         other: from,
-        at: inSeconds(at),
+        at: describeInstant(at),
         act,
       }).replace('….', '…')
-    : t('{branch} forked from {other} at {at}.', { branch: letter, other: from, at: inSeconds(at) });
+    : t('{branch} forked from {other} at {at}.', { branch: letter, other: from, at: describeInstant(at) });
 }
 
 /**
@@ -94,7 +95,7 @@ function describeShortages(left, right, now) {
   const describe = ({ letter: branch, isOver, up: recoveredAt }) => {
     if (!isOver) return t('in {branch} some are still missing', { branch });
     if (recoveredAt === null) return t('in {branch} all pods were running the whole time', { branch });
-    return t('in {branch} all pods are running again at {at}', { branch, at: inSeconds(recoveredAt) });
+    return t('in {branch} all pods are running again at {at}', { branch, at: describeInstant(recoveredAt) });
   };
   const message = `${describe(one)}; ${describe(other)}`;
   // Compare the rounded values, as in the table.
@@ -104,7 +105,7 @@ function describeShortages(left, right, now) {
     one.isOver && other.isOver && gap >= RESOLUTION
       ? t(' In {branch}, the shortage of pods is {much} shorter.', {
           branch: one.lasts < other.lasts ? one.letter : other.letter,
-          much: inSeconds(gap),
+          much: inMinutes(gap / 1e6, 1),
         })
       : '';
   return `${message[0].toUpperCase()}${message.slice(1)}.${difference}`;
@@ -131,7 +132,7 @@ function describeFailedRequests(left, right) {
   const [lastOne, lastOther] = [left, right].map(({ projection }) => findLastFailure(projection));
   const lastFailureNote =
     lastOne !== null && lastOther !== null && Math.abs(lastOne - lastOther) < RESOLUTION
-      ? t(' In both, the last failure is at {at}.', { at: inSeconds(lastOne) })
+      ? t(' In both, the last failure is at {at}.', { at: describeInstant(lastOne) })
       : '';
   if (!one && !other) return t('No request failed in either branch.');
   if (one === other)
@@ -165,7 +166,7 @@ function findLastFailure(projection) {
  */
 function describeUnknownNodes(left, right) {
   return findUnknownInBoth(left, right).map(({ node, at }) =>
-    t('{node} becomes Ready=Unknown at {at} in both.', { node, at: inSeconds(at) }),
+    t('{node} becomes Ready=Unknown at {at} in both.', { node, at: describeInstant(at) }),
   );
 }
 

@@ -38,7 +38,7 @@ const PROGRAM_LABELS = { 'api-server': 'API server', 'controller-manager': 'ctrl
  * @param {{now: number, width: number}} options
  */
 export function drawSequence({ lifelines, rows, bands }, { now, width: availableWidth }) {
-  const [timesRight, margin] = availableWidth < NARROW_WIDTH ? [66, 58] : [150, 100];
+  const [timesRight, margin] = availableWidth < NARROW_WIDTH ? [94, 52] : [150, 100];
   const firstX = timesRight + margin;
   const xByAddress = Object.fromEntries(
     lifelines.map(({ address }, index) => [address, firstX + index * LIFELINE_SPACING]),

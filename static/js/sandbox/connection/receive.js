@@ -150,7 +150,8 @@ function applySandboxDetails(page, message) {
   const { branches, scene, terminal } = page;
   const { spec } = message;
   page.sandboxId = message.sandbox || page.sandboxId;
-  page.incidentAt = spec?.hidden ? Number(spec.warm_up) * SECOND : null;
+  page.timeline.arrival = Number(spec?.warm_up ?? 0) * SECOND;
+  page.incidentAt = spec?.hidden ? page.timeline.arrival : null;
   page.timeline.begin = message.digest === '' ? (page.incidentAt ?? 0) : 0;
   page.faults = message.faults ?? page.faults;
   scene.isSystemFixed = spec?.system_pods === 'all' || spec?.start === 'machines';
@@ -276,7 +277,7 @@ function receiveError(page, { id, message }, effects) {
 }
 
 /**
- * Pass the turning points to the listeners, and note the first command, from which a lesson counts time.
+ * Pass the turning points to the listeners, and note the first command, with which a lesson begins.
  *
  * @param {Page} page
  * @param {TurningPoint[]} points

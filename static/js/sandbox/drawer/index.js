@@ -1,7 +1,7 @@
 /** The record tabs of the drawer (YAML and revisions). Pure. */
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
-import { formatInstant } from '../projection/instants.js';
+import { describeInstant } from '../projection/instants.js';
 import * as revisions from './revisions.js';
 import * as yaml from './yaml.js';
 
@@ -31,7 +31,7 @@ export function draw(page) {
       'header',
       { key: 'head', class: 'record-head' },
       tag('b', null, view.title),
-      tag('span', { class: 'instant' }, t('as of {time}', { time: formatInstant(at) })),
+      tag('span', { class: 'instant' }, t('as of {time}', { time: describeInstant(at) })),
       head,
       record.before > 0 &&
         tag('button', { type: 'button', class: 'link-button', 'data-act': 'read-before:0' }, t('Newest')),

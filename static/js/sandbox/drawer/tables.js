@@ -1,5 +1,5 @@
 /** The stage as tables, for screen readers and for people who prefer text. Pure. */
-import { inSeconds } from '../../shared/format.js';
+import { formatDuration } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
 import { formatInstant } from '../projection/instants.js';
@@ -133,7 +133,7 @@ export function drawTables(projection, now) {
           .sort(([, one], [, other]) => one.due - other.due)
           .map(([key, row]) => [
             key,
-            [inEnglish(row.text), inSeconds(row.due - now), inEnglish(row.then ?? '')],
+            [inEnglish(row.text), formatDuration(row.due - now), inEnglish(row.then ?? '')],
           ]),
       ),
       drawTable(

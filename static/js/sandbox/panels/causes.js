@@ -5,7 +5,7 @@
  */
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
-import { formatInstant, isBeforeClockStart } from '../projection/instants.js';
+import { describeInstant, getClock } from '../projection/instants.js';
 import { linkGlyph } from '../scenes/kit/glyphs.js';
 
 /** @import { BecauseMessage, ChainLink } from '../../shared/protocol.js' */
@@ -178,13 +178,14 @@ function drawChainLink(link, { asked: askedReference, isExpanded, isOpen, mayGo,
  * @param {boolean} mayGo
  */
 export function instantButton(at, mayGo) {
-  if (isBeforeClockStart(at)) return tag('span', { class: 'at', title: t('Before you began') }, t('earlier'));
-  if (!mayGo) return tag('span', { class: 'at' }, formatInstant(at));
-  const label = t('Show the cluster at {instant}', { instant: formatInstant(at) });
+  if (at < (getClock().lessonStart ?? 0))
+    return tag('span', { class: 'at', title: t('Before you began') }, t('earlier'));
+  if (!mayGo) return tag('span', { class: 'at' }, describeInstant(at));
+  const label = t('Show the cluster at {instant}', { instant: describeInstant(at) });
   return tag(
     'button',
     { type: 'button', class: 'at', 'data-act': `go:${at}`, title: label, 'aria-label': label },
-    formatInstant(at),
+    describeInstant(at),
   );
 }
 

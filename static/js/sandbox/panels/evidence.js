@@ -4,7 +4,7 @@
  */
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
-import { formatInstant } from '../projection/instants.js';
+import { describeInstant } from '../projection/instants.js';
 import { linkGlyph } from '../scenes/kit/glyphs.js';
 import { instantButton } from './causes.js';
 
@@ -185,7 +185,7 @@ function drawConsequence(node, mayGo) {
             tag('span', { class: 'message-text' }, `${count} ${kind}`),
             instantButton(first, mayGo),
             last > first &&
-              tag('span', { class: 'until' }, t('last at {instant}', { instant: formatInstant(last) })),
+              tag('span', { class: 'until' }, t('last at {instant}', { instant: describeInstant(last) })),
           ),
         ),
         node.children.map((child) => drawConsequence(child, mayGo)),

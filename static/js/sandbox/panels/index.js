@@ -6,7 +6,6 @@ import { tag } from '../../shared/tag.js';
 import { findLastChange, listUnvisitedServices } from '../projection/projection.js';
 import { requestCauses } from '../requests/causes.js';
 import * as because from './causes.js';
-import * as counter from './counter.js';
 import * as events from './events.js';
 import * as faultmenu from './faultmenu.js';
 import { drawFrame } from './frame.js';
@@ -42,7 +41,6 @@ export function drawPanels(page, wall, now, sizes) {
   const isPhone = page.isPhone();
   refreshCauses(page, wall);
   drawFrame(page);
-  render(part('counter'), counter.draw(projection, now));
   if (part('ideas')) render(part('ideas'), page.mayAct ? ideas.draw(projection) : []);
   if (part('metrics')) render(part('metrics'), metrics.draw(projection));
   const timerLimit = isPhone
@@ -156,6 +154,7 @@ function drawTimeline(page, { now, target }, { width, height }) {
     begin: page.timeline.begin,
     fixedSpan: dragSpan ?? (keepsSpan ? span : null),
     mayAct: page.mayTravel,
+    hidesCause: page.incidentAt !== null,
   };
   const { from, to } = timeline.computeAxis(projection, target, width, options);
   page.timeline.span = [from, to];

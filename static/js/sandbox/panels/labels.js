@@ -2,18 +2,17 @@
 import { inMinutes } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
-import { textWidth, truncate } from '../scenes/kit/text.js';
+import { clamp } from '../scenes/kit/boxes.js';
+import { textWidth } from '../scenes/kit/text.js';
 
 /** @import { PredictionMark } from '../state/timeline.js' */
 
-export const SIZE = 12; // px
+const SIZE = 12; // px
 const LABEL_GAP = 10; // px between two labels
-const MIN_READABLE_WIDTH = 60; // px; a shorter piece of a sentence is left out
 
 /**
- * @typedef {{text: string, x: number, side?: number, kind?: string, isCut?: boolean}} Label `kind`: its
- *   class; if it has one, it is bold; side: -1 if it begins at x, 1 if it ends there; isCut: it may be
- *   truncated.
+ * @typedef {{wordings: string[], x: number, side?: number, kind?: string, reach?: number}} Label The first wording that has
+ *   room is shown. `kind`: its class; if it has one, it is bold. `side`: -1 if it begins at x, 1 if it ends there. `reach`: how far from x it may stand, in px.
  */
 
 /**
@@ -44,34 +43,33 @@ export const listPredictionMarks = (startedAt, predictedSeconds, revisedSeconds)
 ];
 
 /**
- * Labels on the first line that has room, the most important first. One that would touch another on every
- * line is left out.
+ * Labels on the first line that has room, the most important first. A label moves aside within its reach.
+ * One that has no room is left out.
  *
- * @param {(Label | null | false)[]} labels
+ * @param {(Label | null | false | undefined)[]} labels
  * @param {number[]} lines Y of the lines.
  * @param {number} left
  * @param {number} right
  */
 export function placeLabels(labels, lines, left, right) {
-  const occupiedSpans = lines.map(() => /** @type {[number, number][]} */ ([]));
+  const gapsByLine = lines.map(() => [{ from: left, to: right }]);
   return labels.map((label) => {
     if (!label) return null;
-    const { text, x, side = 0, kind = '', isCut } = label;
-    const isBold = kind !== '';
-    for (const [index, y] of lines.entries()) {
-      const room = isCut
-        ? Math.min(right, ...occupiedSpans[index].map(([start]) => start)) - x - LABEL_GAP
-        : right - left;
-      if (room < Math.min(textWidth(text, SIZE, isBold), MIN_READABLE_WIDTH)) continue;
-      const message = truncate(text, room, SIZE, isBold);
-      const width = textWidth(message, SIZE, isBold);
-      const start = Math.max(Math.min(x - ((side + 1) / 2) * width, right - width), left);
-      if (
-        occupiedSpans[index].some(([from, to]) => start < to + LABEL_GAP && start + width > from - LABEL_GAP)
-      )
-        continue;
-      occupiedSpans[index].push([start, start + width]);
-      return tag('text', { key: `${kind} ${text}`, class: kind, x: start, y }, message);
+    const { wordings, x, side = 0, kind = '', reach = 0 } = label;
+    for (const text of wordings) {
+      const width = textWidth(text, SIZE, kind !== '');
+      for (const [index, gaps] of gapsByLine.entries()) {
+        /** @param {{from: number, to: number}} room */
+        const distanceTo = ({ from, to }) => Math.abs(clamp(x, from, to) - x);
+        const [gap] = gaps
+          .filter((room) => room.to - room.from >= width && distanceTo(room) <= reach)
+          .sort((one, other) => distanceTo(one) - distanceTo(other));
+        if (!gap) continue;
+        const start = clamp(x - ((side + 1) / 2) * width, gap.from, gap.to - width);
+        gaps.push({ from: start + width + LABEL_GAP, to: gap.to });
+        gap.to = start - LABEL_GAP;
+        return tag('text', { key: `${kind} ${text}`, class: kind, x: start, y: lines[index] }, text);
+      }
     }
     return null;
   });

@@ -3,7 +3,6 @@
  * needed.
  */
 import { closestToTarget } from '../../shared/dom.js';
-import { inSeconds } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
@@ -19,8 +18,7 @@ const FRAME = { width: 960, height: 540 }; // initial size of an embedded frame,
 export async function open(message) {
   const link = new URL(message.url, location.href).href;
   const dialog = getDialog();
-  const at = inSeconds(message.at);
-  const title = t('A Kubernetes cluster at {at}', { at });
+  const title = t('A moment of a Kubernetes cluster');
   const embedCode = `<iframe src="${new URL(message.embed, location.href).href}" title="${title}" width="${FRAME.width}" height="${FRAME.height}" style="max-width: 100%; border: 0" loading="lazy"></iframe>`;
   /** @param {CopyResult | null} copyResult */
   const draw = (copyResult) =>
@@ -33,8 +31,7 @@ export async function open(message) {
           'p',
           null,
           t(
-            'Anyone with the link can look at your cluster at {at} and ask why. The link and its tape reveal everything that you typed, and the names, labels, images and sizes of an imported application.',
-            { at },
+            'Anyone with the link can look at your cluster at this moment and ask why. The link and its tape reveal everything that you typed, and the names, labels, images and sizes of an imported application.',
           ),
         ),
         drawField('link', t('Link'), link, copyResult),

@@ -3,7 +3,7 @@
  * the number of the others. Pure.
  */
 import { t } from '../../shared/i18n.js';
-import { formatInstant } from '../projection/instants.js';
+import { describeInstant } from '../projection/instants.js';
 import { latestEvents } from '../projection/projection.js';
 
 /** @import { EventRow } from '../../shared/protocol.js' */
@@ -59,7 +59,7 @@ export function describeRecentEvents(projection, now) {
     .reverse();
   return events.length
     ? events
-        .map((event) => t('At {instant}: {what}.', { instant: formatInstant(event.at), what: event.text }))
+        .map((event) => t('At {instant}: {what}.', { instant: describeInstant(event.at), what: event.text }))
         .join(' ')
-    : t('At {instant}: no events in the last ten seconds.', { instant: formatInstant(now) });
+    : t('At {instant}: no events in the last ten seconds.', { instant: describeInstant(now) });
 }

@@ -3,11 +3,12 @@
  * the cluster waited for. Pure.
  */
 import { inMinutes } from '../../shared/format.js';
-import { formatNumber, t } from '../../shared/i18n.js';
+import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
 import { positionOf } from './axis.js';
 import { placeLabels, listPredictionMarks } from './labels.js';
 import { collectHistory, drawVisitorMarks } from './tracks.js';
+import { listPassedWaits } from './waits.js';
 
 /** @import { Tree } from '../../shared/tag.js' */
 /** @import { Projection } from '../projection/projection.js' */
@@ -36,7 +37,8 @@ export function drawResultLine(
   if (acts.some((act) => act.at > until)) return null;
   const start = acts.filter((act) => act.at <= startedAt).pop()?.at ?? startedAt;
   const passedPoints = points.filter(
-    (point) => point.at > start && point.at <= (predictedSeconds === null ? until : at),
+    (point) =>
+      point.event !== 'command' && point.at > start && point.at <= (predictedSeconds === null ? until : at),
   );
   const lastPoint = passedPoints[passedPoints.length - 1];
   const end = predictedSeconds === null ? Math.max(lastPoint?.at ?? until, at) : at;
@@ -49,11 +51,9 @@ export function drawResultLine(
   };
   /** @param {number} instant */
   const x = (instant) => positionOf(axis, instant);
-  const waits = passedPoints.filter((point) => point.wait);
-  const waitLabels = waits.map((point, index) => {
-    const from = waits[index - 1]?.at ?? start;
-    return { text: `${formatDuration(point.at - from)} ${point.wait}`, x: (x(from) + x(point.at)) / 2 };
-  });
+  const command = { number: '', at: start, event: 'command', of: '', after: 0, message: '' };
+  const waits = listPassedWaits([command, ...passedPoints]); // later commands do not divide them
+  const waitLabels = waits.map(({ from, to, wordings }) => ({ wordings, x: (x(from) + x(to)) / 2 }));
   const waitTexts = placeLabels(
     waitLabels,
     width < NARROW_WIDTH ? waitLabels.map((_, index) => 54 + index * LINE_HEIGHT) : [54],
@@ -65,10 +65,14 @@ export function drawResultLine(
     .filter(([runStart, runEnd]) => runEnd >= start && runStart <= end)
     .map((run) => clipRun(run, start, end));
   const errors = describeErrors(runs, start, end);
-  const predictionLabels = predictions.map((mark) => ({ text: mark.message, x: x(mark.at), kind: 'yours' }));
+  const predictionLabels = predictions.map((mark) => ({
+    wordings: [mark.message],
+    x: x(mark.at),
+    kind: 'yours',
+  }));
   const reachedAt = predictedSeconds === null && lastPoint ? lastPoint.at : end;
   const outcomeLabel = lastPoint && {
-    text: lastPoint.message.replace(/\.$/, ''),
+    wordings: [lastPoint.message.replace(/\.$/, '')],
     x: x(reachedAt),
     side: reachedAt < axis.to ? 0 : 1,
     kind: 'now',
@@ -80,10 +84,10 @@ export function drawResultLine(
       width,
       height: bottom + 42,
       role: 'img',
-      'aria-label': [...waitLabels.map(({ text }) => text), errors].join('. '),
+      'aria-label': [...waits.map(({ wordings }) => wordings[0]), errors].join('. '),
     },
     tag('g', { class: 'labels' }, placeLabels([...predictionLabels, outcomeLabel], [12], 0, width)),
-    [start, ...waits.map((point) => point.at), end].map(
+    [start, ...waits.map(({ to }) => to), end].map(
       (from, index, instants) =>
         instants[index + 1] > from &&
         tag('rect', {
@@ -136,15 +140,4 @@ function describeErrors(runs, start, end) {
         time: inMinutes(Math.ceil((lastErrorAt - start) / 1e6)),
       })
     : t('{count} visitors got an error.', { count });
-}
-
-/**
- * How long a wait was: "5 min", "1.6 s", "12 ms". Whole seconds are rounded down, as on the clock.
- *
- * @param {number} duration
- */
-function formatDuration(duration) {
-  if (duration < 1e6) return t('{number} ms', { number: Math.round(duration / 1e3) });
-  const seconds = Math.round(duration / 1e5) / 10;
-  return seconds < 10 ? t('{seconds} s', { seconds: formatNumber(seconds) }) : inMinutes(seconds);
 }

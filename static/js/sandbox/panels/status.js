@@ -1,6 +1,6 @@
 /** The status line of the dock, and the notices about the connection. */
 import { formatDecimal, t } from '../../shared/i18n.js';
-import { formatInstant } from '../projection/instants.js';
+import { describeInstant } from '../projection/instants.js';
 import { instantAt, startPlayhead } from '../state/playhead.js';
 
 /** @import { Connection } from '../state/connection.js' */
@@ -65,7 +65,7 @@ export function drawConnection(page, wall) {
       : isLost &&
         t('Connection lost. The picture shows {instant} and is {seconds} s old. {trying}', {
           seconds: Math.round((wall - connection.lostAt) / 1000),
-          instant: formatInstant(page.projection.at),
+          instant: describeInstant(page.projection.at),
           trying: retryNote,
         })) ||
     (playback.undone &&
@@ -117,7 +117,7 @@ function drawDifference(page, { isCovered }) {
 
 /** @param {NonNullable<Page['playback']['differs']>} differs */
 function describeDifference({ branch, after, by }) {
-  const values = { branch, after: formatInstant(after), by: formatInstant(by ?? 0) };
+  const values = { branch, after: describeInstant(after), by: describeInstant(by ?? 0) };
   if (by === null)
     return after
       ? t('After {after}, branch {branch} may differ from what you saw.', values)

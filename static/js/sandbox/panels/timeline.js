@@ -1,25 +1,31 @@
 /**
- * The timeline: the turning points since the last command, the visitors who got an error, and the prediction.
+ * The timeline: the waits and turning points since the last action, the errors, and the prediction.
  * scrub.js handles dragging and keys. Pure.
  */
 import { t } from '../../shared/i18n.js';
 import { classes, tag } from '../../shared/tag.js';
-import { formatInstant } from '../projection/instants.js';
+import { describeInstant } from '../projection/instants.js';
 import { isAt } from '../state/turning_points.js';
 import { computeSpan, positionOf } from './axis.js';
-import { formatDuration } from './counter.js';
-import { EVENTS } from './event_names.js';
 import { placeLabels } from './labels.js';
-import { collectHistory, drawVisitorMarks } from './tracks.js';
+import { collectHistory, listErrorPeriods } from './tracks.js';
+import { findOpenWait, listPassedWaits } from './waits.js';
 
 /** @import { Branch } from '../../shared/protocol.js' */
+/** @import { Tree } from '../../shared/tag.js' */
 /** @import { Projection } from '../projection/projection.js' */
 /** @import { PredictionMark } from '../state/timeline.js' */
 /** @import { Axis } from './axis.js' */
 
-// In px.
-const MARGIN = 10;
-const ERROR_HEIGHT = 6;
+// In px. From the top: the names of the waits, the track, the errors, and the other labels.
+const MARGIN = 14;
+const NAMES_Y = 14;
+const TRACK = { y: 22, height: 14 };
+const MIDDLE = TRACK.y + TRACK.height / 2;
+const ERRORS = { y: 39, height: 5 };
+const NOTES_Y = 55;
+const HANDLE_RADIUS = 11;
+const PREDICTION_REACH = 60; // its label makes room for the word "errors"
 
 /**
  * @typedef {{
@@ -32,7 +38,9 @@ const ERROR_HEIGHT = 6;
  *   begin?: number,
  *   fixedSpan?: [number, number] | null,
  *   mayAct?: boolean,
+ *   hidesCause?: boolean,
  * }} Options `fixedSpan` is kept while the user drags. `whole` shows all of the history, from `begin` on.
+ *   With `hidesCause`, an action may not be what began a wait, so no wait gets a length.
  */
 
 /**
@@ -50,28 +58,36 @@ export function draw(projection, now, width, height, options = {}) {
   const x = (at) => positionOf(axis, at);
   const { from, to, left, right } = axis;
   const end = past ? Math.max(options.end ?? now, now) : now;
-  const lineY = height / 2 - 2;
   /** @param {{at: number}} mark */
   const isOnAxis = ({ at }) => at >= from && at <= to;
+  /** @param {{from: number, to: number}} period */
+  const overlapsAxis = (period) => period.to > from && period.from < to;
   const acts = history.acts.filter(isOnAxis);
-  const points = history.points.filter(isOnAxis);
-  const failures = history.visitors.filter(([, , , failed]) => failed > 0);
-  const upperLabels = prediction
-    .filter(({ at }) => at >= from)
-    .map(({ at, message }) => ({ text: at > to ? `${message} →` : message, x: x(at), kind: 'yours' }));
-  // Only what has happened has a label. If labels compete for room, the latest one wins.
-  const lowerLabels = [
-    ...points
-      .filter(({ at, event }) => at <= now && event in EVENTS)
-      .toReversed()
-      .map(({ at, event, after }) => ({
-        text: `${EVENTS[event].name} after ${formatDuration(after)}`,
+  const points = history.points.filter((point) => point.event !== 'command' && isOnAxis(point));
+  const passedPoints = options.hidesCause ? [] : history.points.filter(({ at }) => at <= now);
+  const openWait = findOpenWait(projection, now);
+  const waits = [...listPassedWaits(passedPoints), ...(openWait ? [openWait] : [])].filter(overlapsAxis);
+  /** @param {{at: number}} point */
+  const isBound = ({ at }) => waits.some((wait) => wait.from === at || wait.to === at);
+  const errors = listErrorPeriods(history.visitors).filter(overlapsAxis);
+  const lastAct = acts.findLast(({ at }) => at <= now);
+  // If labels compete for room, the longest wait wins.
+  const names = [
+    ...waits
+      .toSorted((one, other) => other.to - other.from - (one.to - one.from))
+      .map((wait) => ({ wordings: wait.wordings, x: (x(wait.from) + x(wait.to)) / 2, kind: 'wait' })),
+    lastAct && waits.length === 0 && { wordings: [lastAct.message], x: x(lastAct.at), side: -1 },
+  ];
+  const notes = [
+    errors.length > 0 && { wordings: [t('errors')], x: x(errors[0].from), side: -1, kind: 'errors' },
+    ...prediction
+      .filter(({ at }) => at >= from)
+      .map(({ at, message }) => ({
+        wordings: [at > to ? `${message} →` : message],
         x: x(at),
+        kind: 'yours',
+        reach: PREDICTION_REACH,
       })),
-    ...acts
-      .filter(({ at }) => at <= now)
-      .toReversed()
-      .map(({ at, message }) => ({ text: message, x: x(at), side: -1, isCut: true })),
   ];
   return [
     tag(
@@ -92,54 +108,68 @@ export function draw(projection, now, width, height, options = {}) {
         'aria-valuetext': [
           past
             ? t('At {instant}, in the past; the record ends at {end}', {
-                instant: formatInstant(now),
-                end: formatInstant(end),
+                instant: describeInstant(now),
+                end: describeInstant(end),
               })
-            : t('At {instant}, live', { instant: formatInstant(now) }),
-          ...history.points.filter((point) => isAt(point, now)).map(({ message }) => message),
+            : t('At {instant}, live', { instant: describeInstant(now) }),
+          ...points.filter((point) => isAt(point, now)).map(({ message }) => message),
+          ...waits.map(({ wordings }) => wordings[0]),
         ].join('. '),
       },
-      tag('path', { key: 'rest', class: 'rest', d: `M${left} ${lineY}H${right}` }),
-      tag('path', { key: 'line', class: 'line', d: `M${left} ${lineY}H${x(now)}` }),
+      drawBar('rest', left, right, TRACK),
+      drawBar('passed', left, x(now), TRACK),
       tag(
         'g',
-        { key: 'visitors', class: 'visitors' },
-        drawVisitorMarks(failures, axis, lineY - ERROR_HEIGHT / 2, ERROR_HEIGHT),
+        { key: 'waits' },
+        waits.map((wait) => drawBar('wait', x(wait.from), x(wait.to), TRACK)),
+      ),
+      tag(
+        'g',
+        { key: 'errors' },
+        errors.map((period) => drawBar('errors', x(period.from), x(period.to), ERRORS)),
       ),
       prediction
         .filter(isOnAxis)
-        .map(({ at }) => tag('path', { key: `yours ${at}`, class: 'yours', d: `M${x(at)} ${lineY - 8}v16` })),
-      tag('g', { key: 'above', class: 'labels' }, placeLabels(upperLabels, [lineY - 11], left, right)),
-      tag('g', { key: 'below', class: 'labels' }, placeLabels(lowerLabels, [lineY + 21], left, right)),
-      tag('path', { key: 'head', class: 'playhead', d: `M${x(now)} ${lineY - 5}v10` }),
-      acts.map(({ at, message }) =>
-        tag(
-          'circle',
-          { key: `act ${at}`, class: 'act', cx: x(at), cy: lineY, r: 5, 'data-at': at },
-          tag('title', { lang: 'en' }, message),
+        .map(({ at }) =>
+          tag('path', { key: `yours ${at}`, class: 'yours', d: `M${x(at)} ${TRACK.y - 2}v24` }),
         ),
-      ),
+      tag('g', { key: 'names' }, placeLabels(names, [NAMES_Y], 0, width)),
+      tag('g', { key: 'notes' }, placeLabels(notes, [NOTES_Y], 0, width)),
       points.map((point) =>
-        tag(
-          'circle',
-          {
-            key: `point ${point.number}`,
-            class: classes(
-              'point',
-              `tone-${EVENTS[point.event]?.tone ?? 'plain'}`,
-              isAt(point, now) && 'here',
-            ),
-            cx: x(point.at),
-            cy: lineY,
-            r: 6,
-            'data-at': point.at,
-          },
-          tag('title', { lang: 'en' }, point.message),
-        ),
+        drawMark(`point ${point.number}`, classes('point', isBound(point) && 'bound'), point, axis),
+      ),
+      acts.map((act) => drawMark(`act ${act.at}`, 'act', act, axis)),
+      tag(
+        'g',
+        { key: 'head', class: 'playhead', transform: `translate(${x(now)} ${MIDDLE})` },
+        tag('circle', { r: HANDLE_RADIUS }),
+        tag('path', { d: 'M-2.5 -3l-3 3 3 3M2.5 -3l3 3-3 3' }),
       ),
     ),
   ];
 }
+
+/**
+ * A bar with round ends, from one x to another.
+ *
+ * @type {(kind: string, left: number, right: number, row: {y: number, height: number}) => Tree}
+ */
+function drawBar(kind, left, right, { y, height }) {
+  const width = Math.max(right - left, ERRORS.height);
+  return tag('rect', { class: kind, x: left, y, width, height, rx: Math.min(width, height) / 2 });
+}
+
+/**
+ * The dot of an action or a turning point. A click near it goes there.
+ *
+ * @type {(key: string, kind: string, mark: {at: number, message: string}, axis: Axis) => Tree}
+ */
+const drawMark = (key, kind, { at, message }, axis) =>
+  tag(
+    'circle',
+    { key, class: kind, cx: positionOf(axis, at), cy: MIDDLE, r: kind === 'act' ? 7 : 2, 'data-at': at },
+    tag('title', { lang: 'en' }, message),
+  );
 
 /** @param {Options} options */
 const findShownBranch = ({ branch = 'A', branches = [] }) => branches.find(({ letter }) => letter === branch);

@@ -1,5 +1,5 @@
 /** Running timers: a bar with the owner, the time left, and a sentence that starts with "Then". Pure. */
-import { inSeconds } from '../../shared/format.js';
+import { formatDuration } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { tag } from '../../shared/tag.js';
 import { isTimer, listTimers } from '../projection/timers.js';
@@ -126,7 +126,7 @@ function drawTimer(key, timer, now, mayAct) {
             disabled: !mayAct,
             title: t('Go to its end'),
           },
-          t('ended {time} ago', { time: inSeconds(-timeLeft) }),
+          t('ended {time} ago', { time: formatDuration(-timeLeft) }),
         )
       : tag(
           'button',
@@ -137,7 +137,7 @@ function drawTimer(key, timer, now, mayAct) {
             disabled: !mayAct,
             title: t('Run to its end'),
           },
-          inSeconds(timeLeft),
+          formatDuration(timeLeft),
         ),
     timeLeft >= 0 &&
       tag(

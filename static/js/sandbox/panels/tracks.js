@@ -9,15 +9,19 @@ import { positionOf } from './axis.js';
 
 /** @import { Branch } from '../../shared/protocol.js' */
 /** @import { Projection } from '../projection/projection.js' */
+/** @import { Clock } from '../projection/instants.js' */
+/** @import { Page } from '../state/page.js' */
 /** @import { TurningPoint } from '../state/turning_points.js' */
 /** @import { Axis } from './axis.js' */
 
+const ERROR_PAUSE_MAX = 10e6; // microseconds; errors that are no further apart are one bar
 const SINGLE_MARKS_MAX_SPAN = 120e6; // microseconds; on a longer axis, served visitors are a band
 
 /**
  * @typedef {[number, number, number, number]} Run Visitors in a row: instants of the first and the last, how
  *   many were served, how many got an error.
- * @typedef {{acts: {at: number, message: string}[], points: TurningPoint[], visitors: Run[]}} History
+ * @typedef {{acts: {at: number, message: string}[], points: TurningPoint[], visitors: Run[]}} History The
+ *   `points` include the commands.
  */
 
 /**
@@ -28,19 +32,51 @@ const SINGLE_MARKS_MAX_SPAN = 120e6; // microseconds; on a longer axis, served v
 export function collectHistory(projection, { branch, isPast = false } = {}) {
   const { bands = {}, visitors = {} } = projection.tables;
   const recorded = getTracks(branch);
-  /** @type {Map<string, {at: number, message: string}>} */
+  const points = listTurningPoints(projection, isPast ? branch?.turning_points : {});
+  /** @type {Map<number, {at: number, message: string}>} */
   const acts = new Map();
+  // After many commands that only read, the track no longer has the last action.
+  for (const { at, event, message } of points) if (event === 'command') acts.set(at, { at, message });
   for (const [at, , state, message] of [...(recorded.acts?.segments ?? []), ...(bands.acts?.segments ?? [])])
-    if (state === 'act') acts.set(`${at} ${message}`, { at, message });
+    if (state === 'act') acts.set(at, { at, message });
   return {
     acts: [...acts.values()].sort((one, other) => one.at - other.at),
-    points: listTurningPoints(projection, isPast ? branch?.turning_points : {}).filter(
-      ({ event }) => event !== 'command',
-    ),
+    points,
     visitors:
       (isPast && recorded.visitors?.segments) ||
       Object.values(visitors).map(({ start, end, served, failed }) => [start, end, served, failed]),
   };
+}
+
+/**
+ * The clock of a page. While the user drags or jumps, it is that of the target.
+ *
+ * @param {Page} page
+ * @param {number} now
+ * @returns {Clock}
+ */
+export function findClock({ projection, branches, playback, timeline, lessonStart }, now) {
+  const target = timeline.dragAt ?? playback.seekTarget ?? Math.max(now, projection.at);
+  const { acts } = collectHistory(projection, { branch: branches.find(branches.current) });
+  const action = acts.findLast(({ at }) => at <= target);
+  return { start: action?.at ?? timeline.arrival, hasAction: action !== undefined, lessonStart };
+}
+
+/**
+ * The periods in which visitors got errors.
+ *
+ * @param {Run[]} runs
+ */
+export function listErrorPeriods(runs) {
+  /** @type {{from: number, to: number}[]} */
+  const periods = [];
+  for (const [from, to, , failed] of runs) {
+    if (failed === 0) continue;
+    const last = periods.at(-1);
+    if (last && from - last.to <= ERROR_PAUSE_MAX) last.to = to;
+    else periods.push({ from, to });
+  }
+  return periods;
 }
 
 /**

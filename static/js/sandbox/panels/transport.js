@@ -3,7 +3,7 @@ import { ChevronUp, Maximize2, Pause, Play, SkipForward, SquareTerminal } from '
 import { formatNumber, t } from '../../shared/i18n.js';
 import { inlineIcon } from '../../shared/icons.js';
 import { tag } from '../../shared/tag.js';
-import { formatInstant } from '../projection/instants.js';
+import { formatInstant, getClock } from '../projection/instants.js';
 import { countsWholeSeconds } from '../state/playhead.js';
 
 /** @import { IconNode } from 'lucide' */
@@ -21,8 +21,8 @@ export function drawPlayback({ playback, mayTravel, isWorkbench, hasText }) {
   const disabled = !mayTravel;
   return [
     playback.playhead.paused
-      ? iconButton('play', Play, t('Play (Space)'), { key: 'play', disabled })
-      : iconButton('pause', Pause, t('Pause (Space)'), { key: 'play', disabled }),
+      ? iconButton('play', Play, t('Play (Space)'), { key: 'play', class: 'control play', disabled })
+      : iconButton('pause', Pause, t('Pause (Space)'), { key: 'play', class: 'control play', disabled }),
     (isWorkbench || !hasText) &&
       tag(
         'button',
@@ -58,9 +58,11 @@ export const drawTools = (page, now, status) => [
         'data-clock': '',
         'data-at': Math.round(now),
         'data-branch-shown': page.branches.current,
-        'aria-label': t('Cluster time'),
+        'aria-label': t('Time since the last action'),
+        'aria-live': 'off',
+        title: t('Time since the last action'),
       },
-      formatInstant(now, countsWholeSeconds(page.playback.playhead, page.scene.name) ? 0 : 1),
+      formatElapsed(page, now),
     ),
     tag(
       'span',
@@ -73,6 +75,19 @@ export const drawTools = (page, now, status) => [
   page.isWorkbench && !page.isStill && drawTimeMenu(page),
   page.isWorkbench ? drawPanelButton(page) : drawExploreLink(page),
 ];
+
+/**
+ * The time since the last action, or nothing before the first one.
+ *
+ * @param {Page} page
+ * @param {number} now
+ */
+function formatElapsed({ playback, scene }, now) {
+  const { start, hasAction } = getClock();
+  if (!hasAction) return '';
+  const at = Math.max(now, start); // the playhead can be behind the frame with the action
+  return countsWholeSeconds(playback.playhead, scene.name) ? formatInstant(at, 0) : formatInstant(at);
+}
 
 /** @param {Page} page */
 const drawExploreLink = ({ sandboxUrl }) =>

@@ -2,7 +2,7 @@
  * The states of machines, components, nodes and pods as text, both real and as the cluster believes them.
  * Uses the words of Kubernetes where they exist. Pure.
  */
-import { inSeconds } from '../../shared/format.js';
+import { formatDuration } from '../../shared/format.js';
 import { t } from '../../shared/i18n.js';
 import { formatInstant } from './instants.js';
 import { rowOf, rowsOf } from './projection.js';
@@ -128,7 +128,7 @@ function describeRunningComponent(projection, now, row) {
   if (program === 'kubelet') {
     const renewed = rowOf(projection, 'nodes', machine)?.renewed;
     if (!renewed) return word || t('starting');
-    return t('{duration} ago', { duration: inSeconds(Math.max(now - renewed, 0)) });
+    return t('{duration} ago', { duration: formatDuration(Math.max(now - renewed, 0)) });
   }
   if (program === 'runtime') {
     const pods = Object.values(projection.tables.pods ?? {});

@@ -139,12 +139,10 @@ export class Page {
     return wall >= due;
   }
 
-  /**
-   * The instant from which a lesson counts all times, or null on other pages. Until the first command,
-   * the clock has not started.
-   */
-  get clockStart() {
-    return this.variant === 'lesson' ? (this.incidentAt ?? this.firstCommandAt ?? this.projection.at) : null;
+  /** The instant at which the learner began a lesson. Other pages have none. */
+  get lessonStart() {
+    if (this.variant !== 'lesson') return undefined;
+    return this.incidentAt ?? this.firstCommandAt ?? this.projection.at;
   }
 
   /** The URL of the full page of this sandbox, or empty. */

@@ -4,6 +4,8 @@
 export class Timeline {
   /** Whether it shows the whole past, instead of the time since the last command. */
   showsAll = false;
+  /** When the user arrived, at the end of the warm-up. */
+  arrival = 0;
   /** Where the history begins. While a cause is hidden, that is the learner's arrival. */
   begin = 0;
   /**

@@ -157,11 +157,11 @@ test('an ingress policy stays at the receiver', () => {
   }
 });
 
-test('after a failed lookup, the Service and its ready pods are dimmed and not reached', () => {
+test('after a failed lookup, the Service and its ready pods are pale and not reached', () => {
   const { trees, description } = drawPath(LOOKUP_DROPPED);
 
   for (const [, pod] of RULE)
-    assert.match(trees.find(({ key }) => key === `pods/${pod}`).attributes.class, /dimmed/);
+    assert.match(trees.find(({ key }) => key === `pods/${pod}`).attributes.class, /pale/);
   assert.match(description.join(' '), /Service api: not reached\. 3 ready, 0 not ready\./);
 });
 

@@ -3,13 +3,23 @@ import { test } from 'node:test';
 import { overlaps } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { draw } from '../../static/js/sandbox/scenes/objects/index.js';
 import { buildModel } from '../../static/js/sandbox/scenes/objects/model.js';
-import { HEALTHY, NODE_LOST, withTables } from './support.js';
+import { elementsOf, HEALTHY, NODE_LOST, textsOf, withTables } from './support.js';
 
 const WEB = 'workloads/shop/web';
 const [POD, ROW] = Object.entries(HEALTHY.tables.pods).find(([, row]) => row.app === 'web');
 
-const drawn = (projection, focus, width = 960) =>
-  draw({ projection, tables: null, focus, now: projection.at, width, height: 690, viewer: { mayAct: true } });
+const drawn = (projection, focus, width = 960, viewer = {}) =>
+  draw({
+    projection,
+    tables: null,
+    focus,
+    now: projection.at,
+    width,
+    height: 690,
+    viewer: { mayAct: true, ...viewer },
+  });
+const actionsOf = ({ trees }) => trees.map((tree) => tree.attributes['data-act']).filter(Boolean);
+const classesOf = ({ trees }) => elementsOf(trees).map((tree) => tree.attributes.class ?? '');
 const wordsOf = (drawing) => drawing.texts.map(({ text }) => text);
 
 const many = Array.from({ length: 200 }, (_, index) => [`${POD}${index}`, ROW]);
@@ -65,7 +75,7 @@ test('a controller that is switched off is shown, also on a phone', () => {
   assert.ok(wordsOf(drawn(withTables(HEALTHY, { switches }), WEB, 390)).includes('switched off'));
 });
 
-test('the tile of a controller says "controller" at any width', () => {
+test('a controller says "controller" at any width', () => {
   const switches = {
     'controller-manager endpointslice': { process: 'controller-manager', part: 'endpointslice' },
   };
@@ -102,4 +112,50 @@ test('a status that no controller corrects is shown beside the real count', () =
     );
   assert.ok(!showsStatus(HEALTHY));
   assert.ok(showsStatus(withTables(HEALTHY, { components: {} })));
+});
+
+test('what is outside the cast has its details only in a tooltip, until it is selected', () => {
+  const countReady = (viewer) =>
+    wordsOf(drawn(HEALTHY, WEB, 960, viewer)).filter((word) => word === 'Ready').length;
+  const machine = drawn(HEALTHY, WEB, 960, { cast: [] }).trees.find(({ key }) => key === 'machines/worker-1');
+
+  assert.equal(countReady({ cast: null }), 4);
+  assert.equal(countReady({ cast: ['machines/worker-2'] }), 1);
+  assert.equal(countReady({ cast: [], selected: 'machines/worker-2' }), 1);
+  assert.deepEqual(textsOf(machine.children.find((part) => part.tag === 'title')), ['Ready']);
+});
+
+test('the focus counts as cast', () => {
+  const name = `web ${POD.split('-').at(-1)}`;
+
+  assert.ok(wordsOf(drawn(HEALTHY, `pods/${POD}`, 960, { cast: [] })).includes(name));
+  assert.ok(!wordsOf(drawn(HEALTHY, WEB, 960, { cast: [] })).includes(name));
+});
+
+test('a fault is told even outside the cast', () => {
+  assert.ok(wordsOf(drawn(NODE_LOST, WEB, 960, { cast: [] })).includes('no power'));
+});
+
+test('a control that the step offers is on its thing', () => {
+  for (const offer of ['power:off:worker-2', 'program:off:controller-manager', 'scale:shop/web:5'])
+    for (const focus of ['', WEB])
+      assert.ok(actionsOf(drawn(HEALTHY, focus, 960, { cast: [], offer })).includes(offer), offer);
+});
+
+test('the machines show what their runtimes run, whatever the record says', () => {
+  const gone = 'shop/web-5cc768c749-zzzzz';
+  const containers = { gone: { ...ROW, pod: gone, node: 'worker-3', running: 1, has_run: true } };
+  const drawing = drawn(withTables(HEALTHY, { containers }), WEB);
+
+  assert.ok(overlaps(drawing.places[`pods/${gone}`], drawing.places['machines/worker-3']));
+  assert.equal(classesOf(drawing).filter((name) => name === 'hexagon').length, 1);
+});
+
+test('in an incident, no machine has a switch, and nothing is drawn as running', () => {
+  const metrics = { shop: { ...HEALTHY.tables.metrics.shop, hides: true } };
+  const drawing = drawn(withTables(HEALTHY, { metrics }), WEB);
+
+  assert.ok(!actionsOf(drawing).some((action) => /^(power|switch):/.test(action)));
+  assert.ok(!classesOf(drawing).some((name) => /\b(hexagon|is-runs)\b/.test(name)));
+  assert.ok(!wordsOf(drawing).includes('Ready'));
 });

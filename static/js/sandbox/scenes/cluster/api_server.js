@@ -1,11 +1,22 @@
 /** The API server in detail: the stages of one request, the Role that allows it, and earlier requests. */
-import { ArrowLeft, Check, DoorOpen, Link, ScrollText, SquareTerminal, UserRound, X } from 'lucide';
+import { Check, DoorOpen, Link, ScrollText, SquareTerminal, UserRound, X } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { formatInstant } from '../../projection/instants.js';
 import { bottomOf, grid, port, rightOf } from '../kit/boxes.js';
-import { Canvas, widthOf, wrapText } from '../kit/canvas.js';
+import { Canvas, DETAIL, widthOf, wrapText } from '../kit/canvas.js';
+import { drawBadge } from '../kit/hexagons.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
-import { drawArrow, drawCard, drawChip, drawHeading, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
+import { showsNavigation } from '../kit/machines.js';
+import {
+  discOf,
+  drawArrow,
+  drawCard,
+  drawChip,
+  drawHeading,
+  drawProgram,
+  drawTile,
+  LOST_MESSAGE,
+} from '../kit/shapes.js';
 import { drawLevels } from './priority_levels.js';
 import { describeOutcome, shortenUser, buildStages } from './request_stages.js';
 
@@ -61,23 +72,12 @@ export function drawApiServer(input) {
     input.focus === 'api-server/load' && levels.length
       ? drawLevels(canvas, levels, area.y + 22, isNarrow)
       : drawShownRequest(canvas, isNarrow);
-  const backLabel = t('Whole cluster');
+  if (!showsNavigation(canvas)) return canvas.finish(y);
+  const label = t('Caches');
   const corner = isNarrow
     ? [area.x, y + 12]
-    : [rightOf(area) - widthOf(backLabel, { size: 12, bold: true }) - 32, area.y];
-  const button = drawChip(canvas, 'api/back', corner, backLabel, {
-    icon: ArrowLeft,
-    act: 'scene:cluster:',
-    label: backLabel,
-  });
-  const cachesLabel = t('Caches');
-  const left = isNarrow
-    ? rightOf(button) + 8
-    : button.x - widthOf(cachesLabel, { size: 12, bold: true }) - 24;
-  drawChip(canvas, 'api/caches', [left, button.y], cachesLabel, {
-    act: 'scene:cluster:caches',
-    label: cachesLabel,
-  });
+    : [rightOf(area) - widthOf(label, { size: 12, bold: true }) - 16, area.y];
+  const button = drawChip(canvas, 'api/caches', corner, label, { act: 'scene:cluster:caches', label });
   return canvas.finish(Math.max(y, bottomOf(button)));
 }
 
@@ -91,15 +91,18 @@ function drawShownRequest(canvas, isNarrow) {
   const request = input.tables?.request?.shown;
   const access = input.tables?.access?.shown;
   const stages = buildStages(request ?? NO_REQUEST, access);
-  const sender = { ...area, width: isNarrow ? area.width : Math.min(area.width * 0.58, 560), height: 52 };
+  const sender = { ...area, x: area.x + 6, width: isNarrow ? area.width - 6 : area.width - 100, height: 48 };
   drawSender(canvas, request, sender);
-  let y = drawStages(canvas, request, stages, bottomOf(sender) + 26, isNarrow);
+  let y = drawStages(canvas, request, stages, bottomOf(sender) + 24, isNarrow);
+  const from = port(discOf(sender), 'bottom').point;
+  const look = request?.stage === 'connection' ? LOST_MESSAGE : { tone: 'api-server' };
+  if (request) drawArrow(canvas, 'api/send', [from, [from[0], bottomOf(sender) + 24]], look);
   if (request) y = drawAnswer(canvas, request, y + 12);
   const levels = Object.entries(input.tables?.levels ?? {});
   if (levels.length) y = drawLevels(canvas, levels, y + 22, isNarrow);
   if (access && (!(levels.length || canvas.isBare) || request?.stage === 'authorization'))
     y = drawAccess(canvas, access, y + 22, isNarrow);
-  if (isNarrow || bottomOf(area) - y >= 34 + 2 * ROW_HEIGHT)
+  if (showsNavigation(canvas) && (isNarrow || bottomOf(area) - y >= 34 + 2 * ROW_HEIGHT))
     y = drawRequests(canvas, Object.entries(input.tables?.requests ?? {}), request?.key, y + 22, isNarrow);
   return y;
 }
@@ -109,7 +112,7 @@ function drawSender(canvas, request, box) {
   if (!request) {
     const title = t('No request yet');
     const detail = t('Run a kubectl command to follow it here.');
-    drawTile(canvas, 'api/sender', box, { icon: SquareTerminal, tone: 'you', title, detail, aliases: [] });
+    drawProgram(canvas, 'api/sender', box, { icon: SquareTerminal, tone: 'you', title, detail, aliases: [] });
     canvas.describe(title);
     return;
   }
@@ -123,7 +126,7 @@ function drawSender(canvas, request, box) {
   const origin = request.namespace
     ? t('from {sender}, in the namespace {namespace}', { sender: name, namespace: request.namespace })
     : t('from {sender}', { sender: name });
-  drawTile(canvas, 'api/sender', box, {
+  drawProgram(canvas, 'api/sender', box, {
     icon: component?.icon ?? SquareTerminal,
     tone: component ? program : 'you',
     title: [action, `${request.verb} ${request.resource}`],
@@ -188,19 +191,10 @@ function drawStages(canvas, request, stages, top, isNarrow) {
     aliases: ['components/*/api-server'],
   };
   drawCard(canvas, 'api/server', frame, { ...look, layer: 'back' }, () => [
-    icon(DoorOpen, 12, 12, 18),
-    canvas.text(38, 21, 'API server', { size: 15, bold: true }),
+    drawBadge([30, 21], 16, { tone: 'api-server', shape: DoorOpen }),
+    canvas.text(53, 21, 'API server', { size: 15, bold: true, color: 'tone' }),
     host && canvas.text(frame.width - 12, 21, host, { size: 12, color: 'soft', anchor: 'end' }),
   ]);
-  if (request) {
-    const x = area.x + 146;
-    const isLost = request.stage === 'connection';
-    const points = [
-      [x, top - 26],
-      [x, isLost ? top : boxes[0].y],
-    ];
-    drawArrow(canvas, 'api/send', points, isLost ? LOST_MESSAGE : { tone: 'api-server' });
-  }
   stages.forEach((stage, index) => {
     const { state } = stage;
     const box = boxes[index];
@@ -212,7 +206,7 @@ function drawStages(canvas, request, stages, top, isNarrow) {
       canvas,
       `api/stages/${index}`,
       box,
-      { tone, className, aliases, dimmed: Boolean(request) && isBrief(index) },
+      { tone, className, aliases, pale: Boolean(request) && isBrief(index) },
       () => [
         icon(state === 'passed' ? Check : state === 'refused' ? X : stage.icon, 9, 10, 17),
         canvas.text(31, 19, stage.name, { size: 14, bold: true, width: box.width - 34 }),
@@ -222,7 +216,11 @@ function drawStages(canvas, request, stages, top, isNarrow) {
               color: 'soft',
               anchor: 'end',
             })
-          : canvas.text(10, 40, stage.question, { size: 12, color: 'soft', width: box.width - 14 }),
+          : canvas.text(10, 40, stage.question, {
+              ...DETAIL,
+              isDetail: canvas.hasCast,
+              width: box.width - 14,
+            }),
         ...(isNarrow && isBrief(index) ? [] : lines[index]).map(({ text, isFirst }, line) =>
           canvas.text(10, (isNarrow ? 40 : 66) + line * LINE_HEIGHT, text, {
             size: isFirst && widthOf(text, { bold: true }) <= box.width - 14 ? 13 : 12,
@@ -295,7 +293,7 @@ function drawAccess(canvas, access, y, isNarrow) {
       icon: UserRound,
       exists: true,
       title: listTitles([isAccount ? 'ServiceAccount' : 'User', shortenUser(user)]),
-      detail: [user, shortenUser(user)],
+      detail: user === shortenUser(user) ? '' : [user, ''],
     },
     binding
       ? { icon: Link, exists: true, title: listTitles(binding), detail: t('gives the role to this user') }
@@ -367,7 +365,11 @@ function drawRequests(canvas, requests, shownKey, y, isNarrow) {
       canvas,
       `api/requests/${key}`,
       box,
-      { ...options, tone: toneOf(request), className: key === shownKey ? 'outlined' : '' },
+      {
+        ...options,
+        tone: toneOf(request),
+        className: key === shownKey ? 'outlined' : '',
+      },
       () => [
         hasUser && canvas.text(10, 13, formatInstant(request.at), { size: 12, color: 'soft' }),
         hasUser &&

@@ -1,11 +1,10 @@
 /** The stored pods, and the copies that components keep. */
-import { ArrowLeft } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { rowsOf } from '../../projection/projection.js';
 import { bottomOf, curve, grid, inset, port } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
-import { drawArrow, drawCard, drawChip } from '../kit/shapes.js';
+import { drawArrow, drawCard } from '../kit/shapes.js';
 
 /** @import { CacheTables } from '../../../shared/protocol.js' */
 /** @import { OpenBox } from '../kit/boxes.js' */
@@ -48,7 +47,7 @@ const measureListHeight = ({ lines, more }) =>
 /** @type {(canvas: Canvas, list: PodList, place: OpenBox) => void} */
 function drawList(canvas, list, place) {
   const { address, detail, lines, more } = list;
-  drawComponent(canvas, address, { ...place, height: TILE_HEIGHT }, { detail });
+  drawComponent(canvas, address, { ...place, height: TILE_HEIGHT }, { detail, active: true }); // it is the title of the list
   const top = place.y + TILE_HEIGHT + 6;
   lines.forEach(({ key, note, tone }, index) => {
     const box = { ...place, y: top + index * ROW_HEIGHT, height: ROW_HEIGHT - 4 };
@@ -112,7 +111,7 @@ export function drawCaches(input) {
     width,
     height: measureListHeight(stored) + 16,
   };
-  drawCard(canvas, 'caches/stored', top, { layer: 'back', tone: 'api-server', className: 'outlined' });
+  drawCard(canvas, 'caches/stored', top, { layer: 'back', tone: 'etcd', className: 'record' });
   drawList(canvas, stored, inset(top, 10));
 
   const hosts = groupListsByMachine(tables);
@@ -151,10 +150,5 @@ export function drawCaches(input) {
     const point = [box.x + box.width / 2 + 18, box.y - 12];
     canvas.label(`caches/watch/${host}/label`, point, word, { size: 12, bold: true, color: 'tone', tone });
   });
-  const backLabel = t('Whole cluster');
-  const bottom = bottomOf(cells.at(-1) ?? top);
-  const corner = [area.x, isNarrow ? bottom + 12 : area.y];
-  const options = { icon: ArrowLeft, act: 'scene:cluster:', label: backLabel };
-  const button = drawChip(canvas, 'caches/back', corner, backLabel, options);
-  return canvas.finish(Math.max(bottom, bottomOf(button)));
+  return canvas.finish(bottomOf(cells.at(-1) ?? top));
 }

@@ -3,7 +3,7 @@ import { t } from '../../../shared/i18n.js';
 import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { bottomOf, clamp, port } from '../kit/boxes.js';
 import { drawComponent } from '../kit/machines.js';
-import { drawArrow, drawCard } from '../kit/shapes.js';
+import { discOf, drawArrow, drawCard } from '../kit/shapes.js';
 import { listShortNames, translateVerb } from './model.js';
 
 /** @import { RevisionRow } from '../../../shared/protocol.js' */
@@ -47,8 +47,9 @@ export function drawHistory(canvas, { members: [{ name }], revisions = {} }, are
     }),
   );
   const unread = rows.filter((row) => row.unread).length;
-  const watcher = { x: box.x, y: bottomOf(box) + WATCHER_HEIGHT - 56, width: 200, height: 56 };
-  const path = [[port(watcher, 'top').point[0], bottomOf(box)], port(watcher, 'top').point];
+  const watcher = { x: box.x + PAD, y: bottomOf(box) + WATCHER_HEIGHT - 56, width: 200, height: 56 };
+  const tip = port(discOf(watcher), 'top').point;
+  const path = [[tip[0], bottomOf(box)], tip];
   drawComponent(canvas, `${name}/scheduler`, watcher, { detail: t('reads changes in order') });
   drawArrow(canvas, 'etcd/watch', path, { tone: unread ? 'wait' : 'scheduler', dashed: unread > 0 });
   const text = unread
@@ -83,8 +84,12 @@ function drawRevision(canvas, row, box) {
   canvas.shape(`etcd/revision/${row.revision}`, box, options, () => [
     tag('rect', { class: 'frame', width: box.width, height: box.height, rx: 7 }),
     canvas.text(10, y, String(row.revision), { bold: true, color: 'tone' }),
-    canvas.text(54, y, verb, { size: 12, bold: true }),
-    canvas.text(120, y, names, { size: 12, mono: true, width: box.width - (unread ? 178 : 128) }),
+    canvas.text(
+      54,
+      y,
+      names.map((name) => `${verb} ${name}`),
+      { size: 12, mono: true, width: box.width - (unread ? 112 : 62) },
+    ),
     unread &&
       canvas.text(box.width - 8, y, t('unread'), { size: 12, bold: true, color: 'tone', anchor: 'end' }),
   ]);

@@ -1,7 +1,7 @@
 /** The etcd scene: the members in a ring, whether they have a majority, and their logs. It has no focus. */
 import { Canvas } from '../kit/canvas.js';
 import { drawHistory } from './history.js';
-import { drawFiles, drawLogs, logsHeight } from './logs.js';
+import { drawFiles, drawLogs, filesHeight, logsHeight } from './logs.js';
 import { buildModel } from './model.js';
 import { drawRing } from './ring.js';
 import { drawDatabase, drawMajority, drawSnapshot } from './status.js';
@@ -31,7 +31,8 @@ export function draw(input) {
     }
     return y;
   };
-  const lowerHeight = logsHeight(canvas, model.members.length);
+  const count = model.members.length;
+  const lowerHeight = model.entries ? logsHeight(canvas, count) : filesHeight(canvas, count);
   // A small picture has no room for the logs and the database, unless they are its subject.
   const isSmall = canvas.isBare && !model.status.alarm;
   const isAbridged = isSmall && !isWide;
@@ -44,7 +45,9 @@ export function draw(input) {
     if (model.status.quota) return drawFiles(canvas, model, box) + GAP;
     return y;
   };
-  const hasDatabase = !isAbridged && !(canvas.isCompact && model.snapshot);
+  const isAboutSize = Boolean(model.status.alarm) || !(model.entries || model.revisions);
+  const hasDatabase =
+    (isAboutSize || !canvas.hasCast) && !isAbridged && !(canvas.isCompact && model.snapshot);
   const cards = hasDatabase ? [drawDatabase, drawSnapshot] : [drawSnapshot];
   if (isAbridged && model.revisions && model.status.leader && !model.snapshot)
     return canvas.finish(drawHistory(canvas, model, area));

@@ -1,8 +1,10 @@
 /** Beneath the ring: the log of each member, or its database file where the logs are not known. */
+import { Check, Hourglass, X } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { bottomOf } from '../kit/boxes.js';
-import { SOFT, widthOf } from '../kit/canvas.js';
+import { DETAIL, SOFT, TONED, widthOf } from '../kit/canvas.js';
+import { icon } from '../kit/icons.js';
 import { drawCard } from '../kit/shapes.js';
 import { formatBytes, listShortNames, translateVerb } from './model.js';
 
@@ -13,20 +15,29 @@ import { formatBytes, listShortNames, translateVerb } from './model.js';
 
 const PAD = 14;
 const HEADER_HEIGHT = 54;
+const PALE_HEADER_HEIGHT = 36;
+const PALE_ROW_HEIGHT = 26;
 const NAMES_WIDTH = 44; // px for the names of the members
 const CELL_WIDTH = 142; // at least
 
 const LOOKS = {
-  committed: { tone: 'etcd', className: '', name: t('committed') },
-  held: { tone: 'wait', className: 'dashed', name: t('not committed') },
-  replaced: { tone: 'fail', className: 'dashed', name: t('will be replaced') },
+  committed: { tone: 'etcd', className: '', icon: Check, name: t('committed') },
+  held: { tone: 'wait', className: 'dashed', icon: Hourglass, name: t('not committed') },
+  replaced: { tone: 'fail', className: 'dashed', icon: X, name: t('will be replaced') },
 };
+
+/** @param {Canvas} canvas */
+const areLogsPale = (canvas) => !canvas.isInCast('logs/etcd') && !canvas.isNamed('logs/etcd');
 
 /** @type {(canvas: Canvas, count: number) => number} */
 const rowHeight = ({ isCompact }, count) => (isCompact || count > 3 ? 37 : 42);
 
 /** @type {(canvas: Canvas, count: number) => number} */
-export const logsHeight = (canvas, count) => HEADER_HEIGHT + count * rowHeight(canvas, count) + 6;
+export const filesHeight = (canvas, count) => HEADER_HEIGHT + count * rowHeight(canvas, count) + 6;
+
+/** @type {(canvas: Canvas, count: number) => number} */
+export const logsHeight = (canvas, count) =>
+  areLogsPale(canvas) ? PALE_HEADER_HEIGHT + count * PALE_ROW_HEIGHT + 6 : filesHeight(canvas, count);
 
 /**
  * The alternative texts for the two lines of an entry.
@@ -59,20 +70,42 @@ export function drawLogs(canvas, { members, entries = {} }, box) {
   const step = room / columns;
   const allIndexes = new Set(Object.values(entries).map((entry) => entry.index));
   const indexes = [...allIndexes].sort((a, b) => a - b).slice(-columns);
-  const height = rowHeight(canvas, members.length);
+  const pale = areLogsPale(canvas);
+  const height = pale ? PALE_ROW_HEIGHT : rowHeight(canvas, members.length);
+  const top = pale ? PALE_HEADER_HEIGHT : HEADER_HEIGHT;
   const title = canvas.isPhone ? t('The logs') : t("Each member's log of writes");
   const note = [t('newest on the right; without Lease renewals and Events'), t('without Leases, Events')];
   const noteLeft = PAD + widthOf(title, { size: 14, bold: true }) + 10;
-  const hasLegend = box.width >= 800;
-  drawCard(canvas, 'etcd/logs', box, { layer: 'back', aliases: ['logs/etcd'] }, () => [
+
+  const hasLegend = box.width >= 800 && !pale;
+  /**
+   * In a step, a write that all logs agree on is named once, above its column.
+   *
+   * @param {number} index
+   */
+  const findSharedEntry = (index) => {
+    const variants = Object.values(entries).filter((entry) => entry.index === index);
+    return canvas.hasCast && variants.length === 1 ? variants[0] : null;
+  };
+  /** @param {number} index */
+  const listHeadings = (index) => {
+    const entry = findSharedEntry(index);
+    if (!entry) return t('entry {index}', { index });
+    const [first, second] = describeEntry(entry);
+    return [...second.map((name) => `${first[0]} ${name}`), ...first];
+  };
+  drawCard(canvas, 'etcd/logs', box, { layer: 'back', aliases: ['logs/etcd'], pale }, () => [
     canvas.text(PAD, 20, title, { size: 14, bold: true }),
-    canvas.text(noteLeft, 20, note, { ...SOFT, width: box.width - noteLeft - PAD }),
+    canvas.text(noteLeft, 20, note, { ...DETAIL, width: box.width - noteLeft - PAD }),
     hasLegend && drawLegend(canvas, box.width - PAD),
     indexes.map((index, column) =>
-      canvas.text(PAD + NAMES_WIDTH + column * step + 8, 43, t('entry {index}', { index }), SOFT),
+      canvas.text(PAD + NAMES_WIDTH + column * step + 8, 43, listHeadings(index), {
+        ...DETAIL,
+        width: step - 12,
+      }),
     ),
     members.map((member, row) => {
-      const y = HEADER_HEIGHT + (row + 0.5) * height - 2;
+      const y = top + (row + 0.5) * height - 2;
       return tag(
         'g',
         {},
@@ -94,9 +127,13 @@ export function drawLogs(canvas, { members, entries = {} }, box) {
   members.forEach((member, row) => {
     const phrases = indexes.map((index, column) => {
       const key = member.log?.find((entryKey) => entries[entryKey]?.index === index);
-      const [x, y] = [box.x + PAD + NAMES_WIDTH + column * step, box.y + HEADER_HEIGHT + row * height];
+      const [x, y] = [box.x + PAD + NAMES_WIDTH + column * step, box.y + top + row * height];
       const place = { x, y, width: Math.floor(step - 5), height: height - 4 };
-      if (key) return drawEntry(canvas, member, key, entries[key], place);
+      if (key)
+        return drawEntry(canvas, member, key, entries[key], {
+          ...place,
+          pale: pale || Boolean(findSharedEntry(index)),
+        });
       drawCard(canvas, `etcd/gap/${member.name}/${index}`, place, { className: 'gap', radius: 7 }, () => [
         canvas.text(8, place.height / 2, t('missing'), SOFT),
       ]);
@@ -124,9 +161,10 @@ function drawLegend(canvas, right) {
 /**
  * Draws an entry, and returns its text description.
  *
- * @type {(canvas: Canvas, member: Member, key: string, entry: LogEntryRow | LogWriteRow, box: Box) => string}
+ * @type {(canvas: Canvas, member: Member, key: string, entry: LogEntryRow | LogWriteRow,
+ *   place: Box & {pale: boolean}) => string}
  */
-function drawEntry(canvas, member, key, entry, box) {
+function drawEntry(canvas, member, key, entry, { pale, ...box }) {
   let look = LOOKS.held;
   if (member.replaced?.includes(key)) look = LOOKS.replaced;
   else if (entry.index <= (member.commit ?? 0)) look = LOOKS.committed;
@@ -137,13 +175,16 @@ function drawEntry(canvas, member, key, entry, box) {
     className: classes('entry', look.className),
     reference: entry.change ? `change/${entry.change}` : undefined,
     label: joinLabel(label, member.name),
+    pale,
     radius: 7,
   };
   const width = box.width - 12;
+  const isTall = box.height > PALE_ROW_HEIGHT;
   canvas.shape(`etcd/entry/${member.name}/${key}`, box, options, () => [
     tag('rect', { class: 'frame', width: box.width, height: box.height, rx: 7 }),
-    canvas.text(8, box.height / 2 - 7.5, first, { size: 12, bold: true, color: 'tone', width }),
-    canvas.text(8, box.height / 2 + 7.5, second, { size: 12, width }),
+    canvas.text(8, box.height / 2 - (isTall ? 7.5 : 0), first, { ...TONED, width, isDetail: true }),
+    isTall && canvas.text(8, box.height / 2 + 7.5, second, { size: 12, width, isDetail: true }),
+    canvas.isPale && icon(look.icon, 8, box.height / 2 - 8, 16),
   ]);
   if ('kind' in entry && entry.kind === 'Pod') canvas.places[`pods/${entry.key}`] ??= box;
   return label;

@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n.js';
 import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { rowOf } from '../../projection/projection.js';
 import { bottomOf, clamp, port } from '../kit/boxes.js';
+import { drawOfferedSwitch } from '../kit/controls.js';
 import { icon } from '../kit/icons.js';
 import { drawComponent, drawMachine, formatZone } from '../kit/machines.js';
 import { isCandidate } from './model.js';
@@ -41,37 +42,41 @@ export function drawMember(canvas, model, member, box, showsZone) {
   const options = {
     tone: look.tone,
     reference: `components/${name}/etcd`,
-    aliases: isFull ? [] : [`components/${name}/api-server`], // the API server has no separate tile
+    aliases: isFull ? [] : [`components/${name}/api-server`], // the API server has no shape of its own
     label: sentence,
-    className: classes('member', member.state === 'off' && 'unpowered', look.isActive && 'active'),
+    className: classes('program', member.state === 'off' && 'unpowered'),
+    pale: look.tone === 'etcd' && !canvas.isInCast(`components/${name}/etcd`),
   };
-  const radius = isFull ? 34 : 22;
-  const left = 2 * radius + (isFull ? 20 : 14);
+  const radius = isFull ? 34 : 24;
+  const left = 2 * radius + (isFull ? 20 : 10);
   const width = etcdBox.width - left - 6;
   const lines = isFull ? look.lines : [[term], look.lines[0] ?? []].filter((line) => line[0]);
-  const top = etcdBox.height / 2 - lines.length * 9.5;
+  /** The middle of the title, which depends on whether the lines below it are drawn. */
+  const findTop = () => etcdBox.height / 2 - (canvas.isPale ? 0 : lines.length * 9.5);
   canvas.shape(`components/${name}/etcd`, etcdBox, options, () => [
     tag('rect', { class: 'frame', width: etcdBox.width, height: etcdBox.height, rx: 10 }),
-    drawDial(canvas, [radius + (isFull ? 9 : 7), etcdBox.height / 2], radius, look),
+    drawDial(canvas, [radius + (isFull ? 9 : 2), etcdBox.height / 2], radius, look),
     canvas.text(
       left,
-      top,
+      findTop(),
       isFull && term ? [...look.title.map((title) => `${title}, ${term}`), ...look.title] : look.title,
       {
-        size: isFull ? 15 : 13,
+        size: isFull ? 15 : 14,
         bold: true,
         width,
       },
     ),
     lines.map((line, index) =>
-      canvas.text(left, top + 20 + index * 18, line, {
+      canvas.text(left, findTop() + 20 + index * 18, line, {
         size: 12,
+        isDetail: true,
         color: line === look.lines[0] ? 'tone' : 'soft',
         bold: isFull && index === 0,
         width,
       }),
     ),
   ]);
+  drawOfferedSwitch(canvas, `${name}/etcd`, [etcdBox.x + radius + 2, bottomOf(etcdBox) - 8]);
   canvas.describe(`${sentence}.`);
   if (!isFull) return;
   const server = { ...room, y: bottomOf(etcdBox) + 6, height: API_SERVER_HEIGHT };

@@ -7,6 +7,7 @@
 import { matchesReference } from '../../../shared/references.js';
 import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { computeBoundingBox, edgesOf, overlaps } from './boxes.js';
+import { findLearnerProgram } from './roles.js';
 import { pickLabel, textWidth } from './text.js';
 
 /** @import { Attributes, Content, Tree } from '../../../shared/tag.js' */
@@ -25,18 +26,19 @@ import { pickLabel, textWidth } from './text.js';
  * @property {TextColor} [color]
  * @property {'start' | 'middle' | 'end'} [anchor]
  * @property {number} [width] The available width in px.
+ * @property {boolean} [isDetail] Whether a pale shape has it only in its tooltip.
  */
 
 /**
  * @typedef {object} ShapeOptions
- * @property {'back' | 'lines' | 'front'} [layer] Cards that contain other shapes are at the back.
+ * @property {keyof Canvas['layers']} [layer] Cards that contain other shapes are at the back.
  * @property {string} [tone] A component, "app1" to "app8", "you", "ok", "wait", "fail" or "plain".
  * @property {string} [className]
  * @property {string} [reference] Makes it selectable. Selecting it shows its causes.
  * @property {string[]} [aliases] Other references that it represents.
  * @property {string} [act] Makes it a button with this action, such as "scene:node:pods/shop/web-x".
  * @property {string} [label] For screen readers. Required for selectable shapes and buttons.
- * @property {boolean} [dimmed] Whether it is outside the focus of the scene.
+ * @property {boolean} [pale] Whether it is outside the cast. What is marked or selected is never pale.
  * @property {string} [motion] How it appears; see shared/motion.js.
  * @property {number} [radius]
  * @property {Attributes} [attributes]
@@ -48,6 +50,8 @@ const MONO_WIDTH = 0.6; // em
 
 /** @type {TextStyle} */
 export const SOFT = { size: 12, color: 'soft' };
+/** @type {TextStyle} */
+export const DETAIL = { ...SOFT, isDetail: true };
 /** @type {TextStyle} */
 export const TONED = { size: 12, bold: true, color: 'tone' };
 
@@ -99,8 +103,8 @@ export function wrapText(text, style) {
 }
 
 export class Canvas {
-  /** @type {Record<'back' | 'lines' | 'front', Tree[]>} */
-  layers = { back: [], lines: [], front: [] };
+  /** @type {Record<'ground' | 'back' | 'lines' | 'front', Tree[]>} */
+  layers = { ground: [], back: [], lines: [], front: [] };
   /** @type {Drawing['places']} */
   places = {};
   /**
@@ -131,11 +135,21 @@ export class Canvas {
   isDark = false;
   /** The origin of the shape that is being built. */
   #origin = [0, 0];
+  /** Whether the shape that is being built is pale. */
+  isPale = false;
+  /**
+   * The details that it leaves out.
+   *
+   * @type {string[]}
+   */
+  #omitted = [];
 
   /** @param {Input} input */
   constructor(input) {
     this.input = input;
     this.isPhone = input.width < PHONE_BELOW;
+    /** Whether a step has chosen what to show. Who does the work of a component needs to see everything. */
+    this.hasCast = Boolean(input.viewer.cast) && !findLearnerProgram(input);
     const { compactness = 0 } = input;
     /** Shapes are smaller and closer together. */
     this.isCompact = compactness >= 1;
@@ -163,7 +177,12 @@ export class Canvas {
     const isButton = Boolean(reference || act);
     const { width, height } = box;
     this.#origin = [box.x, box.y];
+    const isPale = Boolean(options.pale) && !Object.values(marks).some(Boolean);
+    this.isPale = isPale;
+    this.#omitted = [];
     const parts = flattenParts(content());
+    if (this.#omitted.length) parts.push(tag('title', { key: 'details' }, joinLabel(...this.#omitted)));
+    this.isPale = false;
     this.#origin = [0, 0];
     for (const name of references) this.places[name] ??= box;
     this.occupied.push(...(layer === 'front' ? [box] : edgesOf(box)));
@@ -178,7 +197,7 @@ export class Canvas {
         options.tone && `tone-${options.tone}`,
         isButton && 'thing',
         this.isDark && 'unpowered',
-        options.dimmed && !marks.named && !marks.lit && !marks.pick && 'dimmed',
+        isPale && 'pale',
         marks.selected && 'selected',
         marks.lit && 'lit',
         marks.named && 'named',
@@ -212,14 +231,15 @@ export class Canvas {
   }
 
   /**
-   * Whether the step is about a thing, or the user points at it. Without a cast, that holds for all things.
+   * Whether the step or the scene is about a thing, or the user points at it. Without a cast, that holds for
+   * all things.
    *
    * @param {...string} references Those of the thing.
    */
   isInCast(...references) {
+    if (!this.hasCast) return true;
     const { cast, selected, highlighted, picks } = this.input.viewer;
-    if (!cast) return true;
-    const patterns = [...cast, ...(picks?.among ?? []), selected, highlighted];
+    const patterns = [...(cast ?? []), ...(picks?.among ?? []), selected, highlighted, this.input.focus];
     return patterns.some((pattern) => references.some((reference) => matchesReference(pattern, reference)));
   }
 
@@ -254,6 +274,10 @@ export class Canvas {
     const { size = 13, anchor = 'start', color = 'ink' } = style;
     const text = fitText(wordings, style);
     if (!text) return null;
+    if (style.isDetail && this.isPale) {
+      this.#omitted.push([wordings].flat()[0]);
+      return null;
+    }
     const width = widthOf(text, style);
     const left = x - { start: 0, middle: width / 2, end: width }[anchor];
     this.texts.push({
@@ -336,7 +360,7 @@ export class Canvas {
       return { ...flow, covers: this.#foreground.filter((box) => box.width > 0 && overlaps(box, bounds)) };
     });
     return {
-      trees: [...layers.back, ...layers.lines, ...layers.front],
+      trees: [...layers.ground, ...layers.back, ...layers.lines, ...layers.front],
       height: Math.ceil(bottom + this.area.x / 2),
       places: { ...this.fallbackPlaces, ...this.places },
       texts,

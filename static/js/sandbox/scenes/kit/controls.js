@@ -2,7 +2,7 @@
 import { Minus, Plus } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { classes, tag } from '../../../shared/tag.js';
-import { icon } from './icons.js';
+import { COMPONENTS, icon } from './icons.js';
 
 /** @import { Box, Point } from './boxes.js' */
 /** @import { Canvas } from './canvas.js' */
@@ -51,6 +51,22 @@ export function drawPowerSwitch(canvas, machine, centre, { isOn, width }) {
     : t('Restore the power of {machine}', { machine });
   const action = `power:${isOn ? 'off' : 'on'}:${machine}`;
   drawSwitch(canvas, machine, centre, { isOn, action, label, width });
+}
+
+/**
+ * The switch of a component, if the step asks for it.
+ *
+ * @param {Canvas} canvas
+ * @param {string} address Such as "worker-2/kubelet".
+ * @param {Point} centre
+ */
+export function drawOfferedSwitch(canvas, address, centre) {
+  const action = canvas.input.viewer.offer ?? '';
+  const [verb, direction, program, machine = address.split('/')[0]] = action.split(':');
+  if (verb !== 'program' || `${machine}/${program}` !== address) return;
+  const { name } = COMPONENTS[program];
+  const label = direction === 'off' ? t('Stop {name}', { name }) : t('Start {name}', { name });
+  drawSwitch(canvas, address, centre, { isOn: direction === 'off', action, label, width: 32 });
 }
 
 /**

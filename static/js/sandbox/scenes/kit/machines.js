@@ -1,14 +1,15 @@
 /** Machines and the components that run on them. */
-import { CircleOff, Crown, Power, Server, Snowflake, Unplug, ZapOff } from 'lucide';
+import { Snowflake, Unplug, ZapOff } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { byName } from '../../../shared/references.js';
-import { classes, joinLabel, tag } from '../../../shared/tag.js';
+import { classes, joinLabel } from '../../../shared/tag.js';
 import { rowOf, rowsOf } from '../../projection/projection.js';
 import { describeStoppedComponent, componentState, machineState } from '../../projection/states.js';
 import { rightOf } from './boxes.js';
 import { widthOf } from './canvas.js';
+import { drawOfferedSwitch, drawPowerSwitch } from './controls.js';
 import { COMPONENTS, icon } from './icons.js';
-import { drawCard, drawTile } from './shapes.js';
+import { discOf, drawCard, drawProgram } from './shapes.js';
 
 /** @import { MachineRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../projection/projection.js' */
@@ -17,6 +18,7 @@ import { drawCard, drawTile } from './shapes.js';
 
 export const MACHINE_HEADER = 40; // px
 export const MACHINE_PADDING = 10;
+const SWITCH_WIDTH = 32;
 
 /** @type {MachineRow} */
 const UNKNOWN_MACHINE = {
@@ -61,7 +63,22 @@ export const hostsOf = (projection) => [
 ];
 
 /**
- * A machine: a card with its name, its state and its power button. Without power it is dark, and so is its
+ * Whether an incident hides the true state of all machines.
+ *
+ * @param {Projection} projection
+ */
+export const hidesMachines = (projection) => Boolean(rowOf(projection, 'metrics', 'shop')?.hides);
+
+/**
+ * Whether a scene has buttons that lead to other subjects. A step has chosen its subject, except in an
+ * incident, where the learner has to search.
+ *
+ * @param {Canvas} canvas
+ */
+export const showsNavigation = ({ hasCast, input }) => !hasCast || hidesMachines(input.projection);
+
+/**
+ * A machine: a card with its name, its state and its switch. Without power it is dark, and so is its
  * content. Returns the box for its content.
  *
  * @param {Canvas} canvas
@@ -74,35 +91,46 @@ export function drawMachine(canvas, name, box, options = {}) {
   const { projection, viewer } = canvas.input;
   const row = machineRow(projection, name);
   const { label, lost, faults, isHealthy, hasNode } = machineState(projection, name, row);
-  const hasIcon = box.width >= (isHealthy ? 170 : 204);
+  const isHidden = hidesMachines(projection);
+  const hasSwitch = viewer.mayAct && !isHidden;
+  const hasIcon = lost && box.width >= 220;
   const left = hasIcon ? 36 : MACHINE_PADDING;
-  const right = box.width - (viewer.mayAct ? 34 : MACHINE_PADDING);
-  const nameStyle = { size: hasIcon ? 15 : 13, bold: true, width: right - left };
-  const state = isHealthy ? (options.note ?? (hasNode ? label : '')) : label;
+  const right = box.width - MACHINE_PADDING - (hasSwitch ? SWITCH_WIDTH + 5 : 0);
+  const nameStyle = { size: box.width >= 204 ? 15 : 13, bold: true, width: right - left };
+  const usualState = isHidden ? t('state unknown') : hasNode ? label : '';
+  const state = isHealthy ? (options.note ?? usualState) : label;
   /** @type {TextStyle} */
   const stateStyle = {
     size: 12,
     bold: !isHealthy,
     color: lost ? 'fail' : isHealthy ? 'soft' : 'wait',
     anchor: 'end',
+    width: right - left - widthOf(name, nameStyle) - 6,
+    isDetail: !options.note,
   };
   const shortStates = lost || !faults.length ? [] : [`${faults[0]} …`, t('faulty')];
-  const stateWidth = right - left - widthOf(name, nameStyle) - 6;
   const role = row.role === 'worker' ? t('worker machine') : t('control-plane machine');
   const cardOptions = {
     ...options,
     layer: /** @type {const} */ ('back'),
     reference: `machines/${name}`,
-    label: joinLabel(name, role, label),
-    className: classes('host', lost && 'lost', !row.power && 'unpowered', options.className),
-    dimmed: options.dimmed && isHealthy,
+    label: joinLabel(name, role, isHidden && isHealthy ? usualState : label),
+    className: classes(
+      'host machine',
+      lost && 'lost',
+      !row.power && 'unpowered',
+      isHidden && 'is-unknown',
+      options.className,
+    ),
+    pale: isHealthy && (options.pale || !canvas.isInCast(`machines/${name}`)),
   };
   drawCard(canvas, `machines/${name}`, box, cardOptions, () => [
-    hasIcon && icon(!row.power ? ZapOff : row.cable ? Server : Unplug, 12, 12, 17),
+    hasIcon && icon(row.power ? Unplug : ZapOff, 12, 12, 17),
     canvas.text(left, 21, name, nameStyle),
-    canvas.text(right, 21, [state, shortStates, ''].flat(), { ...stateStyle, width: stateWidth }),
+    canvas.text(right, 21, [state, shortStates, ''].flat(), stateStyle),
   ]);
-  if (viewer.mayAct) drawPowerButton(canvas, name, box, lost);
+  const centre = [rightOf(box) - MACHINE_PADDING - SWITCH_WIDTH / 2, box.y + 20];
+  if (hasSwitch) drawPowerSwitch(canvas, name, centre, { isOn: row.power, width: SWITCH_WIDTH });
   return {
     x: box.x + MACHINE_PADDING,
     y: box.y + MACHINE_HEADER,
@@ -112,72 +140,54 @@ export function drawMachine(canvas, name, box, options = {}) {
 }
 
 /**
- * The button that opens the menu of faults. The keyboard shortcut is F.
- *
- * @type {(canvas: Canvas, name: string, box: Box, isLost: boolean) => void}
- */
-function drawPowerButton(canvas, name, box, isLost) {
-  const place = { x: rightOf(box) - 34, y: box.y + 5, width: 30, height: 30 };
-  const attributes = { 'data-act': `menu:${name}`, 'aria-hidden': 'true' };
-  canvas.shape(
-    `menu/${name}`,
-    place,
-    { className: 'power', tone: isLost ? 'fail' : 'plain', attributes },
-    () => [tag('rect', { class: 'frame', width: 30, height: 30, rx: 8 }), icon(Power, 7, 7, 16)],
-  );
-}
-
-/**
- * A component as a tile. If it does not run, that replaces `detail`. So does its version in an upgrade.
+ * A component. If it does not run, that replaces `detail`. So does its version in an upgrade. Returns the part
+ * of `box` that it takes.
  *
  * @param {Canvas} canvas
  * @param {string} address Such as "worker-2/kubelet".
  * @param {Box} box
- * @param {ShapeOptions & {key?: string, title?: Wordings, detail?: Wordings,
- *   detailColor?: TextColor, active?: boolean}} [options] `active`: it has just done something.
+ * @param {ShapeOptions & {detail?: Wordings, detailColor?: TextColor, active?: boolean}} [options] `active`:
+ *   its detail is news, so it is lit even outside the cast.
  */
 export function drawComponent(canvas, address, box, options = {}) {
-  const { projection, now } = canvas.input;
+  const { projection, now, tables, viewer } = canvas.input;
+  const { detailColor = 'soft', aliases = [] } = options;
   const [host, program] = address.split('/');
   const row = rowOf(projection, 'components', address);
   const { label, on } = row ? componentState(projection, now, row) : { label: '', on: true };
   const hasPower = machineRow(projection, host).power;
   const isBroken = !on || Boolean(row?.frozen);
+  const isHidden = hidesMachines(projection);
   const { name, icon: ownIcon } = COMPONENTS[program];
   const absence = row && !on && hasPower ? describeStoppedComponent(projection, row) : null;
-  const givenDetail = canvas.input.viewer.isAsked ? '' : (options.detail ?? '');
-  const version = canvas.input.tables?.versions?.[address]?.version;
-  const versions = version && [version, version.replace(/^v|\.\d+$/g, ''), '']; // "v1.36.2", "1.36"
-  const runningDetail = versions && options.detailColor !== 'wait' ? versions : givenDetail;
-  const detail = isBroken ? (absence?.words ?? label) : runningDetail;
-  const leads = on && row?.leads && !options.aliases;
-  drawTile(canvas, options.key ?? `components/${address}`, box, {
-    title: program === 'controller-manager' ? [name, t('controllers')] : name,
+  const version = tables?.versions?.[address]?.version;
+  const hasNews = isBroken || options.active || detailColor !== 'soft' || Boolean(version);
+  let detail = viewer.isAsked ? '' : (options.detail ?? '');
+  if (isBroken) detail = absence?.words ?? label;
+  else if (isHidden && !hasNews) detail = t('state unknown');
+  else if (version && detailColor !== 'wait') detail = [version, version.replace(/^v|\.\d+$/g, ''), ''];
+  let state = isHidden ? 'unknown' : 'runs';
+  if (isBroken) state = on ? 'frozen' : 'stopped';
+  const used = drawProgram(canvas, `components/${address}`, box, {
     ...options,
-    icon: !on ? CircleOff : row?.frozen ? Snowflake : ownIcon,
-    tone: !isBroken ? program : !hasPower ? 'plain' : (absence?.tone ?? 'wait'),
+    title: program === 'controller-manager' ? [name, t('controllers')] : name,
+    icon: state === 'frozen' ? Snowflake : ownIcon,
+    tone: program,
+    state,
+    hasCrown: on && Boolean(row?.leads) && !options.aliases,
     detail,
-    detailColor: isBroken ? 'tone' : options.detailColor,
+    detailColor: !isBroken ? detailColor : absence?.tone === 'fail' ? 'fail' : 'wait',
     reference: `components/${address}`,
     label: joinLabel(
       t('{program} on {machine}', { program: name, machine: host }),
-      ...new Set([label, [detail].flat()[0]]),
+      ...new Set([!isHidden && label, [detail].flat()[0]]),
     ),
-    className: classes(
-      options.className,
-      isBroken && 'dashed',
-      !hasPower && 'unpowered',
-      options.active && !isBroken && 'active',
-    ),
-    dimmed: options.dimmed && !isBroken,
+    className: classes(options.className, !hasPower && 'unpowered'),
+    pale: !hasNews && !canvas.isInCast(`components/${address}`, ...aliases),
   });
-  if (leads) {
-    const place = { x: rightOf(box) - 11, y: box.y - 9, width: 20, height: 20 };
-    canvas.shape(`leader/${address}`, place, { tone: program, className: 'marker' }, () => [
-      tag('circle', { cx: 10, cy: 10, r: 10 }),
-      icon(Crown, 4, 4, 12, 'on-badge'),
-    ]);
-  }
+  const disc = discOf(box);
+  drawOfferedSwitch(canvas, address, [disc.x + disc.width / 2, disc.y + disc.height]);
+  return used;
 }
 
 /**

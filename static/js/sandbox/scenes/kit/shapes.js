@@ -1,8 +1,9 @@
-/** The general shapes of all scenes: cards, tiles, chips, bars, arrows and numbers. */
-import { X } from 'lucide';
+/** The general shapes of all scenes: cards, tiles, programs, chips, bars, arrows and numbers. */
+import { Crown, X } from 'lucide';
 import { classes, tag } from '../../../shared/tag.js';
 import { clamp, pathOf, pointAlong } from './boxes.js';
-import { widthOf } from './canvas.js';
+import { fitText, widthOf } from './canvas.js';
+import { drawBadge } from './hexagons.js';
 import { icon } from './icons.js';
 
 /** @import { IconNode } from 'lucide' */
@@ -46,48 +47,86 @@ export function drawCard(canvas, key, box, options = {}, content = () => []) {
 }
 
 /**
- * A tinted tile with an icon, a title and one line about what it does now. Below 44 px of height that line is
- * placed beside the title, if there is room.
+ * @typedef {object} Words
+ * @property {IconNode} icon
+ * @property {Wordings} title
+ * @property {Wordings} [detail] Below 44 px of height it stands beside the title, if there is room.
+ * @property {TextColor} [detailColor]
+ */
+
+/**
+ * Lay out a title and its detail, from `left` on. Returns where they end, and a function that draws them.
+ *
+ * @type {(canvas: Canvas, box: Box, left: number, words: Words) => {right: number, draw: () => Parts}}
+ */
+function layOutWords(canvas, { width, height }, left, { title, detail = '', detailColor = 'soft' }) {
+  const room = width - left - 4;
+  // Smaller letters are better than a shorter title.
+  const size = [15, 14, 13, 12].find((size) => widthOf([title].flat()[0], { size, bold: true }) <= room);
+  const titleStyle = { size: size ?? 13, bold: true, width: room };
+  const titleRight = left + widthOf(fitText(title, titleStyle), titleStyle);
+  const isTall = height >= 44;
+  const detailLeft = isTall ? left : titleRight + 10;
+  const detailStyle = { size: 12, color: detailColor, width: width - detailLeft - 4, isDetail: true };
+  const text = fitText(isTall ? detail : [detail, ''].flat(), detailStyle);
+  const draw = () => {
+    const offset = isTall && text && !canvas.isPale ? 9 : 0;
+    return [
+      canvas.text(left, height / 2 - offset, title, titleStyle),
+      canvas.text(detailLeft, height / 2 + offset, text, detailStyle),
+    ];
+  };
+  return { right: Math.max(titleRight, text ? detailLeft + widthOf(text, detailStyle) : 0), draw };
+}
+
+/**
+ * A card with an icon, a title and one line about it.
+ *
+ * @type {(canvas: Canvas, key: string, box: Box, options: ShapeOptions & Words) => void}
+ */
+export function drawTile(canvas, key, box, options) {
+  const words = layOutWords(canvas, box, 38, options);
+  drawCard(canvas, key, box, options, () => [icon(options.icon, 10, box.height / 2 - 10, 20), words.draw()]);
+}
+
+/**
+ * The circle of a program that is drawn in a box.
+ *
+ * @type {(box: Box) => Box}
+ */
+export function discOf({ x, y, width, height }) {
+  const size = Math.min(height - 4, width < 200 ? 32 : 44);
+  return { x: x + 2, y: y + (height - size) / 2, width: size, height: size };
+}
+
+/**
+ * A program as on the map: a circle with its icon, and beside it its name and what it does now. Returns the
+ * part of `box` that it takes.
  *
  * @param {Canvas} canvas
  * @param {string} key
  * @param {Box} box
- * @param {ShapeOptions & {icon: IconNode, title: Wordings, detail?: Wordings,
- *   detailColor?: TextColor}} options
+ * @param {ShapeOptions & Words & {state?: string, hasCrown?: boolean}} options `state`: such as "stopped".
  */
-export function drawTile(canvas, key, box, options) {
-  const { width, height } = box;
-  const { title, detail = '', detailColor = 'soft' } = options;
-  const isTall = height >= 44;
-  const badgeSize = isTall && width >= 150 ? 28 : 20;
-  const pad = width >= 150 ? 9 : 6;
-  const left = badgeSize + 2 * pad;
-  const room = width - left - (width < 100 ? 2 : 6);
-  const usualSize = isTall && width >= 150 ? 14 : 13;
-  // Smaller letters are better than a shorter title.
-  const size = [usualSize, 13, 12].find(
-    (size) => widthOf([title].flat()[0], { size: size, bold: true }) <= room,
-  );
-  const style = { size: size ?? usualSize, bold: true, width: room };
-  const rest = room - widthOf([title].flat()[0], style) - 10;
-  const detailBeside = !isTall && [detail].flat().find((text) => widthOf(text, { size: 12 }) <= rest);
-  const hasTwoLines = isTall && detail.length > 0;
-  canvas.shape(key, box, { ...options, className: classes('tinted-tile', options.className) }, () => [
-    tag('rect', { class: 'frame', width, height, rx: 10 }),
-    tag('rect', {
-      class: 'badge',
-      x: pad,
-      y: (height - badgeSize) / 2,
-      width: badgeSize,
-      height: badgeSize,
-      rx: badgeSize / 4,
-    }),
-    icon(options.icon, pad + badgeSize * 0.19, height / 2 - badgeSize * 0.31, badgeSize * 0.62, 'on-badge'),
-    canvas.text(left, height / 2 - (hasTwoLines ? 9 : 0), title, style),
-    hasTwoLines && canvas.text(left, height / 2 + 9, detail, { size: 12, color: detailColor, width: room }),
-    detailBeside &&
-      canvas.text(width - 8, height / 2, detailBeside, { size: 12, color: detailColor, anchor: 'end' }),
+export function drawProgram(canvas, key, box, options) {
+  const { state = 'runs', hasCrown = false, tone } = options;
+  const radius = discOf(box).width / 2;
+  const [x, y] = [radius + 2, box.height / 2];
+  const words = layOutWords(canvas, box, 2 * radius + 9, options);
+  const used = { ...box, width: Math.min(words.right + 8, box.width) };
+  const className = classes('program', `is-${state}`, options.className);
+  canvas.shape(key, used, { ...options, className, radius: Math.min(y, 16) }, () => [
+    tag('rect', { class: 'frame', width: used.width, height: box.height }),
+    tag(
+      'g',
+      { class: classes('disc', `is-${state}`, canvas.isPale && 'pale') },
+      tag('circle', { class: 'face', cx: x, cy: y, r: radius }),
+      icon(options.icon, x - radius * 0.55, y - radius * 0.55, radius * 1.1),
+    ),
+    hasCrown && drawBadge([x + radius * 0.7, y - radius * 0.8], 8, { tone, shape: Crown }),
+    words.draw(),
   ]);
+  return used;
 }
 
 /**
@@ -129,7 +168,7 @@ export function drawChip(canvas, key, [x, y], wordings, options = {}) {
  * @param {string} text
  */
 export const drawHeading = (canvas, key, point, text) =>
-  canvas.label(key, point, text.toLocaleUpperCase(), { size: 12, bold: true, color: 'soft' });
+  canvas.label(key, point, text, { size: 13, bold: true, color: 'soft' });
 
 /**
  * A bar that is partly filled, for the `content` of a shape.

@@ -33,7 +33,7 @@
  * @typedef {object} Viewer
  * @property {string | null} [selected] A reference.
  * @property {string | null} [highlighted] A pattern of references, for the word under the pointer.
- * @property {string[]} [named] Patterns of what the caption names. These things are marked, and never dimmed.
+ * @property {string[]} [named] Patterns of what the caption names. These things are marked, and never pale.
  * @property {string[] | null} [cast] Patterns of the few things that the step is about; see lesson/cast.js.
  *   All else is pale. Without a cast, everything is lit.
  * @property {string} [offer] The action of the control that the step asks for, such as "power:off:worker-2".

@@ -32,6 +32,7 @@ export function drawPolicy(canvas, path, place) {
     { ...place, height: POLICY_HEIGHT },
     {
       icon: ShieldBan,
+      className: 'tinted',
       tone: 'fail',
       reference: `object/networkpolicies/${key}`,
       label: title,
@@ -78,7 +79,7 @@ export function drawUnreached(canvas, { service, pods, ready_count: ready, unrea
       canvas.text(12, 43, sentences, { color: 'soft', width: width - 24 }),
     ],
   );
-  pods.forEach((key, index) => drawPod(canvas, key, cells[index], { dimmed: true }));
+  pods.forEach((key, index) => drawPod(canvas, key, cells[index], { pale: true }));
   canvas.describe(`${title}: ${state}. ${sentences[0]}`);
   return bottomOf(box);
 }

@@ -3,7 +3,11 @@ import { t } from '../../../shared/i18n.js';
 
 /** @import { PathRow } from '../../../shared/protocol.js' */
 
-/** @typedef {{kind: string, title: string, detail: string[], tone: string}} Hop */
+/**
+ * `isObvious`: the drawing shows its detail, too.
+ *
+ * @typedef {{kind: string, title: string, detail: string[], tone: string, isObvious?: boolean}} Hop
+ */
 
 /** @type {(key: string) => string} */
 export const nameOf = (key) => key.slice(key.indexOf('/') + 1);
@@ -28,6 +32,9 @@ export function buildHops(path) {
   const hops = [];
   /** @type {(kind: string, tone: string, title: string, ...detail: string[]) => void} */
   const addHop = (kind, tone, title, ...detail) => hops.push({ kind, tone, title, detail });
+  /** @type {typeof addHop} */
+  const addObviousHop = (kind, tone, title, ...detail) =>
+    hops.push({ kind, tone, title, detail, isObvious: true });
   const host = path.rule.find(([address]) => address === ip)?.[2];
   if (path.balancer === '') {
     addHop('entry', 'wait', t('No load balancer'), 'EXTERNAL-IP <pending>', '<pending>');
@@ -58,9 +65,10 @@ export function buildHops(path) {
   if (fault === 'no_endpoint') addHop('rule', 'fail', t('Connection refused'), t('no ready endpoint'));
   else if (!ip) addHop('rule', 'fail', t('No rule leads to a pod'), t('on {node}', { node }));
   if (!ip) return hops;
-  if (path.service) addHop('rule', 'kube-proxy', t('Rule chooses a pod'), `→ ${ip}:${path.target_port}`, ip);
+  if (path.service)
+    addObviousHop('rule', 'kube-proxy', t('Rule chooses a pod'), `→ ${ip}:${path.target_port}`, ip);
   if (fault !== 'policy' && host !== node)
-    addHop('route', 'runtime', t('Route to its node'), ip.replace(/\d+$/, '0/24'));
+    addObviousHop('route', 'runtime', t('Route to its node'), ip.replace(/\d+$/, '0/24'));
   /** @type {Record<string, string[]>} */
   const endings = {
     policy: [t('NetworkPolicy drops it'), nameOf(path.policies[0] ?? '')],
@@ -73,7 +81,7 @@ export function buildHops(path) {
   else if (path.balancer && path.seen_as) addHop('end', 'ok', t('Client that the pod sees'), path.seen_as);
   else if (path.status)
     addHop('end', path.status < 400 ? 'ok' : 'wait', t('The pod answers'), `HTTP ${path.status}`);
-  else addHop('end', 'ok', t('A ready pod'), t('gets the request'));
+  else addObviousHop('end', 'ok', t('A ready pod'), t('gets the request'));
   return hops;
 }
 

@@ -9,9 +9,9 @@ import { formatInstant } from '../../projection/instants.js';
 import { rowOf } from '../../projection/projection.js';
 import { bottomOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, TONED } from '../kit/canvas.js';
-import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
+import { drawComponent, drawMachine, MACHINE_HEADER, showsNavigation } from '../kit/machines.js';
 import { POD_HEIGHT, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
-import { drawArrow, drawMarker, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
+import { discOf, drawArrow, drawMarker, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
 import { drawPolicy, drawUnreached, POLICY_HEIGHT } from './blocked.js';
 import { buildHops, describeHops, describePath, isRemembered } from './hops.js';
 import {
@@ -40,6 +40,7 @@ import { drawRoutes } from './routes.js';
 const ONE_COLUMN_BELOW = 640; // px of width
 const ABRIDGED_BELOW = 420; // px of height
 const POD_WIDTH = 128;
+const HEXAGON_MIDDLE = 19; // px from the left of a pod
 const TARGET_HEIGHT = MACHINE_HEADER + POD_HEIGHT_WITH_STATE + 10;
 const CAPTION_HEIGHT = 90;
 const SLICE_CARD_HEIGHT = 93; // with one line of addresses, and the gap above it
@@ -109,7 +110,8 @@ export function draw(input) {
   }
   bottom = Math.max(bottom, bottomOf(source.box));
   if (path.unreached) bottom = drawUnreached(canvas, path.unreached, bottom + 16);
-  if (!canvas.isMinimal || isNarrow) bottom = drawServices(canvas, path, bottom + 10);
+  if (showsNavigation(canvas) && (!canvas.isMinimal || isNarrow))
+    bottom = drawServices(canvas, path, bottom + 10);
   return canvas.finish(bottom);
 }
 
@@ -174,7 +176,7 @@ function drawSource(
   const rows = hasRules ? drawRules(canvas, path, rules) : {};
   if (path.client) {
     drawClient(canvas, path.client, client);
-    const points = [port(client, 'bottom').point, [client.x + POD_WIDTH / 2, rules.y]];
+    const points = [bottomOf(client), rules.y].map((y) => [client.x + HEXAGON_MIDDLE, y]);
     if (hasRules) drawArrow(canvas, 'network/send', points, { tone: 'kube-proxy' });
   }
   if (newEndpoint) drawEndpoint(canvas, path, newEndpoint, client);
@@ -194,6 +196,7 @@ function drawSource(
       className: isPending ? 'dashed' : '',
       title: t('Load balancer'),
       aliases: ['load-balancer'],
+      pale: !isPending && !path.balancer && !canvas.isInCast('load-balancer'),
       detail,
     });
     const x = box.x + Math.min(box.width * 0.46, box.width - 190);
@@ -218,7 +221,7 @@ function drawSource(
   const policy = { ...room, y: bottomOf(sender) + EGRESS_ARROW_LENGTH, height: POLICY_HEIGHT };
   if (path.is_egress) {
     drawPolicy(canvas, path, policy);
-    const x = client.x + POD_WIDTH / 2;
+    const x = client.x + HEXAGON_MIDDLE;
     const points = [
       [x, bottomOf(sender)],
       [x, policy.y - 4],
@@ -227,7 +230,7 @@ function drawSource(
   }
   if (localEndpoint && hasRules) {
     const target = { ...client, x: rightOf(room) - POD_WIDTH };
-    drawEndpoint(canvas, path, localEndpoint, target);
+    drawEndpoint(canvas, path, localEndpoint, target, { isMirrored: true });
     const [x, y] = port(rows[localEndpoint[0]], 'right').point;
     const corner = rightOf(box) + (canvas.isPhone ? 4 : 14);
     const points = [[x, y], [corner, y], [corner, target.y + 24], port(target, 'right').point];
@@ -248,11 +251,11 @@ function drawSource(
       hopNumber('rule'),
       'kube-proxy',
     );
-  const proxy = { ...room, y: bottomOf(room) - proxyHeight, height: proxyHeight };
+  const proxyBox = { ...room, y: bottomOf(room) - proxyHeight, height: proxyHeight };
   const detail = path.is_stale
     ? t('has not updated the rule')
     : [t('writes the rules; no packet passes through it'), t('writes the rules')];
-  drawComponent(canvas, `${node}/kube-proxy`, proxy, {
+  const proxy = drawComponent(canvas, `${node}/kube-proxy`, proxyBox, {
     detail,
     detailColor: path.is_stale ? 'wait' : 'soft',
   });
@@ -343,7 +346,7 @@ function drawTargets(canvas, path, place, source, hopNumber, isShown = () => tru
     const second = onHost.find((endpoint) => endpoint !== first);
     const isChosen = first[0] === path.ip && !path.is_egress;
     const box = { ...place, y, height: TARGET_HEIGHT };
-    const cells = grid(drawMachine(canvas, host, box, { dimmed: !isChosen }), 2, {
+    const cells = grid(drawMachine(canvas, host, box, { pale: !isChosen }), 2, {
       height: POD_HEIGHT_WITH_STATE,
       gap: 6,
     });
@@ -385,15 +388,15 @@ function routeAroundProxy(rule, machine, end) {
  */
 function drawWatch(canvas, path, slice, proxy) {
   const isBeside = slice.x > rightOf(proxy);
-  const points = isBeside
-    ? curve(port(slice, 'left'), port(proxy, 'right'))
-    : [port(slice, 'top').point, port(proxy, 'bottom').point];
+  const tip = port(discOf(proxy), 'bottom').point;
+  const points = isBeside ? curve(port(slice, 'left'), port(proxy, 'right')) : [[tip[0], slice.y], tip];
   const [x, y] = points[0];
   const tone = path.is_stale ? 'wait' : 'kube-proxy';
   drawArrow(canvas, 'network/watch', points, { tone, dashed: true });
   const text = path.is_stale ? [t('change not applied'), t('not applied'), ''] : [t('watch'), ''];
   const style = { ...TONED, tone, width: isBeside ? x - rightOf(proxy) - 20 : Infinity };
-  const point = isBeside ? [x - 6, y + 14] : [x + 10, y - 16];
-  canvas.label('network/watch/label', point, text, { ...style, anchor: isBeside ? 'end' : 'start' });
+  const point = isBeside ? [x - 10, y + 14] : [x + 10, y - 16];
+  if (path.is_stale || canvas.isInCast(`components/${path.node}/kube-proxy`))
+    canvas.label('network/watch/label', point, text, { ...style, anchor: isBeside ? 'end' : 'start' });
   canvas.route('*/api-server', `${path.node}/kube-proxy`, points);
 }

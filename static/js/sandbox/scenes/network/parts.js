@@ -4,7 +4,8 @@ import { t } from '../../../shared/i18n.js';
 import { tag } from '../../../shared/tag.js';
 import { rowOf, rowsOf } from '../../projection/projection.js';
 import { bottomOf, grid } from '../kit/boxes.js';
-import { widthOf } from '../kit/canvas.js';
+import { DETAIL, widthOf } from '../kit/canvas.js';
+import { drawHexagon } from '../kit/hexagons.js';
 import { icon } from '../kit/icons.js';
 import { machinesOf } from '../kit/machines.js';
 import { drawPod, POD_HEIGHT_SMALL, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
@@ -40,17 +41,18 @@ export function drawHops(canvas, hops, y, first) {
   drawCard(canvas, 'network/hops', { x, y, width, height: bottom - y }, { layer: 'back' });
   cells.forEach((cell, position) => {
     const index = first + position;
-    const { title, detail, tone } = hops[index];
+    const { title, detail, tone, isObvious = false } = hops[index];
+    const pale = canvas.hasCast && isObvious;
     const room = cell.width - 34;
     drawMarker(canvas, `network/hops/${index}/number`, [cell.x + 11, cell.y + height / 2], index + 1, tone);
-    canvas.shape(`network/hops/${index}`, cell, {}, () => [
-      canvas.text(31, height / 2 - 9, title, {
+    canvas.shape(`network/hops/${index}`, cell, { pale }, () => [
+      canvas.text(31, height / 2 - (pale ? 0 : 9), title, {
         size: 14,
         bold: true,
         width: room,
         color: tone === 'fail' ? 'fail' : 'ink',
       }),
-      canvas.text(31, height / 2 + 9, detail, { size: 12, mono: true, color: 'soft', width: room }),
+      canvas.text(31, height / 2 + 9, detail, { ...DETAIL, mono: true, width: room }),
     ]);
   });
   return bottom;
@@ -107,17 +109,19 @@ export function drawRules(canvas, path, box) {
     const look = {
       tone: isOutdated ? 'fail' : 'kube-proxy',
       className: ip === path.ip ? 'tinted' : '',
+      pale: ip !== path.ip && !isOutdated && canvas.hasCast,
       radius: 8,
     };
     drawCard(canvas, `network/rules/${ip}`, row, look, () => [
-      canvas.text(10, y, t('1 in {count}', { count: path.rule_size }), { size: 12, color: 'soft' }),
+      canvas.text(10, y, t('1 in {count}', { count: path.rule_size }), DETAIL),
       canvas.text(72, y, ip, { mono: true, bold: true }),
-      canvas.text(row.width - 36, y, isOutdated ? t('outdated') : host, {
-        size: 12,
-        anchor: 'end',
-        bold: isOutdated,
-        color: isOutdated ? 'fail' : 'soft',
-      }),
+      (isOutdated || !canvas.hasCast) &&
+        canvas.text(row.width - 36, y, isOutdated ? t('outdated') : host, {
+          size: 12,
+          anchor: 'end',
+          bold: isOutdated,
+          color: isOutdated ? 'fail' : 'soft',
+        }),
     ]);
   });
   canvas.describe(
@@ -157,13 +161,14 @@ function listStartingEndpoints(projection, path) {
  * @param {PathRow} path
  * @param {[ip: string, key: string, ...unknown[]]} endpoint
  * @param {Box} box
+ * @param {{isMirrored?: boolean}} [options] Whether requests arrive from the right.
  */
-export function drawEndpoint(canvas, path, [ip, key], box) {
+export function drawEndpoint(canvas, path, [ip, key], box, options = {}) {
   if (rowOf(canvas.input.projection, 'pods', key)) {
     const isInRule = path.rule.some(([other]) => other === ip);
     const detail = rowOf(canvas.input.projection, 'pods', key)?.ready ? t('not in the rule') : t('not ready');
-    const look = isInRule ? { dimmed: ip !== path.ip || path.is_egress } : { detail };
-    drawPod(canvas, key, box, { ...look, ...(key === path.client && { key: `network/${key}` }) });
+    const look = isInRule ? { pale: ip !== path.ip || path.is_egress } : { detail };
+    drawPod(canvas, key, box, { ...options, ...look, ...(key === path.client && { key: `network/${key}` }) });
     return;
   }
   drawMissingPod(canvas, ip, key, box);
@@ -181,10 +186,15 @@ export function drawClient(canvas, key, box) {
 
 /** @type {(canvas: Canvas, ip: string, key: string, box: Box) => void} */
 function drawMissingPod(canvas, ip, key, box) {
-  const options = { tone: 'fail', className: 'dashed', aliases: [`pods/${key}`] };
-  drawCard(canvas, `network/gone/${ip}`, box, options, () => [
-    canvas.text(10, box.height / 2 - 9, key ? t('Pod is gone') : t('No pod'), { bold: true, color: 'fail' }),
-    canvas.text(10, box.height / 2 + 10, ip, { size: 12, mono: true, color: 'soft' }),
+  const y = box.height / 2;
+  canvas.shape(`network/gone/${ip}`, box, { aliases: [`pods/${key}`] }, () => [
+    tag('g', { class: 'runs is-exited' }, drawHexagon([19, y], 35)),
+    canvas.text(40, y - (ip ? 8 : 0), key ? t('Pod is gone') : t('No pod'), {
+      size: 12,
+      bold: true,
+      color: 'fail',
+    }),
+    canvas.text(40, y + 8, ip, { size: 12, mono: true, color: 'soft' }),
   ]);
 }
 
@@ -247,14 +257,18 @@ export function drawSlice(canvas, path, place) {
     canvas,
     'network/slice',
     box,
-    { tone: 'controller-manager', reference, label: `EndpointSlice ${path.slice}` },
+    {
+      tone: 'controller-manager',
+      reference,
+      label: `EndpointSlice ${path.slice}`,
+      pale: !canvas.isInCast(reference ?? ''),
+    },
     () => [
       icon(List, 12, 11, 17),
       canvas.text(36, 20, 'EndpointSlice', { size: 14, bold: true }),
       canvas.text(box.width - 12, 20, [path.slice, ''], {
-        size: 12,
+        ...DETAIL,
         mono: true,
-        color: 'soft',
         anchor: 'end',
         width: box.width - 160,
       }),

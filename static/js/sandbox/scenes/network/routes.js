@@ -1,12 +1,13 @@
 /** Two workers, their pods and their routing tables. */
-import { ArrowLeft, Cable, CircleOff } from 'lucide';
+import { AppWindow, ArrowLeft, Cable } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { byName } from '../../../shared/references.js';
 import { rowOf } from '../../projection/projection.js';
 import { bottomOf, grid, port } from '../kit/boxes.js';
-import { drawMachine, MACHINE_HEADER } from '../kit/machines.js';
+import { drawMachine, MACHINE_HEADER, showsNavigation } from '../kit/machines.js';
 import { drawPod, POD_HEIGHT_WITH_STATE, podsOn } from '../kit/pods.js';
-import { drawArrow, drawCard, drawChip, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
+import { CHIP_HEIGHT, drawArrow, drawCard, drawChip, drawProgram, LOST_MESSAGE } from '../kit/shapes.js';
+import { readTraffic } from '../map/traffic.js';
 
 /** @import { RoutesRow } from '../../../shared/protocol.js' */
 /** @import { Box } from '../kit/boxes.js' */
@@ -26,8 +27,8 @@ const countShownPods = ({ input }) => 4 - (input.compactness ?? 0);
  */
 function drawRoute(canvas, key, box, [destination, nextHop], look = {}) {
   drawCard(canvas, key, box, { radius: 8, ...look }, () => [
-    canvas.text(10, 15, destination, { mono: true, bold: true }),
-    canvas.text(10, 33, nextHop, { size: 12, color: look.tone === 'fail' ? 'fail' : 'soft' }),
+    canvas.text(10, canvas.isPale ? 23 : 15, destination, { mono: true, bold: true }),
+    canvas.text(10, 33, nextHop, { size: 12, color: look.tone === 'fail' ? 'fail' : 'soft', isDetail: true }),
   ]);
   canvas.describe(`${destination}: ${nextHop}.`);
 }
@@ -56,15 +57,18 @@ function drawNode(canvas, [name, own], [otherName, other], box, isMirrored) {
       anchor: 'end',
     });
   }
-  pods.slice(0, count).forEach(([key, { ip, ready }], index) => {
+  pods.slice(0, count).forEach(([key, { ip }], index) => {
     const y = room.y + 26 + index * POD_PITCH;
     const cells = grid({ ...room, y }, 2, { height: POD_HEIGHT_WITH_STATE, gap: 28 });
     const [place, route] = isMirrored ? cells.toReversed() : cells;
-    drawPod(canvas, key, place, ready ? { detail: t('ready') } : {});
-    drawRoute(canvas, `routes/${key}`, { ...route, y: y + 8, height: TILE_HEIGHT }, [
-      ip,
-      t('through its veth pair'),
-    ]);
+    drawPod(canvas, key, place, { isUpright: false, isMirrored: !isMirrored });
+    drawRoute(
+      canvas,
+      `routes/${key}`,
+      { ...route, y: y + 8, height: TILE_HEIGHT },
+      [ip, t('through its veth pair')],
+      { pale: index > 0 && !canvas.isInCast(`pods/${key}`) },
+    );
     const ends = [port(cells[0], 'right').point, port(cells[1], 'left').point];
     drawArrow(canvas, `routes/veth/${key}`, ends, { tone: 'runtime', end: 'none' });
   });
@@ -77,13 +81,17 @@ function drawNode(canvas, [name, own], [otherName, other], box, isMirrored) {
     className: own.has_route ? 'tinted' : 'tinted dashed',
   });
   const detail = own.has_agent ? t('writes the routes to other nodes') : t('does not run');
-  drawTile(
+  drawProgram(
     canvas,
     `routes/${name}/agent`,
     { ...route, y: bottomOf(room) - TILE_HEIGHT },
-    own.has_agent
-      ? { icon: Cable, tone: 'plain', title: 'kindnet', detail }
-      : { icon: CircleOff, tone: 'wait', className: 'dashed', title: 'kindnet', detail },
+    {
+      icon: Cable,
+      tone: 'plain',
+      title: 'kindnet',
+      detail,
+      ...(!own.has_agent && { state: 'stopped', detailColor: 'wait' }),
+    },
   );
   canvas.describe(`kindnet: ${detail}.`);
   return route;
@@ -124,14 +132,18 @@ export function drawRoutes(canvas, routes) {
     if (hasRoute && !isCut) drawArrow(canvas, key, [from, to], { tone: 'kube-proxy', flows: true });
     else drawArrow(canvas, key, [from, middle], LOST_MESSAGE);
   });
-  const backLabel = t('Path of a request');
-  const options = { icon: ArrowLeft, act: 'scene:network:', label: backLabel };
-  const button = drawChip(canvas, 'routes/back', [area.x, bottomOf(boxes[1]) + 12], backLabel, options);
-  const failedPercent = 100 - (rowOf(input.projection, 'metrics', 'shop')?.success ?? 100);
-  if (failedPercent > 0) {
-    const text = t('{failing} % of recent requests failed', { failing: failedPercent });
-    drawChip(canvas, 'routes/failing', [area.x + button.width + 8, button.y], text, { tone: 'fail' });
+  let x = area.x;
+  const y = bottomOf(boxes[1]) + 12;
+  const label = t('Path of a request');
+  if (showsNavigation(canvas))
+    x +=
+      drawChip(canvas, 'routes/back', [x, y], label, { icon: ArrowLeft, act: 'scene:network:', label })
+        .width + 8;
+  const { errors, count } = readTraffic(input.projection);
+  if (errors) {
+    const text = t('{errors} of the last {count} visitors got an error', { errors, count });
+    drawChip(canvas, 'routes/failing', [x, y], text, { tone: 'fail', icon: AppWindow });
     canvas.describe(`${text}.`);
   }
-  return canvas.finish(bottomOf(button));
+  return canvas.finish(y + CHIP_HEIGHT);
 }

@@ -1,15 +1,15 @@
 /** The Node scene: one node, with its programs and one of its pods in detail. */
 import { Cpu } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
+import { bottomOf, centreOf, clamp, curve, grid, port } from '../kit/boxes.js';
 import { Canvas, SOFT, TONED, widthOf } from '../kit/canvas.js';
-import { drawComponent, drawMachine } from '../kit/machines.js';
+import { drawComponent, drawMachine, hidesMachines, showsNavigation } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
-import { drawArrow, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
+import { discOf, drawArrow, drawProgram, IDLE_LINE, LOST_MESSAGE } from '../kit/shapes.js';
 import { drawMachineMemory, drawOtherPods, drawOtherWorkers } from './neighbours.js';
 import { drawOutside, isLate } from './outside.js';
 import { barePanelHeight, drawOpenedPod, PANEL_HEIGHT, rowsHeight } from './pod.js';
-import { describeActivity } from './programs.js';
+import { describeActivity, USUAL_WORK } from './programs.js';
 import { buildSubject, hasPod } from './subject.js';
 
 /** @import { Box, Point } from '../kit/boxes.js' */
@@ -56,7 +56,7 @@ function computeWideLayout({ area, isCompact, isMinimal }, subject) {
     kubelet: program(0),
     runtime: { ...program(1), y: y + 22 + step },
     kernel: program(2),
-    proxy: { x, y: bottomOf(program(2)) + 18, width, height: 34 },
+    proxy: { x: x + 7, y: bottomOf(program(2)) + 18, width, height: 34 },
     pod: { ...right, y, height },
     memory: { x, y: footerY, width, height: footer },
     pods: { ...right, y: footerY, height: footer },
@@ -87,7 +87,7 @@ function computeNarrowLayout({ area, isBare }, subject) {
   });
   const pods = belowPod(100 + FOOTER_HEIGHT, FOOTER_HEIGHT);
   return {
-    api: { ...area, y: top - 22 - apiHeight, height: apiHeight },
+    api: { ...column, y: top - 22 - apiHeight, height: apiHeight },
     outside: hasOutside ? { ...area, height: TILE_HEIGHT } : null,
     host: { ...area, y: top, height: bottomOf(hasFooter ? pods : pod) + 8 - top },
     kubelet,
@@ -109,21 +109,21 @@ export function draw(input) {
   const layout = isWide ? computeWideLayout(canvas, subject) : computeNarrowLayout(canvas, subject);
   const activity = describeActivity(subject);
   drawMachine(canvas, subject.machine, layout.host, { note: isWide ? undefined : '' });
-  const left = 50 + widthOf(subject.machine, { size: 15, bold: true });
+  const left = 40 + widthOf(subject.machine, { size: 15, bold: true });
   const header = {
     x: layout.host.x + left,
     y: layout.host.y + 10,
-    width: layout.host.width - left - 120,
+    width: layout.host.width - left - 130,
     height: 22,
   };
-  drawOtherWorkers(canvas, header, subject);
-  drawPrograms(canvas, layout, subject, activity);
+  if (showsNavigation(canvas)) drawOtherWorkers(canvas, header, subject);
+  const programs = drawPrograms(canvas, layout, subject, activity);
   drawConnections(canvas, layout, subject, isWide);
   if (layout.outside) drawOutside(canvas, layout.outside, subject);
   if (hasPod(subject)) {
     const container = drawOpenedPod(canvas, layout.pod, subject);
     if (isWide && activity.actor)
-      drawAction(canvas, layout[activity.actor.program], container, activity.actor);
+      drawAction(canvas, programs[activity.actor.program], container, activity.actor);
   } else if (subject.hasRows && !podsOn(input.projection, subject.machine).length)
     canvas.label('empty', centreOf(layout.pod), t('No pod is on this node.'), {
       ...SOFT,
@@ -135,31 +135,44 @@ export function draw(input) {
   return canvas.finish(bottomOf(layout.host));
 }
 
-/** @type {(canvas: Canvas, layout: Layout, subject: Subject, activity: Activity) => void} */
+/**
+ * Returns the boxes of those that can act on a container.
+ *
+ * @type {(canvas: Canvas, layout: Layout, subject: Subject, activity: Activity) => Record<Actor['program'], Box>}
+ */
 function drawPrograms(canvas, layout, subject, activity) {
   const { machine: name, server, servers, host, container, hasKubelet, hasRuntime } = subject;
   const actor = activity.actor?.program;
+  /** @param {Actor['program']} program */
+  const hasNews = (program) => actor === program || activity[program] !== USUAL_WORK[program];
   if (server && layout.api.height) {
     const aliases = servers.map((address) => `components/${address}`);
-    drawComponent(canvas, server, layout.api, { detail: activity.api, aliases });
+    drawComponent(canvas, server, layout.api, {
+      detail: activity.api,
+      aliases,
+      active: hasPod(subject) && !subject.isReady,
+    });
   }
   const isBackingOff = Boolean(container?.retry) && !subject.isManual;
-  drawComponent(canvas, `${name}/kubelet`, layout.kubelet, {
+  const kubelet = drawComponent(canvas, `${name}/kubelet`, layout.kubelet, {
     detail: subject.isManual ? t('you decide for it') : activity.kubelet,
     detailColor: isBackingOff ? 'wait' : 'soft',
-    active: isBackingOff || actor === 'kubelet',
+    active: hasNews('kubelet'),
   });
-  drawComponent(canvas, `${name}/runtime`, layout.runtime, {
+  const runtime = drawComponent(canvas, `${name}/runtime`, layout.runtime, {
     detail: activity.runtime,
-    active: actor === 'runtime',
+    active: hasNews('runtime'),
   });
-  if (layout.kernel.height)
-    drawTile(canvas, `kernel/${name}`, layout.kernel, {
+  let { kernel } = layout;
+  if (kernel.height)
+    kernel = drawProgram(canvas, `kernel/${name}`, layout.kernel, {
       icon: Cpu,
       title: t('Linux kernel'),
       detail: host.power ? activity.kernel : t('stopped'),
       tone: actor === 'kernel' ? activity.actor?.tone : 'plain',
-      className: !host.power ? 'unpowered dashed' : actor === 'kernel' ? 'active' : '',
+      state: host.power ? 'runs' : 'stopped',
+      className: host.power ? '' : 'unpowered',
+      pale: !hasNews('kernel') && !canvas.isInCast(`components/${name}/kernel`),
       aliases: [`components/${name}/kernel`],
     });
   if (layout.proxy.height) drawComponent(canvas, `${name}/kube-proxy`, layout.proxy);
@@ -169,6 +182,7 @@ function drawPrograms(canvas, layout, subject, activity) {
     `containerd: ${hasRuntime ? activity.runtime[0] : t('does not work')}.`,
     host.power && `${t('Linux kernel')}: ${activity.kernel[0]}.`,
   );
+  return { kubelet, runtime, kernel };
 }
 
 /**
@@ -177,12 +191,16 @@ function drawPrograms(canvas, layout, subject, activity) {
  * @type {(canvas: Canvas, layout: Layout, subject: Subject, isWide: boolean) => void}
  */
 function drawConnections(canvas, layout, subject, isWide) {
-  const { api, kubelet, runtime, kernel, host } = layout;
+  const { host } = layout;
+  const [api, kubelet, runtime, kernel] = [layout.api, layout.kubelet, layout.runtime, layout.kernel].map(
+    discOf,
+  );
   const name = subject.machine;
   /** @type {(key: string, points: Point[], tone: string, works: boolean, words: string) => void} */
   const drawLink = (key, points, tone, isWorking, words) => {
     const [[x, y], [toX, toY]] = points;
     const middle = [(x + toX) / 2, (y + toY) / 2];
+    if (hidesMachines(canvas.input.projection)) return drawArrow(canvas, key, points, IDLE_LINE);
     if (isWorking) drawArrow(canvas, key, points, { tone });
     else drawArrow(canvas, key, [points[0], middle], LOST_MESSAGE);
     if (words)
@@ -202,7 +220,7 @@ function drawConnections(canvas, layout, subject, isWide) {
   );
   const cri = isWide
     ? [port(kubelet, 'bottom').point, port(runtime, 'top').point]
-    : [port(kubelet, 'right').point, port(runtime, 'left').point];
+    : [port(layout.kubelet, 'right').point, port(runtime, 'left').point];
   if (subject.host.power)
     drawLink('cri', cri, 'kubelet', subject.hasKubelet && subject.hasRuntime, isWide ? 'CRI' : '');
   if (isWide && subject.host.power)
@@ -223,6 +241,6 @@ function drawAction(canvas, from, container, { word, tone }) {
   const start = port(from, 'right');
   const y = clamp(start.point[1], container.y + 24, bottomOf(container) - 24);
   drawArrow(canvas, 'action', curve(start, { point: [container.x, y], direction: [-1, 0] }), { tone });
-  const place = [rightOf(from) + GUTTER / 2, Math.min(start.point[1], y) - 12];
+  const place = [container.x - 14 - GUTTER / 2, Math.min(start.point[1], y) - 12];
   canvas.label('action/label', place, word, { ...TONED, tone, anchor: 'middle' });
 }

@@ -14,8 +14,9 @@ import { drawBlock, formatMemory, withTone } from './marks.js';
 /** @typedef {(canvas: Canvas, box: Box, subject: Subject) => void} DrawPart */
 
 /** @type {DrawPart} */
-export function drawMachineMemory(canvas, box, { memory, tone }) {
-  if (!memory) return;
+export function drawMachineMemory(canvas, box, { memory, tone, topic, machine }) {
+  const isRelevant = topic === 'memory' || canvas.isInCast(`machines/${machine}`);
+  if (!memory || !isRelevant) return;
   const free = Math.max(memory.total - memory.system - memory.others - memory.pod, 0);
   const words = t('{free} of {total} free', { free: formatMemory(free), total: formatMemory(memory.total) });
   /** @param {number} size */
@@ -23,6 +24,7 @@ export function drawMachineMemory(canvas, box, { memory, tone }) {
   const rest = widthFor(memory.system + memory.others);
   const bar = Math.min(box.height - 38, 24);
   drawHeading(canvas, 'memory/title', [box.x, box.y + 6], t('Memory of this node'));
+
   canvas.shape('memory', { ...box, y: box.y + 18, height: bar + 22 }, {}, () => [
     drawBlock(0, 0, box.width, bar, 'track'),
     withTone('plain', drawBlock(0, 0, rest, bar)),
@@ -52,16 +54,19 @@ export function drawOtherPods(canvas, box, { machine, key, host }) {
   const keys = pods.map(([name]) => name);
   const others = keys.filter((name) => name !== key);
   if (!others.length) return;
-  const podWidth = Math.max(measureLongestName(pods.filter(([name]) => name !== key)) + 40, 112);
+  const podWidth = Math.max(
+    measureLongestName(pods.filter(([name]) => name !== key).map(([, row]) => row)) + 48,
+    132,
+  );
   const columns = Math.max(Math.floor((box.width + 6) / podWidth), 1);
   const namedIndex = others.findIndex((name) => canvas.input.viewer.named?.includes(`pods/${name}`));
   const first = namedIndex >= 0 ? namedIndex : Math.max(keys.indexOf(key), 0);
   const shown = others.length > columns ? [...others.slice(first), ...others].slice(0, columns) : others;
   const counts = { shown: shown.length, count: others.length };
   const title = shown === others ? t('Other pods on this node') : t('Other pods: {shown} of {count}', counts);
-  const words = (key ? title : t('Pods on this node')).toLocaleUpperCase();
+  const words = key ? title : t('Pods on this node');
   canvas.shape('pods/title', { ...box, height: 12 }, { className: host.power ? '' : 'unpowered' }, () => [
-    canvas.text(0, 6, words, { ...SOFT, bold: true }),
+    canvas.text(0, 6, words, { color: 'soft', bold: true }),
   ]);
   const height = box.height - 20;
   grid({ ...box, y: box.y + 20 }, shown.length, { columns, height, gap: 6 }).forEach((cell, index) => {

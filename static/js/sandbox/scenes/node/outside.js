@@ -1,7 +1,7 @@
 /** The card beside the API server: the Lease of the node, or the registry while a pull fails. */
 import { CloudOff } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { SOFT, TONED } from '../kit/canvas.js';
+import { DETAIL, SOFT, TONED } from '../kit/canvas.js';
 import { drawMeter, drawCard, drawTile } from '../kit/shapes.js';
 import { formatDuration } from './marks.js';
 
@@ -39,13 +39,14 @@ function drawLease(canvas, box, subject) {
     reference: `nodes/${machine}`,
     label,
     className: tone === 'kubelet' ? '' : 'tinted',
+    pale: !isLate(subject) && !canvas.isInCast(`machines/${machine}`, `components/${machine}/kubelet`),
   };
   drawCard(canvas, `lease/${machine}`, box, options, () => [
     canvas.text(12, 15, state, { ...TONED, size: 13 }),
     drawMeter({ x: 12, y: 27, width: box.width - 24, height: 7 }, age / silence),
     canvas.text(12, 46, heartbeatText, SOFT),
     canvas.text(box.width - 12, 15, t('Unknown after {time}', { time: formatDuration(silence) }), {
-      ...SOFT,
+      ...DETAIL,
       anchor: 'end',
     }),
   ]);
@@ -59,6 +60,7 @@ function drawRegistry(canvas, box, container) {
     : t('did not send {image}', container);
   drawTile(canvas, 'registry', box, {
     tone: 'fail',
+    className: 'tinted',
     icon: CloudOff,
     title: t('Image registry'),
     detail: [detail, container.image],

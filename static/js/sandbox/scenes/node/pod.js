@@ -1,10 +1,9 @@
 /** The pod that the scene shows: its sandbox, its volumes, and one of its containers in detail. */
-import { Box as Cube } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { classes, joinLabel } from '../../../shared/tag.js';
+import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { bottomOf, clamp } from '../kit/boxes.js';
 import { fitText, SOFT, TONED, widthOf } from '../kit/canvas.js';
-import { icon } from '../kit/icons.js';
+import { drawHexagon } from '../kit/hexagons.js';
 import { drawCard } from '../kit/shapes.js';
 import { drawPullPanel, drawRestartsPanel } from './attempts.js';
 import { drawProbesPanel } from './probes.js';
@@ -104,7 +103,9 @@ export function drawOpenedPod(canvas, box, subject) {
   const { key, pod, container, usage, topic, host } = subject;
   const name = key.slice(key.indexOf('/') + 1);
   const note = pod.gone ? t('deleted') : t('restarts: {count}', { count: pod.restarts });
+  const hasNote = pod.gone || pod.restarts > 0 || !canvas.hasCast;
   const isWide = box.width > 420;
+  const isRunning = host.power && ['running', 'stopping'].includes(container.state);
   const label = joinLabel(t('Pod {name} on {node}', { name: key, node: subject.machine }), pod.status);
   const options = {
     layer: /** @type {const} */ ('back'),
@@ -114,15 +115,13 @@ export function drawOpenedPod(canvas, box, subject) {
     className: classes('opened-pod', pod.gone ? 'dashed' : 'outlined', !host.power && 'unpowered'),
   };
   drawCard(canvas, `pods/${key}`, box, options, () => [
-    icon(Cube, 13, 12, 18),
-    canvas.text(38, 21, 'Pod', { bold: true, color: 'soft' }),
-    canvas.text(70, 21, name, {
+    tag('g', { class: classes('runs', !isRunning && 'is-starting') }, drawHexagon([24, 21], 22)),
+    canvas.text(42, 21, [t('Pod {name}', { name }), name], {
       size: isWide ? 14 : 12,
       bold: true,
-      mono: true,
-      width: box.width - (isWide ? 170 : 76),
+      width: box.width - (isWide ? 142 : 48),
     }),
-    isWide && canvas.text(box.width - 14, 21, note, { ...SOFT, anchor: 'end' }),
+    isWide && hasNote && canvas.text(box.width - 14, 21, note, { ...SOFT, anchor: 'end' }),
   ]);
   const pad = isWide ? 14 : 6;
   const mainBox = {

@@ -18,6 +18,11 @@ import { hasPod } from './subject.js';
  * @property {Actor | null} actor Who acts on the container now, and how.
  */
 
+export const USUAL_WORK = {
+  kubelet: [t('keeps the pods running'), t('runs pods')],
+  runtime: [t('starts and stops containers'), t('runs containers'), t('running')],
+  kernel: [t('runs the processes')],
+};
 const SIGNAL_SHOWN_FOR = 1e6; // µs after the exit that it caused
 
 /**
@@ -29,9 +34,7 @@ export function describeActivity(subject) {
   /** @type {Activity} */
   const activity = {
     api: [t('Node: Ready={state}', { state: node?.ready ?? '?' })],
-    kubelet: [t('keeps the pods running'), t('runs pods')],
-    runtime: [t('starts and stops containers'), t('runs containers'), t('running')],
-    kernel: [t('runs the processes')],
+    ...USUAL_WORK,
     actor: null,
   };
   /** @type {(program: Actor['program'], word: string, tone?: string) => void} */

@@ -20,8 +20,10 @@ import { t } from '../../../shared/i18n.js';
 import { byName } from '../../../shared/references.js';
 import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { widthOf, wrapText } from '../kit/canvas.js';
+import { drawScaleButton } from '../kit/controls.js';
+import { drawHexagon, drawSlip, SLIP_RATIO } from '../kit/hexagons.js';
 import { icon } from '../kit/icons.js';
-import { drawPod } from '../kit/pods.js';
+import { drawPod, POD_HEIGHT } from '../kit/pods.js';
 import { drawCard } from '../kit/shapes.js';
 import { countMissing, countReady, isActive, podsBelow } from './model.js';
 import { describeCounts, buildLines } from './words.js';
@@ -82,6 +84,11 @@ function toneOf({ name, pods }) {
   return pod && `app${pod.row.hue}`;
 }
 
+/** @type {(canvas: Canvas, item: Item) => boolean} */
+const hasOtherVersions = ({ input }, { owner, image }) =>
+  Boolean(owner) &&
+  Object.values(input.tables?.objects ?? {}).some((row) => row.owner === owner && row.image !== image);
+
 /**
  * Lay out a card of the given width. `lines` replace the counts and the usual lines.
  *
@@ -132,7 +139,13 @@ export function drawObjectCard(canvas, measured, [x, y], options = {}) {
   const alias = { Deployment: `workloads/${key}`, ReplicaSet: `workloads/ReplicaSet/${key}` }[item.kind];
   const image = options.act ? '' : (item.image ?? '');
   /** @type {TextStyle} */
-  const imageStyle = { size: 13, bold: true, color: 'tone', anchor: 'end' };
+  const imageStyle = {
+    size: 13,
+    bold: true,
+    color: 'tone',
+    anchor: 'end',
+    isDetail: !hasOtherVersions(canvas, item),
+  };
   const imageRoom = width - PAD - 8 - (isStacked ? nameLeft - 6 : nameRight);
   const version = [image, image.replace(/.*:/, '')].find((text) => widthOf(text, imageStyle) <= imageRoom);
   const newest = item.children.findLast((child) => child.image === item.image && child.pods.length) ?? item;
@@ -142,6 +155,7 @@ export function drawObjectCard(canvas, measured, [x, y], options = {}) {
     tone: isFailing ? 'fail' : isDeleting ? 'wait' : tone,
     className: classes((isFailing || isDeleting) && 'outlined', isDeleting && 'dashed'),
     label,
+    pale: !isFailing && !isDeleting && !canvas.isInCast(item.reference, alias ?? ''),
     ...options,
   };
   canvas.describe(`${label}.`);
@@ -165,11 +179,21 @@ export function drawObjectCard(canvas, measured, [x, y], options = {}) {
       canvas.text(PAD, header + (counts ? COUNTS_HEIGHT : 0) + 8 + index * LINE_HEIGHT, row.text, row),
     ),
   ]);
+  const [verb, target, replicas] = (canvas.input.viewer.offer ?? '').split(':');
+  if (item.kind === 'Deployment' && verb === 'scale' && target === key) {
+    const corner = counts ? { x: x + width / 2, y: y + header + 1 } : { x: x + width - 40, y: y + 7 };
+    drawScaleButton(
+      canvas,
+      key,
+      { ...corner, width: 32, height: 26 },
+      { from: item.wants ?? 0, to: Number(replicas) },
+    );
+  }
   return box;
 }
 
 /**
- * "wants 2, was 3", a square for each wanted pod, and "1 ready".
+ * "wants 2, was 3", a hexagon for each wanted pod, and "1 ready".
  *
  * @type {(canvas: Canvas, item: Item, counts: Counts, width: number, y: number) => Parts}
  */
@@ -185,20 +209,18 @@ function drawCountLine(canvas, item, { wants, was, has, color }, width, y) {
   const count = item.kind === 'Job' || item.children.length || wanted > PIPS_MAX ? 0 : wanted;
   const fits = previousCountX + (showsPreviousCount ? widthOf(was) : 0) + count * 19 <= right;
   const pips = Array.from({ length: fits ? count : 0 }, (_, index) =>
-    tag('rect', {
-      class: index < countReady(pods) ? `pip full tone-${toneOf(item)}` : 'pip tone-wait',
-      x: right - (count - index) * 19,
-      y: y - 7,
-      width: 14,
-      height: 14,
-      rx: 4,
-    }),
+    drawHexagon(
+      [right - (count - index) * 19 + 7, y],
+      17,
+      index < countReady(pods) ? `pip full tone-${toneOf(item)}` : 'pip tone-wait',
+    ),
   );
   return [
     canvas.text(PAD, y, wants, { ...large, width: right - PAD }),
-    showsPreviousCount && canvas.text(previousCountX, y + 1, was, { color: 'soft' }),
+    showsPreviousCount &&
+      canvas.text(previousCountX, y + 1, was, { color: 'soft', isDetail: Boolean(item.owner) }),
     ...pips,
-    canvas.text(width - PAD, y + 1, has, hasStyle),
+    canvas.text(width - PAD, y + 1, has, { ...hasStyle, isDetail: pips.length > 0 || !wanted }),
   ];
 }
 
@@ -242,24 +264,25 @@ export function drawSlot(canvas, slot, box, key, aliases = []) {
     else if (isNotableStatus) detail = [status, status.replace(/BackOff$/, '')];
     else if (slot.showsLabels && row.ready && labels)
       detail = owner ? labels : [t('{labels}, no owner', { labels }), labels];
-    return drawPod(canvas, slot.pod.key, box, { asStored: true, detail });
+    return drawPod(canvas, slot.pod.key, box, { isStored: true, isUpright: true, detail });
   }
   const isMissing = slot.empty === 'missing';
+  const isTall = box.height >= POD_HEIGHT;
+  const height = isTall ? 32 : 22;
+  const width = height * SLIP_RATIO;
+  const [x, y] = isTall ? [box.width / 2, 41] : [26, box.height / 2];
   /** @type {TextStyle} */
-  const style = { size: 12, color: 'tone', anchor: 'middle', width: box.width - 6 };
-  const name = box.height > 40 && slot.name;
-  const middle = box.height / 2;
-  drawCard(
-    canvas,
-    key,
-    box,
-    { tone: isMissing ? 'wait' : 'plain', className: 'dashed vacant', aliases, radius: 10 },
-    () => [
-      name ? canvas.text(box.width / 2, middle - 9, name, style) : null,
-      canvas.text(box.width / 2, middle + (name ? 9 : 0), isMissing ? t('missing') : t('no pod'), {
-        ...style,
-        bold: true,
-      }),
-    ],
-  );
+  const style = {
+    size: 12,
+    bold: true,
+    color: 'tone',
+    anchor: isTall ? 'middle' : 'start',
+    width: box.width,
+  };
+  const lines = [...(isTall && slot.name ? [slot.name] : []), isMissing ? t('missing') : t('no pod')];
+  const transform = isTall ? `translate(${x - width / 2} 0)` : 'translate(2 2)';
+  canvas.shape(key, box, { tone: isMissing ? 'wait' : 'plain', aliases }, () => [
+    tag('g', { class: 'vacant', transform }, drawSlip({ width, height }, { hasOutline: false })),
+    canvas.lines(x, y, lines, style),
+  ]);
 }

@@ -1,18 +1,17 @@
 /** The controller manager, and what the controllers of the subject did last. */
-import { CircleOff, Power, RefreshCw } from 'lucide';
+import { RefreshCw } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { classes, tag } from '../../../shared/tag.js';
+
 import { rowsOf } from '../../projection/projection.js';
 import { componentState } from '../../projection/states.js';
 import { grid, rightOf } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
-import { icon } from '../kit/icons.js';
-import { drawComponent } from '../kit/machines.js';
+import { drawSwitch } from '../kit/controls.js';
+import { drawComponent, hidesMachines } from '../kit/machines.js';
 import { findLearnerProgram } from '../kit/roles.js';
-import { drawCard, drawTile } from '../kit/shapes.js';
+import { drawProgram } from '../kit/shapes.js';
 
 /** @import { ComponentRow, PlanRow } from '../../../shared/protocol.js' */
-/** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Input } from '../kit/types.js' */
 /** @import { Item } from './model.js' */
@@ -86,15 +85,21 @@ export function drawControllers(canvas, manager, items, top) {
   /** @param {Item} item */
   const keyOf = ({ namespace, name }) => (namespace ? `${namespace}/${name}` : name);
   const keys = new Set(items.map(keyOf));
-  const managerWidth = Math.min(MANAGER_WIDTH, canvas.area.width / 2 - 4);
+  const managerWidth = Math.min(MANAGER_WIDTH, canvas.area.width / 2 - 20);
   const managerBox = { x: canvas.area.x, y: top, width: managerWidth, height: CONTROLLER_HEIGHT };
   const room = { x: rightOf(managerBox) + 8, y: top, width: canvas.area.width - managerWidth - 8 };
   const columns = Math.max(Math.floor((room.width + 8) / CELL_MIN), 1);
   const cells = grid(room, columns, { height: CONTROLLER_HEIGHT, gap: 8 });
   const [host] = manager.address.split('/');
-  const detail = manager.works ? t('active on {host}', { host }) : t('waits for the Lease');
-  drawComponent(canvas, manager.address, managerBox, { detail, aliases: manager.aliases });
-  // If only one tile fits, show the ReplicaSet controller, because it creates the pods.
+  const detail = manager.works
+    ? [t('active on {host}', { host }), host]
+    : [t('waits for the Lease'), t('waits')];
+  drawComponent(canvas, manager.address, managerBox, {
+    detail,
+    aliases: manager.aliases,
+    active: !manager.works,
+  });
+  // If only one fits, show the ReplicaSet controller, because it creates the pods.
   const ranked = columns === 1 && needed.includes('replicaset') ? ['replicaset'] : needed;
   [...new Set([...manager.off, ...ranked])].slice(0, columns).forEach((name, index) => {
     const plan = Object.values(tables?.controllers ?? {})
@@ -117,39 +122,34 @@ export function drawControllers(canvas, manager, items, top) {
       activity = [t('you decide for it')];
     canvas.describe(`${title}: ${activity[0]}.`);
     const cell = cells[index];
-    const { mayAct } = canvas.input.viewer;
-    const width = cell.width - (mayAct ? 28 : 0);
-    // The word "controller" moves to the second line if necessary. Without it, the tile would name an object.
-    const wraps = widthOf(title, { size: 12, bold: true }) > width - 52;
+    const isHidden = hidesMachines(canvas.input.projection);
+    const hasSwitch = canvas.input.viewer.mayAct && !isHidden && (isOff || !canvas.hasCast);
+    const width = cell.width - (hasSwitch ? 32 : 0);
+    // Most plans only update a status.
+    const hasNews = !isRunning || plan?.steps.some(([, verb]) => verb === 'create' || verb === 'delete');
+    let state = isRunning ? 'runs' : 'stopped';
+    if (isHidden && isRunning) state = 'unknown';
+    // The word "controller" moves to the second line if necessary. Without it, an object would be named.
+    const wraps = widthOf(title, { size: 12, bold: true }) > width - (width < 200 ? 45 : 55);
     const wrapped = [`${t('controller')} ${activity[0]}`, isRunning ? t('controller') : t('controller off')];
-    drawTile(
+    const used = drawProgram(
       canvas,
       `controllers/${name}`,
       { ...cell, width },
       {
-        icon: isRunning ? RefreshCw : CircleOff,
+        icon: RefreshCw,
         title: wraps ? kind : title,
         detail: wraps ? wrapped : activity,
         detailColor: isRunning ? 'soft' : 'fail',
-        tone: isRunning ? 'controller-manager' : 'fail',
-        className: classes('loop', !isRunning && 'dashed', isActive && 'active'),
+        tone: 'controller-manager',
+        state,
+        pale: !hasNews && !wraps && !canvas.isInCast(...manager.aliases),
       },
     );
-    if (mayAct) drawSwitch(canvas, name, title, isOff, cell);
+    const label = isOff ? t('Switch on the {title}', { title }) : t('Switch off the {title}', { title });
+    const action = `switch:${isOff ? 'on' : 'off'}:controller-manager:${name}`;
+    const centre = [rightOf(used) + 16, top + CONTROLLER_HEIGHT / 2];
+    if (hasSwitch)
+      drawSwitch(canvas, `controllers/${name}`, centre, { isOn: !isOff, action, label, width: 28 });
   });
-}
-
-/**
- * A button beside a controller's tile that switches it off, or on again.
- *
- * @type {(canvas: Canvas, name: string, title: string, isOff: boolean, box: Box) => void}
- */
-function drawSwitch(canvas, name, title, isOff, box) {
-  const place = { x: rightOf(box) - 24, y: box.y + 11, width: 24, height: 24 };
-  const label = isOff ? t('Switch on the {title}', { title }) : t('Switch off the {title}', { title });
-  const act = `switch:${isOff ? 'on' : 'off'}:controller-manager:${name}`;
-  drawCard(canvas, `switches/${name}`, place, { act, label, tone: isOff ? 'fail' : 'plain' }, () => [
-    tag('title', null, label),
-    icon(Power, 5, 5, 14),
-  ]);
 }

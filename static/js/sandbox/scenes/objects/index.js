@@ -4,8 +4,9 @@ import { t } from '../../../shared/i18n.js';
 import { rowsOf } from '../../projection/projection.js';
 import { bottomOf, centreOf, curve, rightOf } from '../kit/boxes.js';
 import { Canvas, widthOf } from '../kit/canvas.js';
-import { icon } from '../kit/icons.js';
-import { drawArrow, drawChip, drawHeading } from '../kit/shapes.js';
+import { drawBadge } from '../kit/hexagons.js';
+import { hidesMachines, showsNavigation } from '../kit/machines.js';
+import { drawArrow, drawCard, drawChip, drawHeading } from '../kit/shapes.js';
 import { CONTROLLER_HEIGHT, drawControllers, findManager } from './controllers.js';
 import { drawMachines, measureMachines } from './machines.js';
 import { buildModel, chooseSubject, podsBelow, findOrphans, findRelatedObjects } from './model.js';
@@ -44,8 +45,10 @@ export function draw(input) {
   if (manager && (!savesRow || !manager.works || manager.off.length || isNamed)) {
     const items = [...roots, ...roots.flatMap((item) => item.children), ...related, ...terminatingNamespaces];
     drawControllers(canvas, manager, items, top);
-    top += CONTROLLER_HEIGHT + 8;
+    top += CONTROLLER_HEIGHT + 6;
   }
+  const recordTop = top - 2;
+  top += 2;
   drawStoreHeading(
     canvas,
     top,
@@ -68,15 +71,16 @@ export function draw(input) {
     ? drawTree(canvas, model, root, top, room - top, canvas.isBare && needsMachines)
     : drawOverview(canvas, model, namespaces, top, room - top);
 
-  if (!showsMachines) return canvas.finish(bottom);
   const machinesTop = Math.max(bottom, room) + divider;
-  drawArrow(
-    canvas,
-    'divider',
-    [area.x, rightOf(area)].map((x) => [x, machinesTop - 28]),
-    { end: 'none', dashed: true },
-  );
-  const heading = root ? t('Where these pods run') : t('What runs on the machines');
+  const recordBottom = showsMachines ? machinesTop - divider + 7 : Math.max(bottom + 4, room);
+  const record = { x: area.x - 6, y: recordTop, width: area.width + 12, height: recordBottom - recordTop };
+  drawCard(canvas, 'objects/record', record, { layer: 'ground', tone: 'etcd', className: 'record' });
+  if (!showsMachines) return canvas.finish(Math.max(bottom, recordBottom - 4));
+  const heading = hidesMachines(input.projection)
+    ? t('Where the record places the pods')
+    : root
+      ? t('Where these pods run')
+      : t('What runs on the machines');
   drawHeading(canvas, 'heading/runs', [area.x, machinesTop - 14], heading);
   drawMachines(canvas, machines, machinesTop);
   if (root?.kind === 'DaemonSet' && machines.columns === machines.hosts.length)
@@ -110,20 +114,21 @@ function drawTargets(canvas, root, bottom) {
  */
 function drawStoreHeading(canvas, y, isFocused, namespace) {
   const { area, input } = canvas;
-  const text = t('API server: objects in etcd').toLocaleUpperCase();
+  const text = t('API server: objects in etcd');
   /** @type {TextStyle} */
-  const style = { size: 12, bold: true, color: 'tone' };
-  const box = { x: area.x, y, width: widthOf(text, style) + 26, height: 22 };
+  const style = { size: 14, bold: true, color: 'tone' };
+  const box = { x: area.x, y, width: widthOf(text, style) + 32, height: 22 };
   const aliases = rowsOf(input.projection, 'components')
     .filter(([, row]) => row.program === 'api-server')
     .map(([address]) => `components/${address}`);
   canvas.shape('heading/stores', box, { tone: 'api-server', aliases, radius: 4 }, () => [
-    icon(DoorOpen, 0, 3, 16),
-    canvas.text(22, 11, text, style),
+    drawBadge([12, 11], 12, { tone: 'api-server', shape: DoorOpen }),
+    canvas.text(30, 11, text, style),
   ]);
-  if (!isFocused) return;
+  const isAboutNamespace = namespace && (namespace.deleting || canvas.isInCast(namespace.reference));
+  if (!isFocused || !(showsNavigation(canvas) || isAboutNamespace)) return;
   const backLabel = canvas.isPhone ? t('All') : t('All workloads');
-  const x = rightOf(area) - widthOf(backLabel, style) - 32;
+  const x = rightOf(area) - widthOf(backLabel, { ...style, size: 12 }) - 32;
   drawChip(canvas, 'back', [x, y], backLabel, {
     icon: ArrowLeft,
     act: 'scene:objects:',

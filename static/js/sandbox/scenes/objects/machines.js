@@ -4,18 +4,52 @@ import { t } from '../../../shared/i18n.js';
 import { rowOf, rowsOf } from '../../projection/projection.js';
 import { machineState } from '../../projection/states.js';
 import { countColumns, grid } from '../kit/boxes.js';
-import { drawMachine, hostsOf, MACHINE_HEADER, MACHINE_PADDING, machineRow } from '../kit/machines.js';
-import { drawPod, drawPodGrid, measureLongestName, podsOn } from '../kit/pods.js';
+import {
+  drawMachine,
+  hidesMachines,
+  hostsOf,
+  MACHINE_HEADER,
+  MACHINE_PADDING,
+  machineRow,
+} from '../kit/machines.js';
+import { drawPod, drawPodGrid, measureLongestName, podsOn, readPod } from '../kit/pods.js';
 import { CHIP_HEIGHT, drawChip } from '../kit/shapes.js';
+import { listRunningPods } from '../map/model.js';
 
 /** @import { Projection } from '../../projection/projection.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
+/** @import { Pod as DrawnPod } from '../kit/pods.js' */
+/** @import { Input } from '../kit/types.js' */
 /** @import { Item, Pod } from './model.js' */
 
 const ROW_HEIGHT = 32; // px for a row of small pods
 const LINE_HEIGHT = 17;
 const CHIP_STEP = CHIP_HEIGHT + 4;
+/** @type {Record<string, string>} The look of a pod, by the state of its containers. */
+const STATES = {
+  running: 'ready',
+  unready: 'notready',
+  unlisted: 'unknown',
+  deleted: 'ending',
+  starting: 'starting',
+  exited: 'backoff',
+  dead: 'stopped',
+};
+
+/**
+ * What the runtime of a machine runs, whatever the record says. In an incident, only the record is known.
+ *
+ * @type {(input: Input, node: string) => DrawnPod[]}
+ */
+function listPods(input, node) {
+  if (hidesMachines(input.projection))
+    return podsOn(input.projection, node).map((entry) => readPod(input, entry));
+  const hasFailed = (/** @type {string} */ key) => rowOf(input.projection, 'pods', key)?.phase === 'Failed';
+  return listRunningPods(input.projection, node)
+    .filter(({ key, state }) => state in STATES && !hasFailed(key))
+    .map((pod) => ({ ...pod, node, state: STATES[pod.state] }));
+}
 
 /**
  * @param {Projection} projection
@@ -50,14 +84,15 @@ function listChips(projection, name, claims) {
 export function measureMachines(canvas, focusedPods, claims) {
   const { projection } = canvas.input;
   const maxPods = Math.max(0, ...hostsOf(projection).map((name) => podsOn(projection, name).length));
-  const isLong = measureLongestName(rowsOf(projection, 'pods')) > 56;
+  const isLong = measureLongestName(rowsOf(projection, 'pods').map(([, row]) => row)) > 56;
   const allHeight = maxPods > (isLong ? 2 : 4) && !canvas.isCompact ? 3 * ROW_HEIGHT : 68;
-  const podHeight = canvas.isCompact ? ROW_HEIGHT : 54;
+
   const byKey = new Map(focusedPods?.map((pod) => [pod.key, pod]));
+  const apps = new Set(focusedPods?.map((pod) => pod.row.app)); // one may still run after its record is gone
   const hosts = hostsOf(projection).map((name) => {
-    const unfinished = podsOn(projection, name).filter(([, row]) => !/^(Succeeded|Failed)$/.test(row.phase));
-    const shown = unfinished.filter(([key]) => !focusedPods || byKey.has(key));
-    const readers = shown.flatMap(([key]) => byKey.get(key) ?? []);
+    const pods = listPods(canvas.input, name);
+    const shown = pods.filter(({ key, app }) => !focusedPods || byKey.has(key) || apps.has(app));
+    const readers = shown.flatMap(({ key }) => byKey.get(key) ?? []);
     const chips = listChips(projection, name, claims);
     const lines = readers.reduce((sum, pod) => sum + pod.reads.length, 0);
     const showsReads = lines > 0 && shown.length <= 2;
@@ -66,10 +101,11 @@ export function measureMachines(canvas, focusedPods, claims) {
       : !focusedPods
         ? allHeight
         : shown.length
-          ? podHeight
+          ? ROW_HEIGHT
           : 0;
-    const others = unfinished.filter(
-      (entry) => !shown.includes(entry) && (!canvas.isCompact || canvas.isNamed(`pods/${entry[0]}`)),
+    const others = pods.filter(
+      (pod) =>
+        !shown.includes(pod) && (!(canvas.isCompact || canvas.hasCast) || canvas.isNamed(`pods/${pod.key}`)),
     );
     const height = shownHeight + (others.length ? ROW_HEIGHT : 0) + chips.length * CHIP_STEP;
     return {
@@ -84,7 +120,7 @@ export function measureMachines(canvas, focusedPods, claims) {
   });
   const columns = countColumns(canvas.area.width, hosts.length, 140);
   const hostHeight =
-    Math.max(podHeight, ...hosts.map((host) => host.height)) + MACHINE_HEADER + MACHINE_PADDING - 6;
+    Math.max(ROW_HEIGHT, ...hosts.map((host) => host.height)) + MACHINE_HEADER + MACHINE_PADDING - 6;
   const isNotable = hosts.some(
     ({ name, chips, readers }) =>
       chips.length ||
@@ -110,6 +146,7 @@ export function drawMachines(canvas, { hosts, columns, hostHeight }, top) {
   grid({ ...canvas.area, y: top }, hosts.length, { columns, height: hostHeight }).forEach((box, index) => {
     const { name, shown, others, chips, shownHeight, readers } = hosts[index];
     const inside = drawMachine(canvas, name, box);
+    const prefix = hidesMachines(canvas.input.projection) ? 'placed/' : ''; // their slips are drawn twice
     /** @type {(list: typeof chips, y: number) => number} */
     const drawChips = (list, y) => {
       list.forEach(({ words, ...look }, row) =>
@@ -124,20 +161,18 @@ export function drawMachines(canvas, { hosts, columns, hostHeight }, top) {
     const marks = chips.filter((chip) => chip.icon === Ban);
     const room = { ...inside, y: drawChips(marks, inside.y) };
     if (readers) drawReaders(canvas, readers, room);
-    else if (shown.length)
-      drawPodGrid(canvas, name, shown, { ...room, height: shownHeight - 6 }, { prefix: 'runs/' });
+    else if (shown.length) drawPodGrid(canvas, shown, { ...room, height: shownHeight - 6 }, { prefix });
     const y = drawChips(chips.slice(marks.length), room.y + shownHeight);
     if (others.length) {
       const height = Math.max(inside.y + inside.height - y, ROW_HEIGHT - 6);
       drawPodGrid(
         canvas,
-        `${name}/rest`,
         others,
         { ...room, y, height: Math.min(height, 2 * ROW_HEIGHT - 6) },
-        { isDimmed: () => true },
+        { prefix, isPale: () => true },
       );
     }
-    const pods = shown.map(([key]) => key).join(', ') || t('none');
+    const pods = shown.map(({ key }) => key).join(', ') || t('none');
     canvas.describe(
       t('Pods on {name}: {pods}.', { name, pods }),
       ...chips.map(({ words }) => `${words[0]}.`),

@@ -1,10 +1,10 @@
 /** Joins the projection and the scene's rows into trees of owners, and resolves the focus. */
 import { byName, matchesReference } from '../../../shared/references.js';
 import { rowOf, rowsOf } from '../../projection/projection.js';
+import { readPod } from '../kit/pods.js';
 
 /** @import { ObjectRow, PodRow, PodSetting, StoredPodRow } from '../../../shared/protocol.js' */
 /** @import { Projection } from '../../projection/projection.js' */
-/** @import { PodEntry } from '../kit/pods.js' */
 /** @import { Input } from '../kit/types.js' */
 
 /** @typedef {Partial<ObjectRow> & Pick<ObjectRow, 'kind' | 'namespace' | 'name'>} KnownFields */
@@ -31,8 +31,9 @@ function byCreation(one, other) {
 /** @type {(item: Item) => Pod[]} */
 export const podsBelow = (item) => [...item.pods, ...item.children.flatMap(podsBelow)];
 
-/** @type {(item: Item) => PodEntry[]} */
-export const podEntriesBelow = (item) => podsBelow(item).map((pod) => [pod.key, pod.row]);
+/** @type {(input: Input, item: Item) => ReturnType<typeof readPod>[]} */
+export const readPodsBelow = (input, item) =>
+  podsBelow(item).map((pod) => readPod(input, [pod.key, pod.row], { isStored: true }));
 
 /**
  * Whether a controller counts the pod.

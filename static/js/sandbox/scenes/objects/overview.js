@@ -7,7 +7,7 @@ import { icon } from '../kit/icons.js';
 import { drawPodGrid } from '../kit/pods.js';
 import { drawCard } from '../kit/shapes.js';
 import { drawObjectCard, drawSlot, measureCard, buildSlots } from './cards.js';
-import { countReady, isCustom, podEntriesBelow, podsBelow, findRelatedObjects } from './model.js';
+import { countReady, isCustom, readPodsBelow, podsBelow, findRelatedObjects } from './model.js';
 import {
   describeCounts,
   buildDeletionLines,
@@ -30,7 +30,7 @@ import {
 const GAP = 8; // px
 const HEADER_HEIGHT = 32;
 const CARDS_MAX = 40; // of one namespace
-const POD_HEIGHTS = [62, 48, 26];
+const POD_HEIGHTS = [62, 26];
 
 /**
  * The namespaces with their cards. Objects without a namespace come first.
@@ -154,8 +154,8 @@ export function drawOverview(canvas, model, names, top, height) {
   const [[firstColumns, firstHeight], ...smaller] = [
     [count <= 2 ? Math.min(countFittingColumns(290), 2) : countFittingColumns(290), POD_HEIGHTS[0]],
     [countFittingColumns(290), POD_HEIGHTS[1]],
-    [countFittingColumns(290), POD_HEIGHTS[2]],
-    ...(count > 6 ? [220, 180] : []).map((minWidth) => [countFittingColumns(minWidth), POD_HEIGHTS[2]]),
+
+    ...(count > 6 ? [220, 180] : []).map((minWidth) => [countFittingColumns(minWidth), POD_HEIGHTS[1]]),
   ];
   let layout = arrange(canvas, model, groups, firstColumns, firstHeight, top);
   for (const [columns, podHeight] of smaller) {
@@ -186,7 +186,7 @@ function drawFrame(canvas, { name, namespace, box, items }) {
     reference: namespace?.reference,
     label,
     tone: state ? 'wait' : 'plain',
-    className: state ? 'tinted dashed' : 'group',
+    className: state ? 'tinted dashed' : 'column',
   };
   canvas.describe(`${label}.`);
   drawCard(canvas, `namespaces/${name}`, box, options, () => [
@@ -210,17 +210,17 @@ function drawPlacedCard(canvas, { measured, isRoot, x, y, height }, podHeight) {
   const longest = Math.max(0, ...slots.map(({ pod }) => pod?.row.app.length ?? 0));
   /** @param {number} minWidth */
   const countFitting = (minWidth) => Math.floor((room.width + 6) / (minWidth + 6));
-  const large = podHeight > 40 ? countFitting(Math.max(longest * 7 + 34, podHeight > 48 ? 84 : 62)) : 0;
+  const large = podHeight > 40 ? countFitting(Math.max(longest * 7 + 8, 78)) : 0;
   const small = Math.max(countFitting(Math.max(longest * 7 + 30, 56)), 1);
   const isLarge = slots.length <= large;
   if (!isLarge && slots.length > small * Math.floor((podHeight + 6) / 32)) {
-    drawPodGrid(canvas, item.reference, podEntriesBelow(item), room);
+    drawPodGrid(canvas, readPodsBelow(canvas.input, item), room);
     return;
   }
   const columns = isLarge
     ? Math.min(large, Math.max(slots.length, 3))
     : Math.min(small, Math.max(slots.length, room.width < 210 ? 1 : 2));
-  grid(room, slots.length, { columns, height: isLarge ? podHeight : POD_HEIGHTS[2], gap: 6 }).forEach(
+  grid(room, slots.length, { columns, height: isLarge ? podHeight : POD_HEIGHTS[1], gap: 6 }).forEach(
     (box, index) => drawSlot(canvas, slots[index], box, `vacant/${item.reference}/${index}`),
   );
 }

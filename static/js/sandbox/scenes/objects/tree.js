@@ -1,13 +1,16 @@
 /** One workload in detail: its owners, its pods, and below them the objects that the pods use or serve. */
-import { Boxes, Users } from 'lucide';
+import { Shirt, X } from 'lucide';
 import { t } from '../../../shared/i18n.js';
+import { tag } from '../../../shared/tag.js';
 import { findOwnService, findVisitorsHop, rowOf, rowsOf } from '../../projection/projection.js';
 import { bottomOf, centreOf, clamp, countColumns, curve, grid, inset, port, rightOf } from '../kit/boxes.js';
+import { drawHexagon } from '../kit/hexagons.js';
 import { icon } from '../kit/icons.js';
 import { drawPodGrid, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawArrow, drawCard } from '../kit/shapes.js';
+import { readTraffic } from '../map/traffic.js';
 import { drawObjectCard, drawSlot, measureCard, buildSlots } from './cards.js';
-import { podEntriesBelow, podsBelow, findOrphans, findRelatedObjects } from './model.js';
+import { readPodsBelow, podsBelow, findOrphans, findRelatedObjects } from './model.js';
 import { endpointsOf, buildLines } from './words.js';
 
 /** @import { Box, Port } from '../kit/boxes.js' */
@@ -273,8 +276,8 @@ function drawRow(canvas, owner, from, column, slots, pitch) {
  * @type {(canvas: Canvas, owner: Item, from: Port, box: Box) => PlacedSlot[]}
  */
 function drawGroupedPods(canvas, owner, from, box) {
-  drawCard(canvas, `crowd/${owner.reference}`, box, { layer: 'back', className: 'group' });
-  drawPodGrid(canvas, owner.reference, podEntriesBelow(owner), inset(box, 6));
+  drawCard(canvas, `crowd/${owner.reference}`, box, { layer: 'back', className: 'column' });
+  drawPodGrid(canvas, readPodsBelow(canvas.input, owner), inset(box, 6));
   drawArrow(canvas, `owns/crowd/${owner.reference}`, curve(from, port(box, 'top')), { end: 'none' });
   return podsBelow(owner).map((pod) => ({ pod, box }));
 }
@@ -334,20 +337,22 @@ function findTrafficHop(canvas, item) {
  * @type {(canvas: Canvas, hop: string, service: Box) => void}
  */
 function drawCaller(canvas, hop, service) {
-  const hasErrors = (rowOf(canvas.input.projection, 'metrics', 'shop')?.success ?? 100) < 100;
-  const name = hop.startsWith('users') ? t('visitors') : t('from {name}', { name: hop.split('>')[0] });
-  const box = { x: service.x - CALLER_WIDTH, y: service.y + 2, width: 76, height: 60 };
-  const tone = hasErrors ? 'fail' : 'plain';
+  const { errors, count, isLastServed } = readTraffic(canvas.input.projection);
+  const [sender] = hop.split('>');
+  const box = { x: service.x - CALLER_WIDTH, y: service.y, width: 76, height: 60 };
+  const tone = errors ? 'fail' : 'ok';
+  const name = sender === 'users' ? t('visitors') : t('from {name}', { name: sender });
+  const text = errors ? t('{errors} of {count} failed', { errors, count }) : name;
+  const page = tag(
+    'g',
+    { class: `panel window tone-${isLastServed ? 'ok' : 'fail'}` },
+    tag('rect', { class: 'frame', x: 12, width: 52, height: 38, rx: 6 }),
+    tag('path', { class: 'bar', d: 'M13 10H63' }),
+    icon(isLastServed ? Shirt : X, 29, 15, 18),
+  );
   canvas.shape('caller', box, { tone }, () => [
-    icon(hop.startsWith('users') ? Users : Boxes, 28, 2, 20),
-    canvas.text(38, 33, name, { size: 12, color: 'soft', anchor: 'middle' }),
-    hasErrors &&
-      canvas.text(38, 50, t('recent errors'), {
-        size: 12,
-        bold: true,
-        color: 'fail',
-        anchor: 'middle',
-      }),
+    sender === 'users' ? page : tag('g', { class: 'tone-plain' }, drawHexagon([42, 19], 34)),
+    canvas.text(38, 50, text, { size: 12, bold: true, color: 'tone', anchor: 'middle' }),
   ]);
   drawArrow(
     canvas,

@@ -19,7 +19,7 @@ const SINGLE_BLOCKS_MAX = 12; // with more pods, those of one workload are one b
  * @param {number} length Of the bin, in px.
  */
 export function layOutBlocks(
-  { requestsOf, subject, isDimmed, isManual, highlighted },
+  { requestsOf, subject, isOutsideFocus, isManual, highlighted },
   node,
   resource,
   length,
@@ -29,7 +29,7 @@ export function layOutBlocks(
   for (const [key, row] of node.pods) {
     const name = node.pods.length > SINGLE_BLOCKS_MAX ? row.app : key;
     const amount = (groups.get(name)?.amount ?? 0) + requestsOf(key)[resource];
-    const tone = isDimmed(key) ? 'plain' : `app${row.hue ?? row.shape}`;
+    const tone = isOutsideFocus(key) ? 'plain' : `app${row.hue ?? row.shape}`;
     groups.set(name, { key: name, app: row.app, amount, tone, isWaiting: false });
   }
   // A learner who does the scheduler's work tries the pod on one node at a time.
@@ -71,23 +71,22 @@ export function drawBin(canvas, model, node, resource, box) {
       bold: true,
       anchor: 'middle',
       color: isWaiting ? 'tone' : 'ink',
+      isDetail: !isWaiting && size < length / 5,
     });
-    const lines =
-      place.height >= 34 ? [app, formatAmount(resource, amount)] : place.height >= 13 ? [app] : [];
-    const shown = lines.filter((line) => widthOf(line, style) <= place.width - 4);
-    const middle = place.y + place.height / 2 - (shown.length - 1) * 8;
+    const wordings = [`${app} ${formatAmount(resource, amount)}`, app];
+    const text = place.height >= 13 && wordings.find((wording) => widthOf(wording, style) <= place.width - 4);
     return tag(
       'g',
       { key, class: `request tone-${tone}${isWaiting ? ' waiting' : ''}` },
       tag('rect', { ...place, rx: Math.min(size / 3, 5) }),
-      shown.map((line, index) => canvas.text(place.x + place.width / 2, middle + index * 16, line, style)),
+      text && canvas.text(place.x + place.width / 2, place.y + place.height / 2, text, style),
     );
   };
   const rim = isUpright ? `M-3 0H${box.width + 3}` : `M${box.width} -3V${box.height + 3}`;
   canvas.shape(
     `scheduler/bin/${node.name}/${resource}`,
     box,
-    { className: classes('bin', node.theme) },
+    { className: classes('bin', node.theme), pale: !canvas.isInCast(`machines/${node.name}`) },
     () => [
       tag('rect', { key: 'bin', class: 'room', width: box.width, height: box.height, rx: 5 }),
       blocks.map(drawBlock),

@@ -62,7 +62,7 @@ export function buildModel(input) {
     isManual: isManual(input),
     highlighted: input.viewer.highlighted,
     /** @param {string} other The key of a pod. */
-    isDimmed: (other) => hasFocus && focus.includes('*') && !isInFocus(other),
+    isOutsideFocus: (other) => hasFocus && focus.includes('*') && !isInFocus(other),
     /** The pod whose scheduling is explained. */
     subject: pod && {
       key,

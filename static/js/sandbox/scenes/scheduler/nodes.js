@@ -2,13 +2,13 @@
 import { Ban, Check, Tag } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { joinLabel } from '../../../shared/tag.js';
-import { computeBoundingBox, bottomOf, clamp, countColumns, grid, rightOf } from '../kit/boxes.js';
-import { SOFT } from '../kit/canvas.js';
+import { computeBoundingBox, bottomOf, clamp, countColumns, grid } from '../kit/boxes.js';
+import { DETAIL, SOFT } from '../kit/canvas.js';
 import { drawMachine, formatZone } from '../kit/machines.js';
-import { drawPodGrid } from '../kit/pods.js';
+import { drawPodGrid, readPod } from '../kit/pods.js';
 import { CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
 import { drawBin, OVERFLOW } from './bins.js';
-import { formatAmount } from './model.js';
+import { formatAmount, formatCpus } from './model.js';
 import { buildVerdict, drawVerdict, summarizeVerdict } from './verdicts.js';
 
 /** @import { Box, OpenBox } from '../kit/boxes.js' */
@@ -98,28 +98,36 @@ function drawZone(canvas, { nodes, subject, isInFocus }, zone, box) {
 
 /** @type {(canvas: Canvas, model: Model, node: Node, room: Box) => void} */
 function drawUprightBins(canvas, model, node, room) {
-  const listWidth = clamp(room.width * 0.42, 94, 150);
-  const bins = grid({ ...room, y: room.y + OVERFLOW, width: room.width - listWidth - 6 }, 2, {
-    height: room.height - OVERFLOW - 52,
-    gap: 6,
+  const podsHeight = room.height < 200 ? 26 : 58;
+  const bins = grid({ ...room, y: room.y + OVERFLOW - 8 }, 2, {
+    height: room.height - OVERFLOW - podsHeight - 30,
+    gap: 8,
   });
   RESOURCES.forEach((resource, index) => {
     if (!node.row) return;
     const bin = bins[index];
-    const [x, y] = [bin.x + bin.width / 2, bottomOf(bin) + 13];
-    const key = `scheduler/${resource}/${node.name}`;
-    const free = formatAmount(resource, Math.max(node.free[resource], 0));
+    const free = Math.max(node.free[resource], 0);
+    const amount = resource === 'cpu' ? formatCpus(free) : formatAmount(resource, free);
     const all = formatAmount(resource, node.row[resource]);
-    const style = /** @type {const} */ ({ ...SOFT, anchor: 'middle', width: bin.width + 5 });
+    const capacity =
+      resource === 'cpu' ? t('of {all}', { all }) : [t('of {all} memory', { all }), t('of {all}', { all })];
+    const style = /** @type {const} */ ({ size: 12, anchor: 'middle', width: bin.width + 6 });
+    const place = { x: bin.x + bin.width / 2, y: bottomOf(bin) + 12, width: 0, height: 0 };
+    const options = { className: node.theme, pale: !canvas.isInCast(`machines/${node.name}`) };
     drawBin(canvas, model, node, resource, bin);
-    canvas.shape(key, { x, y, width: 0, height: 0 }, { className: node.theme }, () => [
-      canvas.text(0, 0, NAMES[resource], { size: 12, bold: true, anchor: 'middle' }),
-      canvas.text(0, 16, [t('{free} free', { free }), free], style),
-      canvas.text(0, 31, t('of {all}', { all }), style),
+    canvas.shape(`scheduler/${resource}/${node.name}`, place, options, () => [
+      canvas.text(0, 0, [t('{free} free', { free: amount }), amount], { ...style, bold: true }),
+      canvas.text(0, 15, capacity, { ...DETAIL, ...style }),
     ]);
   });
-  const list = { ...room, x: rightOf(room) - listWidth, width: listWidth };
-  drawPodGrid(canvas, node.name, node.pods, list, { isDimmed: model.isDimmed });
+  drawPods(canvas, model, node, { ...room, y: bottomOf(room) - podsHeight, height: podsHeight });
+}
+
+/** @type {(canvas: Canvas, model: Model, node: Node, box: Box) => void} */
+function drawPods(canvas, model, node, box) {
+  const pods = node.pods.map((entry) => readPod(canvas.input, entry));
+
+  drawPodGrid(canvas, pods, box, { isPale: model.isOutsideFocus });
 }
 
 /** @type {(canvas: Canvas, model: Model, area: Box, hasZones: boolean) => number} */
@@ -154,7 +162,7 @@ function drawFlatNodes(canvas, model, area, hasZones) {
           }),
         );
       const list = { ...room, y: y + podsTop, height: podsHeight };
-      if (podsHeight) drawPodGrid(canvas, node.name, node.pods, list, { isDimmed: model.isDimmed });
+      if (podsHeight) drawPods(canvas, model, node, list);
       drawChips(canvas, model, node, { ...room, y: y + chipsTop }, chipColumns);
       if (verdict && verdictHeight)
         drawVerdict(canvas, node, verdict, { ...room, y: bottomOf(room) - 46, height: 46 });

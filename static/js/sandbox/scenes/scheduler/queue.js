@@ -4,10 +4,10 @@ import { t } from '../../../shared/i18n.js';
 import { joinLabel } from '../../../shared/tag.js';
 import { rowOf, rowsOf } from '../../projection/projection.js';
 import { grid } from '../kit/boxes.js';
-import { SOFT, widthOf } from '../kit/canvas.js';
+import { DETAIL, SOFT, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawComponent, drawMachine } from '../kit/machines.js';
-import { drawPod, drawPodGroup, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
+import { drawPod, drawPodGroup, POD_HEIGHT_WITH_STATE, readPod } from '../kit/pods.js';
 import { drawCard, drawChip } from '../kit/shapes.js';
 import { isManual, describeRequests } from './model.js';
 
@@ -57,7 +57,7 @@ export function drawScheduler(canvas, { waiting }, box) {
   drawComponent(canvas, address, drawMachine(canvas, host, box), {
     detail,
     detailColor: works ? 'soft' : 'wait',
-    active: works && waiting.length > 0,
+    active: true, // the scene is its inside
     aliases: others.length ? others : undefined,
   });
   canvas.describe(works ? t('The scheduler on {host} leads.', { host }) : t('No scheduler is working.'));
@@ -67,17 +67,27 @@ export function drawScheduler(canvas, { waiting }, box) {
 export function drawQueue(canvas, { waiting, requestsOf }, box) {
   const count = waiting.length;
   const title = count ? t('Pods without a node: {count}', { count }) : t('Pods without a node');
-  drawCard(canvas, 'scheduler/queue', box, { layer: 'back' }, () => [
-    canvas.text(12, 18, [title, t('Waiting: {count}', { count })], { bold: true, width: box.width - 24 }),
-    !count && canvas.text(12, 62, t('Every pod has a node.'), SOFT),
-  ]);
+  drawCard(
+    canvas,
+    'scheduler/queue',
+    box,
+    { layer: 'back', className: 'tray', pale: !count && canvas.hasCast },
+    () => [
+      canvas.text(12, 18, [title, t('Waiting: {count}', { count })], { bold: true, width: box.width - 24 }),
+      !count && canvas.text(12, 62, t('Every pod has a node.'), DETAIL),
+    ],
+  );
   const room = { x: box.x + 10, y: box.y + 33, width: box.width - 20 };
   const columns = Math.max(Math.floor((room.width + 8) / 176), 1);
   const cells = grid(room, Math.min(count, columns), { columns, height: POD_HEIGHT_WITH_STATE, gap: 8 });
   cells.forEach((cell, index) => {
     const [key] = waiting[index];
     if (index === columns - 1 && count > columns)
-      drawPodGroup(canvas, 'scheduler/rest', waiting.slice(index), cell);
+      drawPodGroup(
+        canvas,
+        waiting.slice(index).map((entry) => readPod(canvas.input, entry)),
+        cell,
+      );
     else drawPod(canvas, key, cell, { detail: describeRequests(requestsOf(key)) });
   });
   canvas.describe(count ? `${title}.` : t('Every pod has a node.'));

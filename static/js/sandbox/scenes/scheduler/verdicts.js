@@ -4,6 +4,7 @@ import { t } from '../../../shared/i18n.js';
 import { icon } from '../kit/icons.js';
 import { drawCard } from '../kit/shapes.js';
 import { formatAmount, formatCpus } from './model.js';
+import { findScheduler } from './queue.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
@@ -115,12 +116,14 @@ export function summarizeVerdict({ tone, title, lines: [[reason]] }, zone) {
  */
 export function drawVerdict(canvas, node, verdict, box) {
   const lines = verdict.lines.filter((line) => line.length);
+  const { address } = findScheduler(canvas.input.projection);
+  const pale = !canvas.isInCast(`machines/${node.name}`, `components/${address}`);
   const className = verdict.tone === 'plain' ? '' : 'tinted';
   drawCard(
     canvas,
     `scheduler/verdict/${node.name}`,
-    box,
-    { tone: verdict.tone, className, radius: 10 },
+    pale ? { ...box, height: className ? 46 : 32 } : box,
+    { tone: verdict.tone, className, radius: 10, pale },
     () => [
       icon(verdict.icon, 10, 8, 16),
       canvas.text(32, 16, verdict.title, { size: 14, bold: true, color: 'tone', width: box.width - 40 }),
@@ -128,6 +131,7 @@ export function drawVerdict(canvas, node, verdict, box) {
         canvas.text(10, 35 + index * 17, line, {
           size: 12,
           color: index ? 'soft' : 'ink',
+          isDetail: index > 0 || !className,
           width: box.width - 16,
         }),
       ),

@@ -33,6 +33,21 @@ test('three members and their logs fit a laptop, and a phone has the logs only i
   assert.ok(fitScene(draw, { ...input, ...PHONE_SIZES[0], viewer }).places['logs/etcd']);
 });
 
+test('a step has the words of the logs only if it is about them, and a role always has them', () => {
+  const tables = {
+    status: { etcd: { leader: 'cp-1', connected: ['cp-1'], quota: 2e9 } },
+    members: { 'cp-1': { log: ['7'], commit: 7 } },
+    entries: { 7: { index: 7, term: 2, verb: 'empty' } },
+  };
+  const role = { now: { program: 'etcd', round: 1, state: 'turn' } };
+  const input = { projection: HEALTHY, focus: '', now: 40e6, width: 960, height: 690 };
+  const textOf = (rows, cast) => wordsOf(draw({ ...input, tables: rows, viewer: { cast } })).join();
+
+  assert.doesNotMatch(textOf(tables, []), /new leader|quota/);
+  assert.match(textOf(tables, ['logs/etcd']), /new leader/);
+  assert.match(textOf({ ...tables, role }, []), /entry 7.*term 2 begins/);
+});
+
 test('five members keep the count of the majority, and give up their logs', () => {
   const { machines, components } = HEALTHY.tables;
   const names = ['cp-4', 'cp-5'];

@@ -61,7 +61,7 @@ export function drawMember(canvas, model, member, box, showsZone) {
       findTop(),
       isFull && term ? [...look.title.map((title) => `${title}, ${term}`), ...look.title] : look.title,
       {
-        size: isFull ? 15 : 14,
+        size: isFull ? 15 : 13,
         bold: true,
         width,
       },

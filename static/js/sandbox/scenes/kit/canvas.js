@@ -102,6 +102,9 @@ export function wrapText(text, style) {
   return lines;
 }
 
+/** @param {ShapeOptions} options */
+const listReferences = ({ reference, aliases = [] }) => (reference ? [reference, ...aliases] : aliases);
+
 export class Canvas {
   /** @type {Record<'ground' | 'back' | 'lines' | 'front', Tree[]>} */
   layers = { ground: [], back: [], lines: [], front: [] };
@@ -172,12 +175,12 @@ export class Canvas {
    */
   shape(key, box, options, content) {
     const { layer = 'front', reference, act, radius = 10 } = options;
-    const references = reference ? [reference, ...(options.aliases ?? [])] : (options.aliases ?? []);
+    const references = listReferences(options);
     const marks = this.#computeMarks(references);
     const isButton = Boolean(reference || act);
     const { width, height } = box;
     this.#origin = [box.x, box.y];
-    const isPale = Boolean(options.pale) && !Object.values(marks).some(Boolean);
+    const isPale = this.willBePale(options);
     this.isPale = isPale;
     this.#omitted = [];
     const parts = flattenParts(content());
@@ -223,6 +226,11 @@ export class Canvas {
         parts,
       ),
     );
+  }
+
+  /** @param {ShapeOptions} options */
+  willBePale(options) {
+    return Boolean(options.pale) && !Object.values(this.#computeMarks(listReferences(options))).some(Boolean);
   }
 
   /** @param {string} reference */

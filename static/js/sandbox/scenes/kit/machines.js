@@ -106,7 +106,7 @@ export function drawMachine(canvas, name, box, options = {}) {
     color: lost ? 'fail' : isHealthy ? 'soft' : 'wait',
     anchor: 'end',
     width: right - left - widthOf(name, nameStyle) - 6,
-    isDetail: !options.note,
+    isDetail: !options.note && !isHidden,
   };
   const shortStates = lost || !faults.length ? [] : [`${faults[0]} …`, t('faulty')];
   const role = row.role === 'worker' ? t('worker machine') : t('control-plane machine');

@@ -280,17 +280,22 @@ function flowCells(box, widths) {
  * @param {Canvas} canvas
  * @param {Pod[]} pods
  * @param {Box} box
- * @param {{isPale?: (key: string) => boolean, prefix?: string}} [options] `prefix` makes keys for a scene that
- *   draws these pods twice in the same shape.
+ * @param {{isPale?: (key: string) => boolean, prefix?: string, omitsNames?: boolean}} [options] `prefix` makes
+ *   keys for a scene that draws these pods twice in the same shape. `omitsNames`: of ready pods outside the cast.
  */
-export function drawPodGrid(canvas, pods, box, { isPale = () => false, prefix = '' } = {}) {
-  const isCrowded = rowsOf(canvas.input.projection, 'pods').length > NAMED_PODS_MAX;
+export function drawPodGrid(
+  canvas,
+  pods,
+  box,
+  { isPale = () => false, prefix = '', omitsNames = false } = {},
+) {
+  const isTerse = omitsNames || rowsOf(canvas.input.projection, 'pods').length > NAMED_PODS_MAX;
   /** @type {(groups: Pod[][], options: {isShort: boolean}) => (PodOptions & {group: Pod[], cell: Box})[]} */
   const arrange = (groups, { isShort }) => {
     const items = groups.map((group) => {
       const [{ key, state }] = group;
       const isInCast = canvas.isInCast(`pods/${key}`) || canvas.isNamed(`pods/${key}`);
-      const isNameless = isCrowded && !isInCast && group.length === 1 && state === 'ready';
+      const isNameless = isTerse && !isInCast && group.length === 1 && state === 'ready';
       const names = listNames(canvas.input, group, { isPale: isShort || !isInCast || isPale(key) });
       const name = isShort && group.length === 1 ? names[names.length - 1] : names[0];
       return { group, isNameless, width: isNameless ? 24 : 30 + widthOf(name, { size: 12, bold: true }) };

@@ -57,26 +57,29 @@ export function drawCard(canvas, key, box, options = {}, content = () => []) {
 /**
  * Lay out a title and its detail, from `left` on. Returns where they end, and a function that draws them.
  *
- * @type {(canvas: Canvas, box: Box, left: number, words: Words) => {right: number, draw: () => Parts}}
+ * @type {(canvas: Canvas, box: Box, left: number, options: ShapeOptions & Words) => {right: number, draw: () => Parts}}
  */
-function layOutWords(canvas, { width, height }, left, { title, detail = '', detailColor = 'soft' }) {
+function layOutWords(canvas, { width, height }, left, options) {
+  const { title, detail = '', detailColor = 'soft' } = options;
   const room = width - left - 4;
   // Smaller letters are better than a shorter title.
-  const size = [15, 14, 13, 12].find((size) => widthOf([title].flat()[0], { size, bold: true }) <= room);
+  const sizes = height < 48 ? [14, 13, 12] : [15, 14, 13, 12];
+  const size = sizes.find((size) => widthOf([title].flat()[0], { size, bold: true }) <= room);
   const titleStyle = { size: size ?? 13, bold: true, width: room };
   const titleRight = left + widthOf(fitText(title, titleStyle), titleStyle);
   const isTall = height >= 44;
   const detailLeft = isTall ? left : titleRight + 10;
   const detailStyle = { size: 12, color: detailColor, width: width - detailLeft - 4, isDetail: true };
   const text = fitText(isTall ? detail : [detail, ''].flat(), detailStyle);
-  const draw = () => {
-    const offset = isTall && text && !canvas.isPale ? 9 : 0;
-    return [
+  const hasDetail = text !== '' && !canvas.willBePale(options);
+  const offset = isTall && hasDetail ? 9 : 0;
+  return {
+    right: Math.max(titleRight, hasDetail ? detailLeft + widthOf(text, detailStyle) : 0),
+    draw: () => [
       canvas.text(left, height / 2 - offset, title, titleStyle),
       canvas.text(detailLeft, height / 2 + offset, text, detailStyle),
-    ];
+    ],
   };
-  return { right: Math.max(titleRight, text ? detailLeft + widthOf(text, detailStyle) : 0), draw };
 }
 
 /**
@@ -95,7 +98,7 @@ export function drawTile(canvas, key, box, options) {
  * @type {(box: Box) => Box}
  */
 export function discOf({ x, y, width, height }) {
-  const size = Math.min(height - 4, width < 200 ? 32 : 44);
+  const size = Math.min(height - 4, width < 200 || height < 48 ? 32 : 44);
   return { x: x + 2, y: y + (height - size) / 2, width: size, height: size };
 }
 

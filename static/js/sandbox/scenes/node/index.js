@@ -118,7 +118,7 @@ export function draw(input) {
   };
   if (showsNavigation(canvas)) drawOtherWorkers(canvas, header, subject);
   const programs = drawPrograms(canvas, layout, subject, activity);
-  drawConnections(canvas, layout, subject, isWide);
+  drawConnections(canvas, layout, subject, { isWide, kubeletBox: programs.kubelet });
   if (layout.outside) drawOutside(canvas, layout.outside, subject);
   if (hasPod(subject)) {
     const container = drawOpenedPod(canvas, layout.pod, subject);
@@ -188,9 +188,10 @@ function drawPrograms(canvas, layout, subject, activity) {
 /**
  * The arrows from the kubelet to the API server and the runtime, and the paths of their messages.
  *
- * @type {(canvas: Canvas, layout: Layout, subject: Subject, isWide: boolean) => void}
+ * @type {(canvas: Canvas, layout: Layout, subject: Subject,
+ *   options: {isWide: boolean, kubeletBox: Box}) => void}
  */
-function drawConnections(canvas, layout, subject, isWide) {
+function drawConnections(canvas, layout, subject, { isWide, kubeletBox }) {
   const { host } = layout;
   const [api, kubelet, runtime, kernel] = [layout.api, layout.kubelet, layout.runtime, layout.kernel].map(
     discOf,
@@ -220,7 +221,7 @@ function drawConnections(canvas, layout, subject, isWide) {
   );
   const cri = isWide
     ? [port(kubelet, 'bottom').point, port(runtime, 'top').point]
-    : [port(layout.kubelet, 'right').point, port(runtime, 'left').point];
+    : [port(kubeletBox, 'right').point, port(runtime, 'left').point];
   if (subject.host.power)
     drawLink('cri', cri, 'kubelet', subject.hasKubelet && subject.hasRuntime, isWide ? 'CRI' : '');
   if (isWide && subject.host.power)

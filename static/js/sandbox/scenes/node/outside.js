@@ -1,7 +1,7 @@
 /** The card beside the API server: the Lease of the node, or the registry while a pull fails. */
 import { CloudOff } from 'lucide';
 import { t } from '../../../shared/i18n.js';
-import { DETAIL, SOFT, TONED } from '../kit/canvas.js';
+import { DETAIL, TONED } from '../kit/canvas.js';
 import { drawMeter, drawCard, drawTile } from '../kit/shapes.js';
 import { formatDuration } from './marks.js';
 
@@ -44,7 +44,7 @@ function drawLease(canvas, box, subject) {
   drawCard(canvas, `lease/${machine}`, box, options, () => [
     canvas.text(12, 15, state, { ...TONED, size: 13 }),
     drawMeter({ x: 12, y: 27, width: box.width - 24, height: 7 }, age / silence),
-    canvas.text(12, 46, heartbeatText, SOFT),
+    canvas.text(12, 46, heartbeatText, DETAIL),
     canvas.text(box.width - 12, 15, t('Unknown after {time}', { time: formatDuration(silence) }), {
       ...DETAIL,
       anchor: 'end',

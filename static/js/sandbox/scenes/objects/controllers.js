@@ -114,7 +114,8 @@ export function drawControllers(canvas, manager, items, top) {
     const title = t('{kind} controller', { kind });
     const isActive = isRunning && Boolean(plan) && now - plan.at < ACTIVE_DURATION;
     const isRefused = items.some((item) => item.refusal && keyOf(item) === plan?.key);
-    let activity = [t('watches')];
+    const isHidden = hidesMachines(canvas.input.projection);
+    let activity = [isHidden ? t('state unknown') : t('watches')];
     if (isOff) activity = [t('switched off')];
     else if (!isRunning) activity = [t('does not run')];
     else if (plan) activity = describePlan(plan, isActive, isRefused);
@@ -122,7 +123,6 @@ export function drawControllers(canvas, manager, items, top) {
       activity = [t('you decide for it')];
     canvas.describe(`${title}: ${activity[0]}.`);
     const cell = cells[index];
-    const isHidden = hidesMachines(canvas.input.projection);
     const hasSwitch = canvas.input.viewer.mayAct && !isHidden && (isOff || !canvas.hasCast);
     const width = cell.width - (hasSwitch ? 32 : 0);
     // Most plans only update a status.
@@ -130,7 +130,7 @@ export function drawControllers(canvas, manager, items, top) {
     let state = isRunning ? 'runs' : 'stopped';
     if (isHidden && isRunning) state = 'unknown';
     // The word "controller" moves to the second line if necessary. Without it, an object would be named.
-    const wraps = widthOf(title, { size: 12, bold: true }) > width - (width < 200 ? 45 : 55);
+    const wraps = widthOf(title, { size: 12, bold: true }) > width - 45;
     const wrapped = [`${t('controller')} ${activity[0]}`, isRunning ? t('controller') : t('controller off')];
     const used = drawProgram(
       canvas,

@@ -47,7 +47,7 @@ function listPods(input, node) {
     return podsOn(input.projection, node).map((entry) => readPod(input, entry));
   const hasFailed = (/** @type {string} */ key) => rowOf(input.projection, 'pods', key)?.phase === 'Failed';
   return listRunningPods(input.projection, node)
-    .filter(({ key, state }) => state in STATES && !hasFailed(key))
+    .filter(({ key, state }) => state in STATES && !(state === 'exited' && hasFailed(key)))
     .map((pod) => ({ ...pod, node, state: STATES[pod.state] }));
 }
 
@@ -133,6 +133,7 @@ export function measureMachines(canvas, focusedPods, claims) {
     columns,
     hostHeight,
     isNotable,
+    isFocused: apps.size === 1,
     height: Math.ceil(hosts.length / columns) * (hostHeight + 12) - 12,
   };
 }
@@ -142,7 +143,7 @@ export function measureMachines(canvas, focusedPods, claims) {
  *
  * @type {(canvas: Canvas, layout: ReturnType<typeof measureMachines>, top: number) => void}
  */
-export function drawMachines(canvas, { hosts, columns, hostHeight }, top) {
+export function drawMachines(canvas, { hosts, columns, hostHeight, isFocused }, top) {
   grid({ ...canvas.area, y: top }, hosts.length, { columns, height: hostHeight }).forEach((box, index) => {
     const { name, shown, others, chips, shownHeight, readers } = hosts[index];
     const inside = drawMachine(canvas, name, box);
@@ -161,7 +162,8 @@ export function drawMachines(canvas, { hosts, columns, hostHeight }, top) {
     const marks = chips.filter((chip) => chip.icon === Ban);
     const room = { ...inside, y: drawChips(marks, inside.y) };
     if (readers) drawReaders(canvas, readers, room);
-    else if (shown.length) drawPodGrid(canvas, shown, { ...room, height: shownHeight - 6 }, { prefix });
+    else if (shown.length)
+      drawPodGrid(canvas, shown, { ...room, height: shownHeight - 6 }, { prefix, omitsNames: isFocused });
     const y = drawChips(chips.slice(marks.length), room.y + shownHeight);
     if (others.length) {
       const height = Math.max(inside.y + inside.height - y, ROW_HEIGHT - 6);

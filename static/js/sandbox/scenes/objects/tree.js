@@ -22,7 +22,7 @@ import { endpointsOf, buildLines } from './words.js';
 /** @typedef {Slot & {box: Box}} PlacedSlot */
 
 const GAP = 12; // px
-const SLOT_MIN = 80;
+const SLOT_MIN = 72;
 const CROWD_HEIGHT = 104; // of the frame around pods that do not fit into a row
 const NOTE_HEIGHT = 20;
 const CALLER_WIDTH = 130;

@@ -148,8 +148,12 @@ const LINES = {
     ];
   },
   PersistentVolumeClaim: (item) => [
-    { text: `${item.phase} · ${item.size}`, color: item.phase === 'Bound' ? 'soft' : 'wait' },
     item.disk && boldLine(describeDisk(item.disk)),
+    {
+      text: `${item.phase} · ${item.size}`,
+      color: item.phase === 'Bound' ? 'soft' : 'wait',
+      isDetail: item.phase === 'Bound' && Boolean(item.disk),
+    },
   ],
   ResourceQuota: ({ amounts = [] }) =>
     amounts.map(([name, used, hard]) => ({

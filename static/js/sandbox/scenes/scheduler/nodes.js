@@ -100,7 +100,7 @@ function drawZone(canvas, { nodes, subject, isInFocus }, zone, box) {
 function drawUprightBins(canvas, model, node, room) {
   const podsHeight = room.height < 200 ? 26 : 58;
   const bins = grid({ ...room, y: room.y + OVERFLOW - 8 }, 2, {
-    height: room.height - OVERFLOW - podsHeight - 30,
+    height: room.height - OVERFLOW - podsHeight - 34,
     gap: 8,
   });
   RESOURCES.forEach((resource, index) => {
@@ -127,7 +127,8 @@ function drawUprightBins(canvas, model, node, room) {
 function drawPods(canvas, model, node, box) {
   const pods = node.pods.map((entry) => readPod(canvas.input, entry));
 
-  drawPodGrid(canvas, pods, box, { isPale: model.isOutsideFocus });
+  // While a decision is explained, the other pods matter only as blocks in the bins.
+  drawPodGrid(canvas, pods, box, { isPale: model.isOutsideFocus, omitsNames: Boolean(model.subject) });
 }
 
 /** @type {(canvas: Canvas, model: Model, area: Box, hasZones: boolean) => number} */

@@ -222,8 +222,10 @@ function drawConnections(canvas, layout, subject, { isWide, kubeletBox }) {
   const cri = isWide
     ? [port(kubelet, 'bottom').point, port(runtime, 'top').point]
     : [port(kubeletBox, 'right').point, port(runtime, 'left').point];
+  const namesInterface =
+    isWide && canvas.isInCast(`components/${name}/kubelet`, `components/${name}/runtime`);
   if (subject.host.power)
-    drawLink('cri', cri, 'kubelet', subject.hasKubelet && subject.hasRuntime, isWide ? 'CRI' : '');
+    drawLink('cri', cri, 'kubelet', subject.hasKubelet && subject.hasRuntime, namesInterface ? 'CRI' : '');
   if (isWide && subject.host.power)
     drawArrow(canvas, 'system calls', [port(runtime, 'bottom').point, port(kernel, 'top').point], {
       tone: subject.hasRuntime ? 'runtime' : undefined,

@@ -45,7 +45,8 @@ export function drawMember(canvas, model, member, box, showsZone) {
     aliases: isFull ? [] : [`components/${name}/api-server`], // the API server has no shape of its own
     label: sentence,
     className: classes('program', member.state === 'off' && 'unpowered'),
-    pale: look.tone === 'etcd' && !canvas.isInCast(`components/${name}/etcd`),
+    // The members are the subject of the scene, unless their logs are.
+    pale: look.tone === 'etcd' && canvas.isInCast('logs/etcd') && !canvas.isInCast(`components/${name}/etcd`),
   };
   const radius = isFull ? 34 : 24;
   const left = 2 * radius + (isFull ? 20 : 10);

@@ -114,7 +114,12 @@ function drawTargets(canvas, root, bottom) {
  */
 function drawStoreHeading(canvas, y, isFocused, namespace) {
   const { area, input } = canvas;
-  const text = t('API server: objects in etcd');
+  const isAboutNamespace = namespace && (namespace.deleting || canvas.isInCast(namespace.reference));
+  const hasChips = isFocused && (showsNavigation(canvas) || isAboutNamespace);
+  const text =
+    namespace && !hasChips && !canvas.isPhone
+      ? t('API server: objects in etcd, in the namespace {name}', namespace)
+      : t('API server: objects in etcd');
   /** @type {TextStyle} */
   const style = { size: 14, bold: true, color: 'tone' };
   const box = { x: area.x, y, width: widthOf(text, style) + 32, height: 22 };
@@ -125,8 +130,7 @@ function drawStoreHeading(canvas, y, isFocused, namespace) {
     drawBadge([12, 11], 12, { tone: 'api-server', shape: DoorOpen }),
     canvas.text(30, 11, text, style),
   ]);
-  const isAboutNamespace = namespace && (namespace.deleting || canvas.isInCast(namespace.reference));
-  if (!isFocused || !(showsNavigation(canvas) || isAboutNamespace)) return;
+  if (!hasChips) return;
   const backLabel = canvas.isPhone ? t('All') : t('All workloads');
   const x = rightOf(area) - widthOf(backLabel, { ...style, size: 12 }) - 32;
   drawChip(canvas, 'back', [x, y], backLabel, {

@@ -111,12 +111,14 @@ function drawUprightBins(canvas, model, node, room) {
     const all = formatAmount(resource, node.row[resource]);
     const capacity =
       resource === 'cpu' ? t('of {all}', { all }) : [t('of {all} memory', { all }), t('of {all}', { all })];
+    const wordings = [t('{free} free', { free: amount }), amount];
+    const withCapacity = t('{free} free, of {all}', { free: amount, all });
     const style = /** @type {const} */ ({ size: 12, anchor: 'middle', width: bin.width + 6 });
     const place = { x: bin.x + bin.width / 2, y: bottomOf(bin) + 12, width: 0, height: 0 };
     const options = { className: node.theme, pale: !canvas.isInCast(`machines/${node.name}`) };
     drawBin(canvas, model, node, resource, bin);
     canvas.shape(`scheduler/${resource}/${node.name}`, place, options, () => [
-      canvas.text(0, 0, [t('{free} free', { free: amount }), amount], { ...style, bold: true }),
+      canvas.text(0, 0, canvas.isPale ? [withCapacity, ...wordings] : wordings, { ...style, bold: true }),
       canvas.text(0, 15, capacity, { ...DETAIL, ...style }),
     ]);
   });

@@ -3,7 +3,8 @@ import { t } from '../../../shared/i18n.js';
 import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { bottomOf, clamp } from '../kit/boxes.js';
 import { fitText, SOFT, TONED, widthOf } from '../kit/canvas.js';
-import { drawHexagon } from '../kit/hexagons.js';
+import { drawHexagon, drawSlip } from '../kit/hexagons.js';
+import { hidesMachines } from '../kit/machines.js';
 import { drawCard } from '../kit/shapes.js';
 import { drawPullPanel, drawRestartsPanel } from './attempts.js';
 import { drawProbesPanel } from './probes.js';
@@ -115,7 +116,9 @@ export function drawOpenedPod(canvas, box, subject) {
     className: classes('opened-pod', pod.gone ? 'dashed' : 'outlined', !host.power && 'unpowered'),
   };
   drawCard(canvas, `pods/${key}`, box, options, () => [
-    tag('g', { class: classes('runs', !isRunning && 'is-starting') }, drawHexagon([24, 21], 22)),
+    hidesMachines(canvas.input.projection)
+      ? tag('g', { transform: 'translate(15 10)' }, drawSlip({ width: 18, height: 22 }))
+      : tag('g', { class: classes('runs', !isRunning && 'is-starting') }, drawHexagon([24, 21], 22)),
     canvas.text(42, 21, [t('Pod {name}', { name }), name], {
       size: isWide ? 14 : 12,
       bold: true,

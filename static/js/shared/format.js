@@ -41,11 +41,3 @@ export function inMinutes(seconds) {
     ? t('{minutes} min {seconds} s', { minutes, seconds: wholeSeconds % 60 })
     : t('{minutes} min', { minutes });
 }
-
-/**
- * A rate per second, with one decimal below ten.
- *
- * @param {number} rate
- */
-export const formatRate = (rate) =>
-  `${rate >= 10 || Number.isInteger(rate) ? String(Math.round(rate)) : formatDecimal(rate, 1)}/s`;

@@ -45,11 +45,3 @@ export function inMinutes(total, digits = 0) {
   if (rounded % 60 === 0) return t('{minutes} min', { minutes });
   return t('{minutes} min {seconds} s', { minutes, seconds });
 }
-
-/**
- * A rate per second, with one decimal below ten.
- *
- * @param {number} rate
- */
-export const formatRate = (rate) =>
-  `${rate >= 10 || Number.isInteger(rate) ? String(Math.round(rate)) : formatDecimal(rate, 1)}/s`;

@@ -190,7 +190,7 @@ describe('result', () => {
   test('names the waits, the prediction and the outcome', () => {
     const projection = withTables(NODE_LOST, {
       turning_points: {
-        7: { at: 105e6, event: 'node_unknown', message: 'Now Unknown.', stop: 0 },
+        7: { at: 105e6, event: 'node_unknown', message: 'Now Unknown.', scene: 'cluster' },
         8: { at: 110e6, event: 'node_tainted', message: 'A taint.', wait: 'to be sure' },
         9: { at: 111.6e6, event: 'shop_complete', message: 'All are ready.', wait: 'to start' },
       },

@@ -37,7 +37,7 @@ const machineOf = ({ of = '' }) => (of.startsWith('machines/') ? of.slice('machi
  * @param {TurningPoint[]} points
  */
 function findWaitName(point, points) {
-  if (point.wait || point.stop !== undefined) return point.wait;
+  if (point.wait || point.scene) return point.wait; // only the turning points of a lesson have a scene
   const wasSilent = points.some(({ event, of }) => event === 'node_unknown' && of === point.of);
   if (point.event === 'pod_evicted' && !wasSilent) return undefined; // a user has set the taint
   return USUAL_WAITS[point.event]?.(machineOf(point));

@@ -15,6 +15,7 @@ import { discOf, drawCard, drawProgram } from './shapes.js';
 /** @import { Projection } from '../../projection/projection.js' */
 /** @import { Box } from './boxes.js' */
 /** @import { Canvas, ShapeOptions, TextColor, TextStyle, Wordings } from './canvas.js' */
+/** @import { Input } from './types.js' */
 
 export const MACHINE_HEADER = 40; // px
 export const MACHINE_PADDING = 10;
@@ -70,6 +71,14 @@ export const hostsOf = (projection) => [
 export const hidesMachines = (projection) => Boolean(rowOf(projection, 'metrics', 'shop')?.hides);
 
 /**
+ * Whether machines have switches. While the learner picks an answer, a near miss must not cut the power.
+ *
+ * @param {Input} input
+ */
+export const hasSwitches = ({ projection, viewer }) =>
+  Boolean(viewer.mayAct) && !viewer.picks?.among.length && !hidesMachines(projection);
+
+/**
  * Whether a scene has buttons that lead to other subjects. A step has chosen its subject, except in an
  * incident, where the learner has to search.
  *
@@ -88,11 +97,11 @@ export const showsNavigation = ({ hasCast, input }) => !hasCast || hidesMachines
  * @returns {Box}
  */
 export function drawMachine(canvas, name, box, options = {}) {
-  const { projection, viewer } = canvas.input;
+  const { projection } = canvas.input;
   const row = machineRow(projection, name);
   const { label, lost, faults, isHealthy, hasNode } = machineState(projection, name, row);
   const isHidden = hidesMachines(projection);
-  const hasSwitch = viewer.mayAct && !isHidden;
+  const hasSwitch = hasSwitches(canvas.input);
   const hasIcon = lost && box.width >= 220;
   const left = hasIcon ? 36 : MACHINE_PADDING;
   const right = box.width - MACHINE_PADDING - (hasSwitch ? SWITCH_WIDTH + 5 : 0);

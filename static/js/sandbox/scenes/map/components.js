@@ -4,11 +4,11 @@ import { t } from '../../../shared/i18n.js';
 import { classes, joinLabel, tag } from '../../../shared/tag.js';
 import { rowOf } from '../../projection/projection.js';
 import { componentState, describeStoppedComponent } from '../../projection/states.js';
-import { drawSwitch } from '../kit/controls.js';
+import { drawOfferedSwitch } from '../kit/controls.js';
 import { drawBadge } from '../kit/hexagons.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
-import { machineRow } from '../kit/machines.js';
-import { findComponentPod, hidesMachines } from './model.js';
+import { hidesMachines, machineRow } from '../kit/machines.js';
+import { findComponentPod } from './model.js';
 import { findWait } from './timers.js';
 
 /** @import { Box, Point } from '../kit/boxes.js' */
@@ -139,22 +139,8 @@ export function drawDisc(canvas, component, [x, y], radius, { hasCrown = false }
     note?.tone === 'fail' && drawBadge([radius * 1.75, radius * 1.7], radius * 0.42),
   ]);
   if (note) canvas.describe(`${name}: ${note.words[0]}.`);
-  drawOfferedSwitch(canvas, component, [x + radius + 4, y - radius + 2]);
+  drawOfferedSwitch(canvas, address, [x + radius + 4, y - radius + 2]);
   return box;
-}
-
-/**
- * The switch of a component, if the step asks for it.
- *
- * @type {(canvas: Canvas, component: Component, centre: Point) => void}
- */
-function drawOfferedSwitch(canvas, { address, program }, centre) {
-  const action = canvas.input.viewer.offer ?? '';
-  const [verb, direction, target, machine] = action.split(':');
-  if (verb !== 'program' || target !== program || (machine && `${machine}/${program}` !== address)) return;
-  const { name } = COMPONENTS[program];
-  const label = direction === 'off' ? t('Stop {name}', { name }) : t('Start {name}', { name });
-  drawSwitch(canvas, address, centre, { isOn: direction === 'off', action, label, width: 32 });
 }
 
 /**

@@ -5,11 +5,11 @@ import { classes, tag } from '../../../shared/tag.js';
 import { rowOf, rowsOf } from '../../projection/projection.js';
 import { bottomOf, centreOf, clamp, curve, grid, inset, rightOf } from '../kit/boxes.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
-import { machineRow, machinesOf } from '../kit/machines.js';
+import { hidesMachines, machineRow, machinesOf } from '../kit/machines.js';
 import { drawArrow, drawCard } from '../kit/shapes.js';
 import { drawComponentName, drawDisc, drawNote, readComponent } from './components.js';
 import { drawMachineCard, drawStatus, measureFooter } from './machines.js';
-import { hidesMachines, listRunningPods, listStoredPods, statesDiffer } from './model.js';
+import { listRunningPods, listStoredPods, statesDiffer } from './model.js';
 import { drawHexagons, drawSlips } from './pods.js';
 import { drawLitWanted } from './record.js';
 

@@ -8,11 +8,11 @@ import { bottomOf, centreOf, clamp, overlaps, rightOf } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { drawPowerSwitch, SWITCH_WIDTH } from '../kit/controls.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
-import { machineRow } from '../kit/machines.js';
+import { hasSwitches, hidesMachines, machineRow } from '../kit/machines.js';
 import { CHIP_HEIGHT, drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 import { drawComponentName, drawDisc, readComponent } from './components.js';
 import { drawKubeletLink } from './links.js';
-import { hasSwitches, hidesMachines, isIntroduced, listRunningPods } from './model.js';
+import { isIntroduced, listRunningPods } from './model.js';
 import { drawHexagons } from './pods.js';
 
 /** @import { Box, Point } from '../kit/boxes.js' */

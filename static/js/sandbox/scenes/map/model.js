@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n.js';
 import { rowOf, rowsOf } from '../../projection/projection.js';
 import { machineState, podState } from '../../projection/states.js';
-import { machineRow, machinesOf } from '../kit/machines.js';
+import { hidesMachines, machineRow, machinesOf } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
 
 /** @import { ContainersRow, PodRow } from '../../../shared/protocol.js' */
@@ -41,21 +41,6 @@ const STATIC_PODS = {
 };
 /** The pods that the map draws as components. */
 const COMPONENT_POD = new RegExp(`^kube-system/(kube-proxy|${Object.values(STATIC_PODS).join('|')})-`);
-
-/**
- * Whether an incident hides the true state of all machines.
- *
- * @param {Projection} projection
- */
-export const hidesMachines = (projection) => Boolean(rowOf(projection, 'metrics', 'shop')?.hides);
-
-/**
- * Whether machines have switches. While the learner picks an answer, a near miss must not cut the power.
- *
- * @param {Input} input
- */
-export const hasSwitches = ({ projection, viewer }) =>
-  Boolean(viewer.mayAct) && !viewer.picks?.among.length && !hidesMachines(projection);
 
 /**
  * Whether a tour that builds the map part by part has got to a worker or a component.

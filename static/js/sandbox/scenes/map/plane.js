@@ -8,11 +8,11 @@ import { bottomOf, centreOf, clamp, rightOf } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { drawPowerSwitch } from '../kit/controls.js';
 import { icon } from '../kit/icons.js';
-import { machineRow, machinesOf } from '../kit/machines.js';
+import { hasSwitches, hidesMachines, machineRow, machinesOf } from '../kit/machines.js';
 import { drawCard } from '../kit/shapes.js';
 import { drawComponentName, drawDisc, drawNote, readComponent } from './components.js';
 import { drawLink } from './links.js';
-import { hasSwitches, hidesMachines, isIntroduced, listRunningPods } from './model.js';
+import { isIntroduced, listRunningPods } from './model.js';
 import { drawHexagons } from './pods.js';
 import { drawRecord } from './record.js';
 
@@ -75,7 +75,7 @@ function drawComponents(canvas, layout, names) {
   canvas.route('*/api-server', '*/etcd', toRecord);
   drawDisc(canvas, server, [x, y], radius);
   const serverStyle = { width: distance - 2 * radius - 14, size: isNarrow ? 12 : 14 };
-  drawComponentName(canvas, server, [x + radius + 6, y - 13], serverStyle);
+  drawComponentName(canvas, server, [x + radius + 6, y - (isNarrow ? 18 : 13)], serverStyle);
   drawNote(canvas, server, [x + radius + 6, y + 13], { ...serverStyle, size: 12 });
 
   for (const [program, side] of /** @type {const} */ ([

@@ -6,10 +6,10 @@ import { classes, tag } from '../../../shared/tag.js';
 import { findOwnService, rowOf, rowsOf } from '../../projection/projection.js';
 import { bottomOf, centreOf, pathOf, port, rightOf } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
-import { machineRow } from '../kit/machines.js';
+import { hidesMachines, machineRow } from '../kit/machines.js';
 import { drawArrow, drawCard, drawMarker } from '../kit/shapes.js';
 import { measureFooter, OPEN_FOOTER_FROM } from './machines.js';
-import { hidesMachines, isIntroduced } from './model.js';
+import { isIntroduced } from './model.js';
 import { VISITORS_SHOWN } from './traffic.js';
 
 /** @import { Projection } from '../../projection/projection.js' */

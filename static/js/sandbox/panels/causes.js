@@ -20,6 +20,7 @@ import { linkGlyph } from '../scenes/kit/glyphs.js';
  * @property {string[]} [services] The keys of the Services to which the user may send the visitors.
  * @property {boolean} [isOnMap] Whether the picture shows the map, from which one can look inside a part.
  * @property {Record<string, object> | null} [switches] The programs that are off, if the user may switch them.
+ * @property {{key: string, desired: number} | null} [workload] The Deployment of the thing, if the user may scale it.
  * @property {typeof import('./evidence.js') | null} evidence That module, once it is loaded.
  */
 
@@ -66,12 +67,12 @@ const drawButton = (action, label, attributes = {}) =>
   );
 
 /**
- * "Look inside", and the switch of a component.
+ * "Look inside", the switch of a component, and the buttons that scale a Deployment.
  *
  * @param {string} reference
  * @param {Options} options
  */
-function drawControls(reference, { isOnMap, switches }) {
+function drawControls(reference, { isOnMap, switches, workload }) {
   const inside = isOnMap && findInsideAction(reference);
   const [kind, , program] = reference.split('/');
   const isOff = Boolean(switches?.[program]);
@@ -81,8 +82,22 @@ function drawControls(reference, { isOnMap, switches }) {
     switches &&
       kind === 'components' &&
       drawButton(`switch:${isOff ? 'on' : 'off'}:${program}`, label, { class: 'control', key: 'switch' }),
+    ...(workload ? drawScaleButtons(workload) : []),
   ];
   return buttons.some(Boolean) && tag('p', { key: 'controls', class: 'part-controls' }, buttons);
+}
+
+/** @param {NonNullable<Options['workload']>} workload */
+function drawScaleButtons({ key, desired }) {
+  const name = key.split('/')[1];
+  return [desired - 1, desired + 1]
+    .filter((count) => count >= 0)
+    .map((count) =>
+      drawButton(`scale:${key}:${count}`, t('Ask for {count} of {name}', { count, name }), {
+        class: 'control',
+        key: count > desired ? 'more' : 'fewer',
+      }),
+    );
 }
 
 /**

@@ -3,7 +3,7 @@ import { t } from '../../shared/i18n.js';
 import { loadStylesheet } from '../../shared/stylesheets.js';
 import { render } from '../../shared/svg.js';
 import { tag } from '../../shared/tag.js';
-import { findLastChange, listUnvisitedServices } from '../projection/projection.js';
+import { findDeployment, findLastChange, listUnvisitedServices } from '../projection/projection.js';
 import { requestCauses } from '../requests/causes.js';
 import { findEnding } from '../state/turning_points.js';
 import * as because from './causes.js';
@@ -62,6 +62,7 @@ export function drawPanels(page, wall, now, sizes) {
       services: page.mayAct && part('ideas') ? listUnvisitedServices(projection) : [],
       isOnMap: page.scene.isMap,
       switches: page.mayAct && part('ideas') ? (projection.tables.switches ?? {}) : null,
+      workload: page.mayAct && part('ideas') ? findDeployment(projection, causes.of ?? '') : null,
       evidence: getOrLoadEvidence(page),
     }),
   );

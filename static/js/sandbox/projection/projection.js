@@ -143,6 +143,20 @@ export function findLastChange(projection, reference) {
 }
 
 /**
+ * The Deployment that a reference names, or that owns the pod which it names. Null if there is none.
+ *
+ * @param {Projection} projection
+ * @param {string} reference
+ */
+export function findDeployment(projection, reference) {
+  const [table, namespace, name] = reference.split('/');
+  const app = table === 'pods' ? rowOf(projection, 'pods', `${namespace}/${name}`)?.app : name;
+  const key = `${namespace}/${app}`;
+  const row = ['pods', 'workloads'].includes(table) ? rowOf(projection, 'workloads', key) : undefined;
+  return row ? { key, desired: row.desired } : null;
+}
+
+/**
  * Whether the sample shop runs in the cluster.
  *
  * @param {Projection} projection

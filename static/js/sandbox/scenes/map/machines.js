@@ -113,8 +113,9 @@ export function drawMachineCard(canvas, name, box) {
       ? box.width / 2 - 10
       : box.width - (hasSwitch ? switchWidth + padding + 1 : 0);
   const isLit = canvas.isInCast(`machines/${name}`);
+  const widest = name.replace(/\d/g, '0'); // so that all machines get the same wording
   const size = [isLit ? 15 : 13, 14, 13, 12].find(
-    (size) => widthOf(name, { size, bold: true }) <= room - padding,
+    (size) => widthOf(widest, { size, bold: true }) <= room - padding,
   );
   /** @type {TextStyle} */
   const style = {
@@ -132,9 +133,10 @@ export function drawMachineCard(canvas, name, box) {
     label: joinLabel(name, role, t('zone {zone}', row), state),
     className: classes('host machine', lost && 'lost', !row.power && 'unpowered', isHidden && 'is-unknown'),
   };
+  const fitsName = widthOf(widest, style) <= room - padding;
   const number = name.split('-').at(-1) ?? '';
   drawCard(canvas, `machines/${name}`, box, options, () => [
-    canvas.text(padding, y, [name, `${name[0]}${number}`, number], style),
+    canvas.text(padding, y, fitsName ? name : [`${name[0]}${number}`, number], style),
     ,
   ]);
   const centre = [rightOf(box) - padding - switchWidth / 2, box.y + y];

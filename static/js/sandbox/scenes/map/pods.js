@@ -175,7 +175,12 @@ function drawName(canvas, { key, app }, { width, height }, isMinor) {
   const name = key.split('/')[1];
   const style = /** @type {const} */ ({ bold: true, color: 'inverse', anchor: 'middle' });
   const ordinal = name.match(/-\d{1,2}$/)?.[0] ?? '';
-  const names = [app + ordinal, `${app.split('-').at(-1)}${ordinal}`, app.slice(0, 4) + ordinal];
+  const names = [
+    app + ordinal,
+    `${app.split('-').at(-1)}${ordinal}`,
+    `${app.slice(0, 4)}.${ordinal}`,
+    `${app[0]}.${ordinal}`,
+  ];
   const [choice] = names
     .flatMap((text) => [15, 13, 11].map((size) => ({ text, size })))
     .filter(({ text, size }) => widthOf(text, { size, bold: true }) <= width - (size > 11 ? 12 : 4));

@@ -288,7 +288,8 @@ const joinWordings = ([first, ...others]) => [
  */
 function describeNews({ input: { projection, now } }, pods) {
   const unusual = pods.findLast((pod) => !pod.isUsual && pod.state !== 'completed');
-  if (unusual?.label === 'starting') return [t('{app}: new, not started', unusual), t('new'), ''];
+  if (unusual && rowOf(projection, 'pods', unusual.key)?.word === 'starting')
+    return [t('{app}: new, not started', unusual), t('new'), ''];
   if (unusual) return [`${unusual.app}: ${unusual.label}`, unusual.label, ''];
   const replacement = pods.findLast(({ key }) => {
     const row = rowOf(projection, 'pods', key);

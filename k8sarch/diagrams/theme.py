@@ -43,16 +43,11 @@ class Style:
     keeps: bool = False  # keep the outline from Graphviz instead of drawing a rectangle
 
 
-CORNERS = {2: "8", 7: "24"}  # for the rounded square and the pill
-
-
 def pod_styles() -> dict[str, Style]:
-    """Return the styles `pod-STATE-APP`. The outline stands for the app and the fill for the state, as on the
-    map (shapes/pod.js)."""
+    """Return the styles `pod-STATE-APP`. The colour is as on the map, and the fill tells the state."""
     styles: dict[str, Style] = {}
     for app in range(1, 9):
-        corners = CORNERS.get(app, "0")
-        hue = Style(f"app{app}bg", f"app{app}", "1.75", radius=corners, fact="ink2", keeps=app not in CORNERS)
+        hue = Style(f"app{app}bg", f"app{app}", "1.75", fact="ink2", keeps=True)
         styles |= {
             f"pod-ready-{app}": hue,
             f"pod-completed-{app}": hue,

@@ -69,16 +69,15 @@ class Graph:
             else None
         )
         if pod is not None:
-            kind, shape = style_of(pod)
             message = f"{pod['app']}: {WORDS[state_of(pod)]}"
             return Box(
                 _key_of(reference),
                 short_name(reference),
                 message,
                 reference,
-                kind,
+                style_of(pod),
                 side="centre",
-                shape=shape,
+                shape="hexagon",
             )
         caption = f"{document.get('kind') or resource[:-1].capitalize()}{_describe_replicas(document)}"
         return Box(_key_of(reference), metadata["name"], caption, reference, "object", side="centre")

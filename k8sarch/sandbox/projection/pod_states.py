@@ -13,8 +13,6 @@ WORDS = {
     "stopped": "stopped",
     "unknown": "Unknown",
 }
-# Graphviz's names for the outlines of apps 1 to 8. diagrams/theme.py adds the corners of a box.
-SHAPES = ("ellipse", "box", "hexagon", "house", "invhouse", "octagon", "box", "trapezium")
 
 
 def state_of(pod: Mapping[str, Any]) -> str:
@@ -34,7 +32,6 @@ def state_of(pod: Mapping[str, Any]) -> str:
     return "notready" if pod["phase"] == "Running" else "starting"
 
 
-def style_of(pod: Mapping[str, Any]) -> tuple[str, str]:
-    """Return the kind of the pod's box and the outline of its app, for `diagrams`."""
-    app = (int(pod["shape"] or 1) - 1) % 8
-    return f"pod-{state_of(pod)}-{app + 1}", SHAPES[app]
+def style_of(pod: Mapping[str, Any]) -> str:
+    """Return the kind of the pod's box for `diagrams`: its state, and the colour that it has on the map."""
+    return f"pod-{state_of(pod)}-{pod['hue'] or 1}"

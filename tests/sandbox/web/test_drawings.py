@@ -120,11 +120,16 @@ def test_each_pod_state_has_a_style_for_each_app(state):
     assert {f"pod-{state}-{app}" for app in range(1, 9)} <= set(STYLES)
 
 
-def test_apps_have_distinct_shapes(shop):
+def test_pod_has_the_colour_of_its_version_as_on_the_map(shop):
     _cluster, projection = shop
-    shapes = {row["app"]: style_of(row)[1] for row in projection.tables["pods"].values()}
+    pods = {row["app"]: row for row in projection.tables["pods"].values()}
 
-    assert shapes == {"web": "ellipse", "api": "box", "db": "hexagon"}
+    assert [style_of(pods[app]) for app in ("web", "api", "db")] == [
+        "pod-ready-1",
+        "pod-ready-2",
+        "pod-ready-3",
+    ]
+    assert style_of({**pods["web"], "hue": 5}) == "pod-ready-5"
 
 
 @pytest.fixture

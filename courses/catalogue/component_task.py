@@ -7,7 +7,7 @@ from typing import Annotated
 from pydantic import AfterValidator
 
 from courses.catalogue.document import Mistake, Model
-from courses.catalogue.fields import NOT_EMPTY, Focus, Line, Number, OneOrMore, Scene, Text
+from courses.catalogue.fields import NOT_EMPTY, Cast, Focus, Line, Number, OneOrMore, Scene, Text
 from courses.catalogue.lesson import Task, TaskPart
 from courses.catalogue.task_block import TaskKeys, WrittenPart
 from k8sarch.cluster import CommandError, parse_command
@@ -37,13 +37,16 @@ class Round(Model):
     seconds: Number = 5
     scene: Scene = ""
     focus: Focus = ""
+    cast: Cast = ()
 
     def to_task_part(self, number: int) -> TaskPart:
         answer = []
         for move in (_format_move(f"start {number}"), *self.moves):
             answer += [move, f"run {self.seconds}s"]
         judged = JudgedPart("round_played", {"number": str(number)}, answer=tuple(answer))
-        return TaskPart(self.say, self.how, judged, scene=self.scene, focus=self.focus, title=self.title)
+        return TaskPart(
+            self.say, self.how, judged, scene=self.scene, focus=self.focus, title=self.title, cast=self.cast
+        )
 
 
 class ComponentBlock(TaskKeys):

@@ -27,6 +27,8 @@ from k8sarch.sandbox.checks import CHECKS, SCENES
 
 NUMBER = re.compile(r"\d{1,9}", re.ASCII)
 REFERENCE = re.compile(r"[a-zA-Z0-9*][a-zA-Z0-9./*_-]*", re.ASCII)
+CAST_MAX = 5
+CAST_WORDS = ("kubectl", "load-balancer", "zones")  # parts of the picture that have no reference
 INJECTED_ARGUMENTS = (
     "evidence",
     "since",
@@ -101,6 +103,20 @@ def _check_script(lines: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(line.strip() for line in lines)
 
 
+def _check_cast_member(member: str) -> str:
+    if member not in CAST_WORDS and not ("/" in member and REFERENCE.fullmatch(member)):
+        raise Mistake(
+            f"{member!r} is not a reference like pods/shop/web-*, nor one of {', '.join(CAST_WORDS)}"
+        )
+    return member
+
+
+def _check_cast_size(cast: tuple[str, ...]) -> tuple[str, ...]:
+    if len(cast) > CAST_MAX:
+        raise Mistake(f"a cast has at most {CAST_MAX} entries; one with * can stand for several things")
+    return cast
+
+
 def _parse_number(value: object) -> int:
     if not isinstance(value, str) or not NUMBER.fullmatch(value.strip()):
         raise Expected("a whole number")
@@ -155,6 +171,10 @@ Misconception = Annotated[str, must_match(r"[a-z0-9]+(-[a-z0-9]+)*", "a valid ta
 Scene = Annotated[Text, OneOf("scene", SCENES)]
 Reference = Annotated[str, must_match(REFERENCE, "a reference like pods/shop/web-*")]
 Focus = Single[Reference]
+Cast = Annotated[
+    OneOrMore[Annotated[str, AfterValidator(_check_cast_member)]], AfterValidator(_check_cast_size)
+]
+"""The few things that a step is about. Without them, the page derives them; see js/lesson/cast.js."""
 ComponentKey = Annotated[str, OneOf("component", COMPONENTS)]
 CheckName = Annotated[Text, OneOf("check", CHECKS)]
 Arguments = Annotated[dict[str, Any], Field(alias="with")]

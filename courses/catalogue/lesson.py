@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import compress, takewhile
 from typing import Annotated, Any, ClassVar
 
@@ -16,6 +16,7 @@ from courses.catalogue.document import Mistake, Model, NamedModel
 from courses.catalogue.explain_block import Explain
 from courses.catalogue.fields import Line, OneOrMore, Text, must_match
 from courses.catalogue.figure import Figure
+from courses.catalogue.picture import Picture
 from courses.catalogue.questions import Predict, Quiz
 from courses.catalogue.sliders import Slider
 from courses.catalogue.variant import Variant
@@ -75,6 +76,7 @@ class Section:
 
     heading: str
     parts: tuple[Prose | Figure, ...]
+    picture: Picture = Picture()
 
 
 class Hint(Model):
@@ -106,6 +108,7 @@ class TaskPart:
     buttons: tuple[str, ...] = ()
     is_on_request: bool = False
     mark: str = ""
+    cast: tuple[str, ...] = ()
 
     @property
     def typed(self) -> tuple[str, ...]:
@@ -137,6 +140,7 @@ class StopText:
     title: str
     text: str
     mark: str
+    cast: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -229,7 +233,7 @@ class Block(NamedModel):
         return ()
 
 
-Part = Prose | Figure | Slider | File | Predict | Task | Block | Explain | Quiz
+Part = Prose | Figure | Picture | Slider | File | Predict | Task | Block | Explain | Quiz
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -277,7 +281,7 @@ class Lesson:
     def explanation(self) -> tuple[Part, ...]:
         """The text and the figures that explain what the learner has seen."""
         later = self.parts[len(self.opening) :]
-        return tuple(part for part in later if isinstance(part, Prose | Figure | Slider))
+        return tuple(part for part in later if isinstance(part, Prose | Figure | Picture | Slider))
 
     @property
     def opening_sections(self) -> tuple[Section, ...]:
@@ -423,14 +427,18 @@ class Lesson:
 
 
 def _split_into_sections(parts: Iterable[Part]) -> tuple[Section, ...]:
-    sections: list[tuple[str, list[Prose | Figure]]] = []
+    sections: list[Section] = []
     for part in parts:
+        if not isinstance(part, Prose | Figure | Picture):
+            continue
         heading = part.heading if isinstance(part, Prose) else ""
-        if isinstance(part, Prose | Figure):
-            if heading or not sections:
-                sections.append((heading, []))
-            sections[-1][1].append(part)
-    return tuple(Section(heading, tuple(section_parts)) for heading, section_parts in sections)
+        if heading or not sections:
+            sections.append(Section(heading, ()))
+        if isinstance(part, Picture):
+            sections[-1] = replace(sections[-1], picture=part)
+        else:
+            sections[-1] = replace(sections[-1], parts=(*sections[-1].parts, part))
+    return tuple(sections)
 
 
 def _find_lesson(number: str, info: ValidationInfo) -> Lesson:

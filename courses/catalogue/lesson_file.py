@@ -22,6 +22,7 @@ from courses.catalogue.fields import Focus, Lines, Links, Number, Scene, Text, m
 from courses.catalogue.figure import Figure
 from courses.catalogue.glossary import EMPTY_GLOSSARY, Glossary, mark_terms
 from courses.catalogue.lesson import File, Lesson, Part, Prose, Task
+from courses.catalogue.picture import PictureBlock
 from courses.catalogue.point import Point
 from courses.catalogue.questions import PredictBlock, QuizBlock
 from courses.catalogue.sliders import Slider
@@ -35,6 +36,7 @@ BLOCK_MODELS: dict[str, Any] = {
     "component": ComponentBlock,
     "explain": Explain,
     "figure": Figure,
+    "picture": PictureBlock,
     "point": Point,
     "predict": PredictBlock,
     "quiz": QuizBlock,
@@ -43,7 +45,7 @@ BLOCK_MODELS: dict[str, Any] = {
     "tour": Tour,
 }
 BLOCK_KINDS = {*BLOCK_MODELS, "exercise", "file"}
-KINDS_WITH_OPTIONAL_NAME = {"explain", "figure", "predict", "tour"}
+KINDS_WITH_OPTIONAL_NAME = {"explain", "figure", "picture", "predict", "tour"}
 BLOCK_NAME = re.compile(r"[a-z0-9]+([-_][a-z0-9]+)*", re.ASCII)
 MANIFEST_NAME = re.compile(r"[a-z0-9]+(-[a-z0-9]+)*\.yaml", re.ASCII)
 FILE_NAME = re.compile(r"(\d\d)-([a-z0-9]+(?:-[a-z0-9]+)*)", re.ASCII)
@@ -176,7 +178,7 @@ def _read_parts(tokens: list[Token], path: Path | str, lines_before: int) -> Ite
         if text:
             yield from _read_prose(text)
             text = []
-        if kind != "figure":
+        if kind not in ("figure", "picture"):
             seen.add((kind, name))
         if kind == "point" and not has_task:
             raise LessonError(path, line, "a point comes after the task; before it, predict a shape")

@@ -9,6 +9,7 @@ from courses.catalogue.document import Mistake, Model, NamedModel
 from courses.catalogue.fields import (
     NOT_EMPTY,
     REFERENCE,
+    Cast,
     CheckCall,
     Focus,
     Line,
@@ -67,6 +68,7 @@ class WrittenPart(CheckCall):
     mistakes: ScriptLines = ()
     scene: Scene = ""
     focus: Focus = ""
+    cast: Cast = ()
 
     @model_validator(mode="after")
     def _check_buttons(self) -> Self:
@@ -103,13 +105,14 @@ class WrittenPart(CheckCall):
             buttons=self.button,
             is_on_request=self.on_request,
             mark=self.mark,
+            cast=self.cast,
         )
 
 
 class Stop(Model):
     """A turning point at which the clock stops: an event (`on`), or some seconds `after` a `command`.
 
-    `say` is its caption in the picture. `title` and `text` are its step.
+    `say` is its caption in the picture. `title`, `text` and `cast` are its step.
     """
 
     on: Annotated[Text, OneOf("event", EVENTS)] = ""
@@ -125,6 +128,7 @@ class Stop(Model):
     scene: Scene = ""
     focus: Single[Line] = ""
     names: Lines = ()
+    cast: Cast = ()
 
     @model_validator(mode="after")
     def _check_sentence(self) -> Self:
@@ -134,6 +138,8 @@ class Stop(Model):
             self.require("say", "command")
         if self.disproves:
             self.require("say")
+        if self.cast:
+            self.require("text")
         if len(self.say.split()) > STOP_WORDS_MAX:
             raise Mistake(f"a turning point has at most {STOP_WORDS_MAX} words", "say")
         if POD in self.say and self.on not in POD_EVENTS:
@@ -178,7 +184,7 @@ class TaskKeys(NamedModel):
             another=self.another,
             wrong=self.wrong,
             turning_points=tuple(stop.to_turning_point() for stop in self.stops),
-            stop_texts=tuple(StopText(stop.title, stop.text, stop.mark) for stop in self.stops),
+            stop_texts=tuple(StopText(stop.title, stop.text, stop.mark, stop.cast) for stop in self.stops),
             disproofs=tuple((tag, index) for index, stop in enumerate(self.stops) for tag in stop.disproves),
         )
 

@@ -10,6 +10,7 @@ from courses.catalogue import prose
 from courses.catalogue.document import Mistake, Model
 from courses.catalogue.fields import (
     NOT_EMPTY,
+    Cast,
     ComponentKey,
     Focus,
     Markdown,
@@ -53,6 +54,7 @@ class TourStep(Model):
     scene: Scene = ""
     focus: Focus = ""
     names: OneOrMore[Reference] = ()
+    cast: Cast = ()
     adds: OneOrMore[Reference] = ()
     ask: Text = ""
     right: Annotated[dict[str, Text], NOT_EMPTY] = {}

@@ -222,6 +222,23 @@ def test_output_appears_in_the_step_and_moves_nothing(new_page, site, viewport):
     assert page.evaluate("[document.body.scrollWidth, document.body.scrollHeight]") == [*viewport.values()]
 
 
+def test_summary_has_one_large_picture(page, site):
+    lesson = Lesson(page, site, find_lesson("0.1").url).wait_until_live()
+    lesson.go_to("explanation-1")
+    figure = lesson.step.locator(".drawing")
+
+    expect(lesson.stage.root).to_be_hidden()
+    expect(figure).to_be_in_viewport(ratio=1)
+    assert figure.bounding_box()["x"] >= page.locator(".lesson-column").bounding_box()["width"]
+
+    page.emulate_media(media="print")
+    expect(figure).to_have_css("position", "static")
+    page.emulate_media(media="screen")
+
+    lesson.go_to("explanation-2")
+    expect(lesson.stage.drawing.get_by_text("what the cluster believes")).to_be_visible()
+
+
 def test_lesson_is_one_page_without_javascript_and_in_print(new_page, site):
     page, written = new_page(java_script_enabled=False), find_lesson("5.4")
     page.goto(site.address + written.url)

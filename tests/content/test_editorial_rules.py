@@ -8,6 +8,7 @@ from django.utils.html import strip_tags
 
 from courses import catalogue
 from courses.catalogue import chains
+from courses.catalogue.figure import Figure
 from courses.catalogue.lesson import Prose
 from courses.catalogue.tour import tour_of
 
@@ -123,6 +124,20 @@ def test_a_step_is_short():
     lengths = [(each.number, title, len(text.split())) for each in LESSONS for title, text in steps_in(each)]
 
     assert [step for step in lengths if step[-1] > STEP_WORDS_MAX] == []
+
+
+def test_a_step_has_one_picture():
+    for lesson in LESSONS:
+        for section in (*lesson.opening_sections, *lesson.explanation_sections):
+            figures = [part for part in section.parts if isinstance(part, Figure)]
+            assert len(figures) + bool(section.picture.scene) <= 1, (lesson.number, section.heading)
+
+
+def test_a_tour_has_recorded_the_pictures_of_its_explanation():
+    for lesson in filter(tour_of, LESSONS):
+        recorded = {(shot.scene, shot.focus) for shot in tour_of(lesson).shots(lesson)}
+        pictures = [section.picture for section in lesson.explanation_sections if section.picture.scene]
+        assert {(picture.scene, picture.focus) for picture in pictures} <= recorded, lesson.number
 
 
 def test_each_part_and_each_turning_point_has_a_title():

@@ -1,6 +1,6 @@
 """The steps of a lesson as slides for a whole class."""
 
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from enum import StrEnum
 from functools import lru_cache
 from typing import Any
@@ -148,4 +148,6 @@ def _describe_tour_view(tour: Tour, slide: Slide) -> dict[str, object]:
     if slide.kind == "tour":
         index = int(slide.id.removeprefix("tour-")) - 1
     introduced = [name for step in tour.steps[: index + 1] for name in step.adds]
-    return {"index": index, "named": tour.steps[index].names, "introduced": introduced}
+    named = slide.content.names if slide.kind == "tour" else ()
+    picture = asdict(slide.content.picture) if slide.kind == "text" else {}
+    return {"index": index, "picture": picture, "named": named, "introduced": introduced}

@@ -56,8 +56,8 @@ function showScene() {
 }
 
 function playRecording() {
-  const { index, ...marks } = JSON.parse(readSlide().tour ?? '{}');
-  const frames = player?.steps[index]?.frames;
+  const { index, picture = {}, ...marks } = JSON.parse(readSlide().tour ?? '{}');
+  const frames = player?.steps[player.findStep(picture) ?? index]?.frames;
   if (!player || !frames?.length) return;
   Object.assign(player.viewer, marks);
   player.play(frames.slice(prefersReducedMotion() ? -1 : 0), () => FRAME_DURATION);

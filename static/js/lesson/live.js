@@ -149,7 +149,7 @@ export class LivePicture {
     if (picks)
       stage.showScene(...(picks.scene ?? chooseSceneForPicks(picks.among, [lessonScene, lessonFocus])));
     else if (scene) stage.showScene(scene, focus);
-    else if (element.id.startsWith('start')) stage.showScene(lessonScene, lessonFocus);
+    else if (element.id.startsWith('start') || at === Infinity) stage.showScene(lessonScene, lessonFocus);
     if (!isChosen) return;
     this.#task.terminal.leaveOutputBehind();
     // The learner goes on with the open part where they left it.

@@ -30,6 +30,8 @@ export class TourPicture {
   #pages = findAll('.tour-step');
   /** The index of the page whose picture is shown. */
   #index = 0;
+  /** The step that is shown, if it comes after the tour. */
+  #summary = /** @type {HTMLElement | null} */ (null);
   #pendingSave = /** @type {Promise<unknown>} */ (Promise.resolve());
 
   /** @param {Lesson} lesson */
@@ -80,6 +82,7 @@ export class TourPicture {
     );
     const position = isAfterTour ? pages.length : Math.max(pages.indexOf(element), 0);
     this.#index = Math.min(position, pages.length - 1);
+    this.#summary = isAfterTour ? element : null;
     this.#showRecording({ plays: isForward && pages.includes(element) });
     this.#save(position);
     const finishForm = document.querySelector('#finish-tour:not(.htmx-request)');
@@ -89,7 +92,8 @@ export class TourPicture {
   /** @param {{plays: boolean}} options */
   #showRecording({ plays }) {
     const stage = this.#stage;
-    const page = this.#pages[this.#index];
+    const page = this.#summary ?? this.#pages[this.#index];
+    if (this.#summary) this.#index = stage.findStep(page.dataset) ?? this.#index;
     const { frames = [], terminal = [] } = stage.steps[this.#index] ?? {};
     stage.part('again').hidden = frames.length < 2;
     const lines = terminal.flatMap(([command, output]) => [
@@ -100,10 +104,11 @@ export class TourPicture {
       for (const box of findAll('.tour-terminal', page)) render(box, lines, { isVerbatim: true });
     const named = splitWords(page.dataset.names);
     const workloads = Object.keys(frames.at(-1)?.projection.tables.workloads ?? {});
+    // A tour that builds the map has few parts, and each has just been introduced.
+    const isAllLit = frames[0]?.focus === 'overview' && !page.dataset.cast;
     Object.assign(stage.viewer, {
       named,
-      // A tour that builds the map has few parts, and each has just been introduced.
-      cast: frames[0]?.focus === 'overview' ? null : deriveCast({ ...readClues(page), named, workloads }),
+      cast: isAllLit ? null : deriveCast({ ...readClues(page), named, workloads }),
       highlighted: null,
       introduced: this.#pages.slice(0, this.#index + 1).flatMap((step) => splitWords(step.dataset.adds)),
     });

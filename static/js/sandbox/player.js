@@ -98,6 +98,18 @@ export class Player {
     clearTimeout(this.#timer);
   }
 
+  /**
+   * The index of the last step with that scene and focus, if there is one.
+   *
+   * @param {{scene?: string, focus?: string}} wanted
+   */
+  findStep({ scene, focus }) {
+    const index = this.steps.findLastIndex(
+      ({ frames: [frame] }) => frame.scene === scene && frame.focus === focus,
+    );
+    return index < 0 ? undefined : index;
+  }
+
   /** @param {Viewer} [changes] */
   draw(changes) {
     const viewer = Object.assign(this.viewer, changes);

@@ -1,11 +1,14 @@
 """A lesson file becomes a lesson, or an error that names file and line."""
 
+import re
 from pathlib import Path
 
 import pytest
+from django.template.loader import render_to_string
 
 from courses.catalogue import lesson_file
 from courses.catalogue.document import LessonError
+from courses.catalogue.picture import Picture
 from k8sarch.sandbox.checks import CHECKS, Part
 
 CONTENT = Path(__file__).parents[1] / "content" / "short-course"
@@ -258,6 +261,51 @@ def test_parts_and_stops_inherit_scene_and_focus():
         ("objects", "", ""),
         ("cluster", "{pod}", "{of} machines/worker-*"),
     ]
+
+
+CAST_TASK = """```task t
+parts:
+  - {say: a, check: c, answer: kubectl get pods, cast: [kubectl, workloads/shop/web]}
+stops:
+  - {on: pod_ready, text: Ready., cast: components/*/kubelet}
+```"""
+
+
+def test_cast_is_rendered_on_its_step():
+    lesson = parse_lesson(CAST_TASK)
+
+    html = render_to_string(lesson.task.template, {"lesson": lesson, "task": lesson.task})
+
+    assert re.findall('data-cast="(.*?)"', html) == ["kubectl workloads/shop/web", "components/*/kubelet"]
+
+
+def test_cast_changes_nothing_that_a_sandbox_judges_or_records():
+    task = parse_lesson(CAST_TASK).task
+    without_cast = parse_lesson(re.sub(", cast: [^}]*", "", CAST_TASK)).task
+
+    assert (task.judged, task.turning_points) == (without_cast.judged, without_cast.turning_points)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "error"),
+    [
+        ("[kubectl,", "[kubelet,", "11: .*'kubelet' is not a reference"),
+        ("[kubectl,", "[a/1, a/2, a/3, a/4, a/5,", "11: .*at most 5"),
+        ("components/*/kubelet", '"{pod}"', "13: .*not a reference"),
+        ("text: Ready., ", "", "13: .*'text' is missing"),
+    ],
+)
+def test_invalid_cast_is_refused_with_its_line(old, new, error):
+    with pytest.raises(LessonError, match=error):
+        parse_lesson(CAST_TASK.replace(old, new))
+
+
+def test_picture_belongs_to_the_step_in_which_it_stands():
+    lesson = parse_lesson(f"{CAST_TASK}\n## One\n\n```picture\nscene: etcd\ncast: zones\n```\n\n## Two\n")
+
+    pictures = [section.picture for section in lesson.explanation_sections]
+
+    assert pictures == [Picture("etcd", cast=("zones",)), Picture()]
 
 
 @pytest.mark.parametrize(

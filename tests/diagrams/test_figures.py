@@ -109,23 +109,23 @@ def test_every_figure_is_shown_in_a_lesson_and_every_file_is_listed():
 
 
 def test_the_first_drawing_of_a_process_has_all_its_texts():
-    script = "from k8sarch.diagrams import figure_svg; print(figure_svg('control-plane-map').count('<text'))"
+    script = "from k8sarch.diagrams import figure_svg; print(figure_svg('service-rules').count('<text'))"
     first = subprocess.run(
         [sys.executable, "-c", script], capture_output=True, text=True, check=True, cwd=ROOT
     )
 
-    assert int(first.stdout) == figure_svg("control-plane-map").count("<text") == 20
+    assert int(first.stdout) == figure_svg("service-rules").count("<text") == 16
 
 
 def test_figures_are_drawn_while_the_disk_is_full():
     script = (
         "import resource; _, hard = resource.getrlimit(resource.RLIMIT_FSIZE);"
         "resource.setrlimit(resource.RLIMIT_FSIZE, (0, hard));"  # no file can grow
-        "from k8sarch.diagrams import figure_svg; print(figure_svg('control-plane-map'))"
+        "from k8sarch.diagrams import figure_svg; print(figure_svg('service-rules'))"
     )
     drawn = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, cwd=ROOT)
 
-    assert drawn.stdout.strip() == figure_svg("control-plane-map").strip(), drawn.stderr
+    assert drawn.stdout.strip() == figure_svg("service-rules").strip(), drawn.stderr
 
 
 def test_data_changes_what_is_drawn():

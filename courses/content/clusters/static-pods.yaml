@@ -1,4 +1,4 @@
-# A small cluster whose picture shows the static pods with their files.
+# A small cluster whose picture shows the system pods, also the static ones.
 control_planes: 1
 workers: 2
 zones: 1

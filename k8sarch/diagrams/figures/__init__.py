@@ -7,7 +7,6 @@ from collections.abc import Callable, Mapping
 
 from k8sarch.diagrams.dot import Drawing
 from k8sarch.diagrams.figures import (
-    control_plane_map,
     controller_loops,
     database_file,
     long_wait,
@@ -18,12 +17,10 @@ from k8sarch.diagrams.figures import (
     request_path,
     scheduling_cycle,
     service_rules,
-    three_ways,
 )
 
 FIGURES: dict[str, Callable[[Mapping[str, object]], Drawing]] = {
     "reconcile-loop": reconcile_loop.drawing,
-    "control-plane-map": control_plane_map.drawing,
     "request-path": request_path.drawing,
     "raft-roles": raft_roles.drawing,
     "scheduling-cycle": scheduling_cycle.drawing,
@@ -32,6 +29,5 @@ FIGURES: dict[str, Callable[[Mapping[str, object]], Drawing]] = {
     "pod-layers": pod_layers.drawing,
     "service-rules": service_rules.drawing,
     "long-wait": long_wait.drawing,
-    "three-ways": three_ways.drawing,
     "database-file": database_file.drawing,
 }

@@ -1,4 +1,4 @@
-"""The rows of the Cluster scene with the focus "caches": the stored pods, and their copies in memory."""
+"""The rows of the map with the focus "caches": the stored pods, and their copies in memory."""
 
 from typing import Literal, TypedDict
 

@@ -1,4 +1,4 @@
-"""The rows of the Cluster scene: what the last command caused, and what the picture says about it."""
+"""The rows of the map: what the last command caused, and what the picture says about it."""
 
 from collections.abc import Iterator
 from itertools import islice

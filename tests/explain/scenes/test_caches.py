@@ -1,4 +1,4 @@
-"""The caches that the Cluster scene compares with the stored pods."""
+"""The caches that the map compares with the stored pods."""
 
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.engine.jobs.trial import Trial

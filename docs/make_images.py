@@ -98,10 +98,10 @@ def make_recording(browser: Browser, site: Server) -> None:
     film = Recording(page)
 
     film.add(0.8)
-    cut = stage.root.get_by_role("button", name="Cut the power of worker-2")
-    film.point_at(cut, x=0.9)
+    cut = stage.switch("worker-2")
+    film.point_at(cut)
     cut.click()
-    expect(stage.thing("machines/worker-2")).to_contain_text("no power")
+    stage.expect_off("worker-2")
     film.add(0.8)
 
     callout = stage.root.locator("[data-part='turning']")

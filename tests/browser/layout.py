@@ -17,7 +17,7 @@ OVERFLOWING = """() => [...document.querySelectorAll('body *')].filter((one) => 
 
 # Pairs of things with words of their own, side by side in one row, that lie on each other.
 OVERLAPS = """() => {
-  const shown = [...document.querySelectorAll('.head *, .metrics *, .dock .transport *, .tabs *, .because *, .timers-panel *, .strip *, .foot *, .home-text *, .legend *')]
+  const shown = [...document.querySelectorAll('.head *, .stage-bar *, .dock .transport *, .tabs *, .because *, .timers-panel *, .strip *, .foot *, .home-text *, .legend *')]
     .filter((one) => !one.closest('svg, .visually-hidden, [hidden], details:not([open]) > :not(summary)') && one.offsetParent
       && [...one.childNodes].some((node) => node.nodeType === 3 && node.textContent.trim()));
   const seen = (one) => {  // the box of its words, as far as nothing around cuts them off

@@ -12,7 +12,8 @@ from tests.support.timeouts import TIMEOUT
 
 LESSON = "/lessons/a-worker-dies/node-failure-and-eviction/"
 CLICKS = 4  # when the picture changes its size under the pointer, a click is lost, and a person clicks again
-WITHOUT_POWER = re.compile("no power")  # in a machine's name; where letters are wide, its drawing says "off"
+# In the accessible name of a machine. The label on its card depends on the room.
+WITHOUT_POWER, WITHOUT_NETWORK = re.compile("no power"), re.compile("no network")
 IS_OVER = "document.querySelector('[data-live=over]') !== null"  # nothing more will happen by itself
 PASTE = """(field, text) => {
     if (!field.closest('.xterm')) return field.setRangeText(text, field.selectionStart, field.selectionEnd, 'end');
@@ -39,7 +40,11 @@ TEXTS_UNDER_CAPTION = """texts => {
       && box.top < caption.bottom && caption.top < Math.min(box.bottom, view.bottom);
   }).map((text) => text.textContent);
 }"""
-TITLE_OF_MACHINE = {"x": 20, "y": 10}  # other shapes cover the rest of a machine
+# The middle of its name, from the corner of its card. Other shapes cover most of the rest.
+NAME_OF_MACHINE = """frame => {
+  const [card, name] = [frame, frame.parentNode.querySelector('text')].map((part) => part.getBoundingClientRect());
+  return { x: name.x + name.width / 2 - card.x, y: name.y + name.height / 2 - card.y };
+}"""
 
 
 def box_of(element: Locator) -> FloatRect:
@@ -56,14 +61,19 @@ class Picture:
         self.root = root
         self.drawing = root.locator(".things")
         self.machines = root.locator("[data-see^='machines/']")
-        self.workers = root.locator(".host")  # also in a tour, where they cannot be clicked
+        self.workers = root.locator("[data-see^='machines/worker-']")
+        self.slips = root.locator(".slip[data-see]")  # the pods in the record
+        self.hexagons = root.locator(".runs")  # the pods on the machines
+        self.visitors = root.locator("[data-visitors]")
+        self.pale_parts = root.locator(".things .pale")
+        self.offered_control = root.locator(".offered")
         self.moving_dots = root.locator(".flow-dot")
         self.step_numbers = root.locator(".things .marker")
         self.refused_requests = root.locator(".request.waiting.tone-fail")
 
     def thing(self, reference: str) -> Locator:
         """The shape of a reference such as "pods/shop/web-x". In a control plane that is drawn as one machine,
-        one shape stands for a component on all machines."""
+        one shape stands for a component on all machines. On the map, a pod is its slip."""
         return self.root.locator(f"[data-see='{reference}'], [data-see][data-aliases~='{reference}']").first
 
     def things(self, prefix: str) -> Locator:
@@ -74,10 +84,20 @@ class Picture:
         return self.thing(f"machines/{name}")
 
     def click_machine(self, name: str) -> None:
-        self.machine(name).locator(".frame").click(position=TITLE_OF_MACHINE)
+        card = self.machine(name).locator(".frame")
+        card.click(position=card.evaluate(NAME_OF_MACHINE))
 
     def hover_machine(self, name: str) -> None:
-        self.machine(name).hover(position=TITLE_OF_MACHINE)
+        card = self.machine(name).locator(".frame")
+        card.hover(position=card.evaluate(NAME_OF_MACHINE))
+
+    def switch(self, machine: str) -> Locator:
+        """The switch that cuts and restores the power of a machine."""
+        return self.drawing.locator(f"[data-act^='power:'][data-act$=':{machine}']")
+
+    def scale_button(self, workload: str, replicas: int) -> Locator:
+        """The − or + of a workload such as "shop/web" that asks for so many replicas."""
+        return self.drawing.locator(f"[data-act='scale:{workload}:{replicas}']")
 
     def click_arrow(self) -> None:
         """Click the first arrow that has messages and is not covered."""
@@ -92,16 +112,22 @@ class Picture:
         expect(self.machine(machine)).not_to_have_accessible_name(WITHOUT_POWER)
 
     def expect_isolated(self, machine: str) -> None:
-        expect(self.machine(machine)).to_contain_text("no network")
+        expect(self.machine(machine)).to_have_accessible_name(WITHOUT_NETWORK)
 
     def expect_connected(self, machine: str) -> None:
-        expect(self.machine(machine)).not_to_contain_text("no network")
+        expect(self.machine(machine)).not_to_have_accessible_name(WITHOUT_NETWORK)
 
     def expect_ready(self, worker: str) -> None:
-        expect(self.machine(worker)).to_have_attribute("aria-label", f"{worker} Ready, worker machine")
+        self.expect_on(worker)
+        self.expect_belief(worker, "True")
+
+    def expect_ready_pods(self, count: int) -> None:
+        """Wait until so many pods are ready in the record, and run on their machines."""
+        expect(self.slips.and_(self.root.locator("[data-state='ready']"))).to_have_count(count)
+        expect(self.hexagons.and_(self.root.locator("[data-state='running']"))).to_have_count(count)
 
     def expect_belief(self, worker: str, ready: str) -> None:
-        """Wait until the Node of a worker that has failed is drawn with this status of its condition Ready."""
+        """Wait until the column of a worker is drawn with this status of its condition Ready."""
         expect(self.root.locator(f"[data-belief='{worker}']")).to_have_attribute("data-ready", ready)
 
     def expect_marked(self, reference: str, mark: str) -> None:
@@ -110,10 +136,8 @@ class Picture:
 
     @property
     def pods(self) -> dict[str, str]:
-        """The state of each drawn pod, by its reference."""
-        return dict(
-            self.things("pods/").evaluate_all("all => all.map(one => [one.dataset.see, one.dataset.state])")
-        )
+        """The state of each pod in the record, by its reference."""
+        return dict(self.slips.evaluate_all("all => all.map(one => [one.dataset.see, one.dataset.state])"))
 
     def pods_on(self, machine: str) -> set[str]:
         """The references of the pods on a machine, according to their accessible names."""
@@ -124,7 +148,7 @@ class Picture:
         )
 
     def read_pod_names(self) -> set[str]:
-        return set(self.things("pods/").locator("> title").all_text_contents())
+        return {reference.rpartition("/")[2] for reference in self.pods}
 
     def read_states(self) -> list[str]:
         """Return the state of each shape, which is the same in a picture of any size."""
@@ -136,7 +160,7 @@ class Picture:
 
     def has_outlines(self) -> bool:
         """Whether machines and pods can be told from their background."""
-        return self.root.locator(":is(.host, .pod) > .frame").evaluate_all(HAVE_OUTLINES)
+        return self.root.locator(".host > .frame, .slip > .paper").evaluate_all(HAVE_OUTLINES)
 
     def find_texts_under_caption(self) -> list[str]:
         return self.drawing.locator("text").evaluate_all(TEXTS_UNDER_CAPTION)
@@ -300,7 +324,7 @@ class Stage(Picture):
         return self.arrive(or_until)
 
     def menu(self, machine: str) -> Locator:
-        """Open the fault menu of a machine by clicking its title."""
+        """Open the fault menu of a machine by clicking its name."""
         menu = self.root.locator("[data-part='menu']")
         if not self.machine(machine).count():
             self.act("scene:cluster:machines/worker-*")
@@ -315,10 +339,6 @@ class Stage(Picture):
     def inject(self, fault: str, machine: str) -> None:
         """Inject a fault into a machine or a process ("cp-1:scheduler") through the machine's menu."""
         self.menu(machine.partition(":")[0]).locator(f"[data-act='inject:{fault}:{machine}']").click()
-
-    def metric(self, name: str) -> Locator:
-        """A figure of the metrics strip."""
-        return self.root.locator(f"[data-metric='{name}']")
 
     @property
     def because(self) -> Locator:

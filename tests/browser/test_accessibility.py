@@ -112,7 +112,7 @@ def see_numbered_steps_instead_of_motion(stage: Stage) -> None:
     stage.send(do="kubectl", id="", line="create configmap greeting")
     expect(stage.step_numbers.filter(has_text="2")).to_be_visible()
     stage.send(do="kubectl", id="", line="scale deployment web --replicas=4 -n shop")
-    expect(stage.metric("ready")).to_have_text("8 of 8")
+    stage.expect_ready_pods(8)
     assert stage.page.evaluate(MOVING) == 0
     assert stage.page.evaluate("played") == []
 

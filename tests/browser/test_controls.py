@@ -170,7 +170,7 @@ def explore_history_and_moment(crawler: Crawler, site: Server) -> None:
     open_new(page, site)
     address = page.url
     after_a_fault = partial(cut_the_power, page, address, "node_unknown")
-    new = "[data-part=because], [data-part=timers], [data-belief], .heal, .power.tone-fail"
+    new = "[data-part=because], [data-part=timers], [data-belief], .heal, [data-act^='power:on']"
     crawler.explore(View("sandbox after a fault", address, after_a_fault, within=new))
     new = "[data-compare-head], [data-branch] .host, [data-act*='branch'], [data-act^=compare]"
     crawler.explore(View("comparison", address, partial(fork, page, address), within=new))

@@ -81,7 +81,7 @@ def answer_the_first_question(lesson: Lesson, picture: Picture) -> None:
     page = lesson.page
     lesson.press("Start")
     lesson.press("Crash the container")
-    expect(picture.root).to_contain_text("100 % get an error")
+    expect(picture.visitors).to_have_attribute("data-visitors", "All visitors get an error")
     expect(lesson.button).to_have_text("Skip the question")
     page.get_by_label("A second container").check()
     expect(lesson.button).to_have_text("Add the kubelet")
@@ -110,10 +110,11 @@ def test_first_click_opens_a_sandbox_and_the_second_plays_a_recovery(site, page)
     stage = Stage(page).wait_until_live()
     address = page.url
     assert page.locator(":is(a, button, summary):not(svg *):visible").count() <= 25
-    page.get_by_role("button", name="Cut the power of worker-2").click()
+    stage.switch("worker-2").click()
     read_the_captions(stage)
 
-    expect(stage.metric("ready")).to_have_text("7 of 7")
+    stage.expect_ready_pods(7)
+    expect(stage.visitors).to_have_attribute("data-visitors", "All visitors get their page")
     assert page.request.get(f"{site.address}/sandbox/").url == address
 
 

@@ -1,6 +1,6 @@
 """A person uses only the keyboard, or a screen reader."""
 
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import ROOT
 from tests.browser.lessons import Lesson, find_lesson
@@ -11,19 +11,19 @@ BOUND_KEYS = """async (path) => {
   const { ACTIONS_BY_KEY, SHORTCUTS_BY_KEY } = await import(path);
   return Object.keys({ ...ACTIONS_BY_KEY, ...SHORTCUTS_BY_KEY });
 }"""
-REACHED = """async () => {
-  const all = [...document.querySelectorAll('.stage [data-see]')], reached = new Set(), waiting = [all.find((one) => one.tabIndex === 0)];
+UNREACHED = """() => {
+  const all = [...document.querySelectorAll('.stage .thing')], reached = new Set(), waiting = [all.find((one) => one.tabIndex === 0)];
   while (waiting.length) {
     const here = waiting.pop();
-    if (!here || reached.has(here.dataset.see)) continue;
-    reached.add(here.dataset.see);
+    if (reached.has(here)) continue;
+    reached.add(here);
     for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {
       here.focus();
       here.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
-      waiting.push(document.activeElement.closest('[data-see]'));
+      waiting.push(document.activeElement);
     }
   }
-  return all.map((one) => one.dataset.see).filter((see) => !reached.has(see));
+  return all.filter((one) => !reached.has(one)).map((one) => one.ariaLabel);
 }"""
 
 
@@ -36,28 +36,28 @@ def tab_to(page: Page, selector: str, key: str = "Tab") -> None:
     raise AssertionError(f"Tab does not reach {selector}")
 
 
-TOWARDS = """reference => {
+TOWARDS = """there => {
   const centre = (box) => [box.left + box.width / 2, box.top + box.height / 2];
-  const here = document.activeElement, there = document.querySelector(`.stage [data-see="${reference}"]`);
+  const here = document.activeElement;
   const [x, y] = centre(here.getBoundingClientRect()), [tx, ty] = centre(there.getBoundingClientRect());
   const ways = { ArrowLeft: x - tx, ArrowRight: tx - x, ArrowUp: y - ty, ArrowDown: ty - y };
-  return { here: here.dataset.see, keys: Object.keys(ways).sort((one, other) => ways[other] - ways[one]) };
+  return { isThere: here === there, here: here.ariaLabel, keys: Object.keys(ways).sort((one, other) => ways[other] - ways[one]) };
 }"""
 
 
-def walk_to(page: Page, reference: str) -> None:
-    """Press arrows, always the one that leads there and was not tried from here, until the focus is on a
-    thing."""
+def walk_to(shape: Locator) -> None:
+    """Press arrows, always the one that leads there and was not tried from here, until the focus is on the
+    shape."""
     tried: set[tuple[str, str]] = set()
     for _ in range(60):
-        step = page.evaluate(TOWARDS, reference)
-        if step["here"] == reference:
+        step = shape.evaluate(TOWARDS)
+        if step["isThere"]:
             return
         key = next((key for key in step["keys"] if (step["here"], key) not in tried), None)
-        assert key is not None, f"no arrow leads from {step['here']} to {reference}"
+        assert key is not None, f"no arrow leads from {step['here']} to {shape}"
         tried.add((step["here"], key))
-        page.keyboard.press(key)
-    raise AssertionError(f"the arrows do not lead to {reference}")
+        shape.page.keyboard.press(key)
+    raise AssertionError(f"the arrows do not lead to {shape}")
 
 
 def test_power_cut_is_made_explained_and_undone_by_keyboard(site, page):
@@ -70,12 +70,13 @@ def test_power_cut_is_made_explained_and_undone_by_keyboard(site, page):
     speed_up_until_the_cluster_notices(stage)
     follow_the_causes_to_before_the_command(stage)
     inject_another_fault_instead(stage)
+    flip_a_switch_and_flip_it_back(stage)
 
 
 def cut_the_power(stage: Stage) -> None:
     page = stage.page
     tab_to(page, ".stage [data-see]")
-    walk_to(page, "machines/worker-2")
+    walk_to(stage.machine("worker-2"))
     page.keyboard.press("f")
     expect(stage.part("menu").get_by_role("menuitem").first).to_be_focused()
     page.keyboard.press("Enter")
@@ -94,7 +95,7 @@ def speed_up_until_the_cluster_notices(stage: Stage) -> None:
 
 def follow_the_causes_to_before_the_command(stage: Stage) -> None:
     page, noticed_at = stage.page, stage.now
-    walk_to(page, "nodes/worker-2")
+    walk_to(stage.thing("nodes/worker-2"))
     page.keyboard.press("b")
     expect(stage.because.last).to_contain_text("You cut the power of worker-2", use_inner_text=True)
     tab_to(page, "[data-undo]")
@@ -106,11 +107,20 @@ def follow_the_causes_to_before_the_command(stage: Stage) -> None:
 def inject_another_fault_instead(stage: Stage) -> None:
     page = stage.page
     tab_to(page, ".stage [data-see]", "Shift+Tab")
-    walk_to(page, "machines/worker-2")
+    walk_to(stage.machine("worker-2"))
     for key in ("f", "ArrowDown", "Enter"):
         page.keyboard.press(key)
     stage.expect_branch("B")
     stage.expect_on("worker-2")
+
+
+def flip_a_switch_and_flip_it_back(stage: Stage) -> None:
+    walk_to(stage.switch("worker-3"))
+    stage.page.keyboard.press("Enter")
+    stage.expect_off("worker-3")
+    expect(stage.switch("worker-3")).to_have_accessible_name("Restore the power of worker-3")
+    stage.page.keyboard.press("Enter")
+    stage.expect_on("worker-3")
 
 
 def test_picture_is_read_without_seeing_it(site, page, static_address):
@@ -118,7 +128,7 @@ def test_picture_is_read_without_seeing_it(site, page, static_address):
     stage = open_after_power_cut(page, site)
     stage.expect_belief("worker-2", "Unknown")
 
-    assert page.evaluate(REACHED) == [], "the arrow keys reach every shape"
+    assert page.evaluate(UNREACHED) == [], "the arrow keys reach every shape and control"
     stage.machine("worker-1").press("r")
     expect(stage.root.get_by_role("alert")).to_contain_text(" s")
     read_the_table(stage)

@@ -14,6 +14,7 @@ GRACE = (40, 62)  # seconds from the cut to Ready=Unknown: 50 s after the last n
 TOLERATION = 300
 LAPTOP = {"width": 1366, "height": 650}
 CONTROLS_MAX = 15
+FILLED = re.compile(r"\bprimary\b")  # without this class, a button is an outline
 # The visible controls outside the picture. A word in the text is not counted.
 COUNT_CONTROLS = """() => [...document.querySelectorAll('a, button, summary, input, select, textarea, [role=slider]')]
   .filter((control) => control.checkVisibility() && !control.closest('svg.picture, .skip, .prose')).length"""
@@ -25,13 +26,14 @@ def test_learner_cuts_the_power_and_explains_the_recovery(site, classroom, take_
     expect(tile).to_contain_text("Predict")
 
     hover_over_a_word_and_its_shape(lesson)
+    show_everything_and_the_cast_again(lesson)
     lesson.press("Start")
     expect(lesson.step.locator("input:invalid"), "the page makes no guess of its own").to_be_visible()
     lesson.predict(350)
     expect(tile).to_contain_text("Act")
 
     cut_at, lost_pods = lesson.stage.now, lesson.stage.pods_on("worker-2")
-    cut_the_power(lesson)
+    cut_the_power_by_the_offered_switch(lesson)
     see_the_cluster_notice(lesson, cut_at)
     take_pictures(learner, "lesson-unknown")
     new_pods = wait_for_the_replacements(lesson, lost_pods)
@@ -58,10 +60,25 @@ def hover_over_a_word_and_its_shape(lesson: Lesson) -> None:
     expect(word).to_have_class(re.compile(r"\blit\b"))
 
 
-def cut_the_power(lesson: Lesson) -> None:
+def show_everything_and_the_cast_again(lesson: Lesson) -> None:
+    pale_parts, switch = lesson.stage.pale_parts, lesson.page.get_by_role("button", name="Show everything")
+    expect(pale_parts).not_to_have_count(0)
+    switch.click()
+    expect(pale_parts).to_have_count(0)
+    switch.click()
+    expect(pale_parts).not_to_have_count(0)
+
+
+def cut_the_power_by_the_offered_switch(lesson: Lesson) -> None:
     stage = lesson.stage
-    lesson.press("Cut the power")
+    expect(stage.offered_control).to_have_accessible_name("Cut the power of worker-2")
+    expect(lesson.button).to_have_text("Cut the power")
+    expect(lesson.button).not_to_have_class(FILLED)
+    stage.offered_control.click()
     stage.expect_off("worker-2")
+    lesson.expect_step(r"event-\d+")  # as after the main button
+    expect(stage.offered_control).to_have_count(0)
+    expect(lesson.button).to_have_class(FILLED)
     lesson.press("Let time pass")
     stage.expect_belief("worker-2", "True")
     expect(stage.part("counter")).to_contain_text("got an error")
@@ -76,7 +93,7 @@ def see_the_cluster_notice(lesson: Lesson, cut_at: float) -> None:
     assert GRACE[0] <= stage.now - cut_at <= GRACE[1]
     lesson.step.get_by_role("button", name="kubectl get nodes").click()
     expect(lesson.terminal.locator("mark")).to_have_text(re.compile("worker-2 +NotReady"))
-    assert axe_violations(lesson.page) == []
+    assert axe_violations(lesson.page, in_both_themes=True) == []
 
 
 def wait_for_the_replacements(lesson: Lesson, lost_pods: set[str]) -> set[str]:

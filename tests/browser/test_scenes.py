@@ -60,6 +60,19 @@ RECORD_LABELS = """layer => {
   globalThis.labels = [];
   new MutationObserver(() => labels.push(layer.textContent)).observe(layer, { childList: true });
 }"""
+# Where the next new pod is drawn, each time that changes.
+RECORD_PLACES_OF_NEW_POD = """things => {
+  const old = new Set([...things.querySelectorAll('.slip')].map((slip) => slip.dataset.see));
+  const findNew = (selector) => [...things.querySelectorAll(selector)].find((pod) => !old.has(pod.dataset.see));
+  const leftOf = (shape) => shape.transform.baseVal[0].matrix.e; // where it is, or where it glides to
+  globalThis.places = [];
+  new MutationObserver(() => {
+    const [slip, hexagon] = ['.slip', '.runs'].map(findNew);
+    const isInTray = slip && leftOf(slip) < leftOf(things.querySelector('[data-belief]'));
+    const place = [slip && (isInTray ? 'tray' : 'column'), hexagon && 'machine'].filter(Boolean).join(' and ');
+    if (place && place !== places.at(-1)) places.push(place);
+  }).observe(things, { childList: true, attributes: true, subtree: true });
+}"""
 RECORD_GLIDE = """pod => {
   const animate = pod.animate.bind(pod);
   pod.animate = (frames, options) => {
@@ -122,7 +135,7 @@ def test_check_finds_text_that_is_too_long(bare: Page):
     assert bare.evaluate("s => sceneProblems(JSON.parse(s), 960, 710)", given) == [
         "pods/shop/nothing is not drawn"
     ]
-    bare.evaluate("document.querySelector('.pod text').textContent = 'a name that is much too long'")
+    bare.evaluate("document.querySelector('.pill text').textContent = 'a name that is much too long'")
     assert "leaves its shape" in " ".join(bare.evaluate("textProblems(document.querySelector('svg'))"))
 
 
@@ -163,6 +176,7 @@ def test_picture_moves_only_while_something_happens(site, new_page):
 
     watch_the_dots_move_without_a_layout(stage)
     watch_a_request_travel_with_its_label(stage)
+    watch_a_new_pod_pass_the_record_before_it_runs(stage)
     pause_and_see_no_frames_drawn(stage)
     watch_a_pod_glide_into_the_next_scene(stage)
 
@@ -184,6 +198,14 @@ def watch_a_request_travel_with_its_label(stage: Stage) -> None:
     expect(stage.drawing).to_contain_text("create ConfigMap")
 
 
+def watch_a_new_pod_pass_the_record_before_it_runs(stage: Stage) -> None:
+    stage.expect_ready_pods(7)
+    stage.drawing.evaluate(RECORD_PLACES_OF_NEW_POD)
+    stage.scale_button("shop/web", 4).click()
+    stage.expect_ready_pods(8)
+    assert stage.page.evaluate("places") == ["tray", "column", "column and machine"]
+
+
 def pause_and_see_no_frames_drawn(stage: Stage) -> None:
     stage.pause()
     stage.page.evaluate(COUNT_RESTING_FRAMES)
@@ -191,7 +213,7 @@ def pause_and_see_no_frames_drawn(stage: Stage) -> None:
 
 
 def watch_a_pod_glide_into_the_next_scene(stage: Stage) -> None:
-    pod = stage.things("pods/shop/db-")
+    pod = stage.hexagons.and_(stage.things("pods/shop/db-"))
     pod.click()
     pod.evaluate(RECORD_GLIDE)
     stage.press("scene:objects")

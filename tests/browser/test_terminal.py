@@ -140,7 +140,8 @@ def show_the_system_pods(stage: Stage) -> None:
     dns = stage.things("pods/kube-system/coredns-")
     expect(dns).to_have_count(0)
     stage.press("system")
-    expect(dns).to_have_count(2)
+    expect(dns.and_(stage.slips)).to_have_count(2)
+    expect(dns.and_(stage.hexagons)).to_have_count(2)
 
 
 def change_a_flag_of_the_kubelet(stage: Stage) -> None:

@@ -32,6 +32,7 @@ SETTLING_SECONDS = 2  # until a new page has loaded its fonts and ended its firs
 FRAMES_A_SECOND = 20
 ROWS_A_FRAME = 20
 MESSAGES_A_FRAME = 12
+FIRST_HOP = "users>web"
 SHAPES = {"web": 1, "api": 2, "db": 3, "cache": 4, "mail": 5}
 
 # A socket that speaks for a cluster: the projection at once, then frames by the page's own clock.
@@ -189,9 +190,7 @@ def build_dying_script() -> dict[str, Any]:
         rows.append(["nodes", f"worker-{frame % WORKERS + 1}", {"renewed": at}])
         if frame == 2 * FRAMES_A_SECOND:
             rows.append(["machines", "worker-2", {"power": False, "since": at, "change": number}])
-            rows += [
-                ["pods", key, {"stopped": True}] for key in pods if tables["pods"][key]["node"] == "worker-2"
-            ]
+            rows += build_rows_of_lost_pods(tables, "worker-2", at)
         if frame == 4 * FRAMES_A_SECOND:
             rows.append(
                 [
@@ -236,8 +235,23 @@ def build_dying_script() -> dict[str, Any]:
     return {"projection": projection, "frames": frames, "interval": 1000 / FRAMES_A_SECOND}
 
 
+def build_rows_of_lost_pods(tables: dict[str, dict[str, Any]], machine: str, at: int) -> list[list[Any]]:
+    """The pods of a machine stop, and some visitors get an error."""
+    lost = [key for key, pod in tables["pods"].items() if pod["node"] == machine]
+    per_pod = {
+        key: {**traffic, "failed": int(key in lost)}
+        for key, traffic in tables["traffic"][FIRST_HOP]["per_pod"].items()
+    }
+    return [
+        *(["pods", key, {"stopped": True}] for key in lost),
+        *(["containers", f"{machine}/{key}", {"running": 0}] for key in lost),
+        ["traffic", FIRST_HOP, {"per_pod": per_pod}],
+        ["visitors", "2", {"start": at, "end": at, "served": 0, "failed": 3}],
+    ]
+
+
 def build_tables(pods_count: int, workers_count: int) -> dict[str, dict[str, Any]]:
-    """Three control-plane machines, and so many workers and pods of five applications."""
+    """Three control-plane machines, and so many workers and pods of five applications, with visitors."""
     machine = {"power": True, "cable": True, "slow": False, "since": 0, "change": 1}
     names = [f"cp-{number}" for number in range(1, 4)]
     workers = [f"worker-{number}" for number in range(1, workers_count + 1)]
@@ -288,11 +302,26 @@ def build_tables(pods_count: int, workers_count: int) -> dict[str, dict[str, Any
         }
         for index in range(pods_count)
     }
+    containers = {
+        f"{pod['node']}/{key}": {
+            **{field: pod[field] for field in ("node", "app", "version", "hue", "born")},
+            "pod": key,
+            "running": 1,
+            "has_run": True,
+        }
+        for key, pod in pods.items()
+    }
+    workloads = {f"shop/{app}": {"kind": "Deployment", "desired": pods_count // len(apps)} for app in apps}
+    per_pod = {key: {"rate": 1, "failed": 0} for key, pod in pods.items() if pod["app"] == "web"}
     return {
         "machines": machines,
         "components": components,
         "nodes": nodes,
         "pods": pods,
+        "containers": containers,
+        "workloads": workloads,
+        "traffic": {FIRST_HOP: {"rate": len(per_pod), "per_pod": per_pod}},
+        "visitors": {"1": {"start": 0, "end": 60_000_000, "served": 120, "failed": 0}},
         "services": {},
         "bands": {},
     }

@@ -5,6 +5,7 @@ import { goTo } from '../requests/go.js';
 import { showToast } from '../state/toast.js';
 import { SCENES } from '../scenes/index.js';
 import { setScene } from '../state/scene.js';
+import { closePanel } from './drawer.js';
 import { closeMenu } from './fault_menu.js';
 
 /** @import { Page } from '../state/page.js' */
@@ -44,6 +45,6 @@ function showScene(page, name, focus = '') {
   const needsOtherRows = focus !== '' && (name !== 'cluster' || focus.startsWith('api-server'));
   if (page.isStill && needsOtherRows)
     showToast(page, t('A saved moment keeps only one view of each scene. Continue from it to see others.'));
-  if (page.usesCard && page.drawer.tab === 'because') page.drawer.tab = ''; // it would cover what was asked for
+  if (page.usesCard && page.drawer.tab === 'because') closePanel(page); // it would cover what was asked for
   setScene(page, name, focus || (page.selection.reference ?? ''));
 }

@@ -54,8 +54,9 @@ function closeTopmost(page) {
   else if (areBothShown(page)) act(page, 'compare');
   else if (page.depths.isOpen) closeMessages(page);
   else if (causes.trail.length) act(page, 'back');
-  else if (drawer.tab === 'because' && (page.usesCard || !page.hasText)) closePanel(page);
+  else if (drawer.tab === 'because' && page.usesCard) closePanel(page);
   else if (!page.scene.isMap) act(page, 'scene:cluster');
+  else if (drawer.tab === 'because' && !page.hasText) closePanel(page);
   else selection.reference = null;
 }
 

@@ -19,6 +19,7 @@ OVERFLOWING = """() => [...document.querySelectorAll('body *')].filter((one) => 
 OVERLAPS = """() => {
   const shown = [...document.querySelectorAll('.head *, .stage-bar *, .dock .transport *, .tabs *, .because *, .timers-panel *, .strip *, .foot *, .home-text *, .legend *')]
     .filter((one) => !one.closest('svg, .visually-hidden, [hidden], details:not([open]) > :not(summary)') && one.offsetParent
+      && one.checkVisibility({ visibilityProperty: true })
       && [...one.childNodes].some((node) => node.nodeType === 3 && node.textContent.trim()));
   const seen = (one) => {  // the box of its words, as far as nothing around cuts them off
     const range = document.createRange();

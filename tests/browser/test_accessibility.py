@@ -109,10 +109,9 @@ def test_sandbox_follows_the_preferences_of_the_browser(site, page):
 
 def see_numbered_steps_instead_of_motion(stage: Stage) -> None:
     stage.thing("components/worker-1/kubelet").click()
-    stage.send(do="kubectl", id="", line="create configmap greeting")
-    expect(stage.step_numbers.filter(has_text="2")).to_be_visible()
     stage.send(do="kubectl", id="", line="scale deployment web --replicas=4 -n shop")
     stage.expect_ready_pods(8)
+    expect(stage.step_numbers.filter(has_text="2")).to_be_visible()
     assert stage.page.evaluate(MOVING) == 0
     assert stage.page.evaluate("played") == []
 

@@ -76,7 +76,7 @@ def cut_the_power_by_the_offered_switch(lesson: Lesson) -> None:
     expect(lesson.button).not_to_have_class(FILLED)
     stage.offered_control.click()
     stage.expect_off("worker-2")
-    lesson.expect_step(r"event-\d+")  # as after the main button
+    lesson.expect_step("part-2")  # as after the main button
     expect(stage.offered_control).to_have_count(0)
     expect(lesson.button).to_have_class(FILLED)
     lesson.press("Let time pass")

@@ -1,7 +1,7 @@
 /** The timers that matter on the map. Each is a ring around the component that waits, with one number. */
 import { inMinutes } from '../../../shared/format.js';
 import { t } from '../../../shared/i18n.js';
-import { rowOf } from '../../projection/projection.js';
+import { rowOf, rowsOf } from '../../projection/projection.js';
 import { listTimers } from '../../projection/timers.js';
 import { machineRow } from '../kit/machines.js';
 
@@ -13,6 +13,7 @@ import { machineRow } from '../kit/machines.js';
 
 /** A kubelet renews its Lease every 10 s, and the node controller looks every 5 s. In microseconds. */
 const USUAL_SILENCE_MAX = 16e6;
+const CHECK_PERIOD = 5e6;
 
 /**
  * The first wait of a component to end, or null.
@@ -23,34 +24,37 @@ const USUAL_SILENCE_MAX = 16e6;
  */
 export function findWait({ projection, now, viewer }, address) {
   if (viewer.isAsked) return null; // it would tell who acts next
-  const timers = listTimers(projection, now).filter(([, { owner }]) => owner === address);
+  const timers = listTimers(projection, now - CHECK_PERIOD).filter(([, { owner }]) => owner === address);
   for (const [key, timer] of timers.sort(([, one], [, other]) => one.due - other.due)) {
     const words = describeWait(projection, now, key, timer);
-    if (words) return { fraction: (now - timer.armed) / (timer.due - timer.armed), words };
+    if (words) return { fraction: Math.min((now - timer.armed) / (timer.due - timer.armed), 1), words };
   }
   return null;
 }
 
 /** @type {(projection: Projection, now: number, key: string, timer: Timer) => string[] | null} */
-function describeWait(projection, now, key, { about = '', armed, due }) {
+function describeWait(projection, now, key, { about = '', owner = '', armed, due }) {
   const time = inMinutes(Math.ceil((due - now) / 1e6));
   const subject = about.slice(about.indexOf('/') + 1);
   const pod = rowOf(projection, 'pods', subject);
   if (key.includes(' silence of ')) {
     if (now - armed < USUAL_SILENCE_MAX && canReport(projection, subject)) return null;
+    if (rowOf(projection, 'nodes', subject)?.ready === 'Unknown') return null;
+    if (due <= now) return [t('has waited long enough for {node}', { node: subject }), t('time is up')];
     return [
       t('waits {time} more for {node} to report', { node: subject, time }),
       t('waits {time} more for {node}', { node: subject, time }),
       t('waits {time} more', { time }),
     ];
   }
+  if (due <= now) return null;
   if (key.includes(' eviction of ') && pod)
     return [
       t('deletes the pods of {node} in {time}', { node: pod.node, time }),
       t('deletes pods in {time}', { time }),
       t('waits {time}', { time }),
     ];
-  if (key.startsWith('old lease '))
+  if (key.startsWith('old lease ') && !hasLeader(projection, owner.split('/')[1]))
     return [t('may take over in {time}', { time }), t('waits {time}', { time })];
   if (key.includes('back-off') && pod)
     return [
@@ -67,3 +71,10 @@ function canReport(projection, node) {
   const kubelet = rowOf(projection, 'components', `${node}/kubelet`);
   return power && cable && kubelet?.running !== false && !kubelet?.frozen;
 }
+
+/** @type {(projection: Projection, program: string) => boolean} */
+const hasLeader = (projection, program) =>
+  rowsOf(projection, 'components').some(
+    ([, row]) =>
+      row.program === program && row.leads && !row.frozen && machineRow(projection, row.machine).cable,
+  );

@@ -29,7 +29,7 @@ HAVE_OUTLINES = """frames => frames.map((frame) => getComputedStyle(frame))
   .every((style) => style.stroke !== 'none' && style.stroke !== style.fill)"""
 POINT_ON_AN_ARROW = """paths => paths.flatMap((path) => [0.5, 0.25, 0.75]
   .map((share) => path.getPointAtLength(share * path.getTotalLength()).matrixTransform(path.getScreenCTM()))
-  .filter(({ x, y }) => document.elementFromPoint(x, y) === path)
+  .filter(({ x, y }) => path.parentNode.contains(document.elementFromPoint(x, y)))
   .map(({ x, y }) => [x, y]))[0]"""
 TEXTS_UNDER_CAPTION = """texts => {
   const caption = document.querySelector('.turning').getBoundingClientRect();

@@ -195,7 +195,7 @@ def watch_a_request_travel_with_its_label(stage: Stage) -> None:
     stage.part("messages").evaluate(RECORD_LABELS)
     stage.send(do="kubectl", id="", line="create configmap greeting")
     stage.until("() => labels.some((text) => text.includes('create configmaps'))")
-    expect(stage.drawing).to_contain_text("create ConfigMap")
+    expect(stage.part("description")).to_contain_text("create ConfigMap")
 
 
 def watch_a_new_pod_pass_the_record_before_it_runs(stage: Stage) -> None:

@@ -153,7 +153,8 @@ def wait_in_the_queue(page: Page, server: Server) -> None:
     page.goto(server.address)
     stage = Stage(page)
     expect(stage.part("connection")).to_contain_text("This server is full. You are number 1 in the queue.")
-    expect(stage.machine("cp-1")).to_have_text("cp-1")  # nothing is known about it yet
+    expect(stage.machine("worker-1")).to_have_text("worker-1")
+    expect(stage.drawing.locator("[data-ready]")).to_have_count(0)  # nothing is known about it yet
     page.get_by_role("button", name="Cut the power").click()
     expect(stage.part("toast")).to_contain_text("your cluster has not started yet")
 

@@ -114,10 +114,10 @@ def watch_while_another_tab_changes_the_cluster(stage: Stage) -> None:
 
 def test_machines_are_changed_over_ssh(site, page, take_pictures):
     stage = open_tape(page, site, {}, until=40, control_planes=1, workers=2)
-    scheduler = stage.thing("components/cp-1/scheduler")
+    static_pod = stage.thing("pods/kube-system/kube-scheduler-cp-1")
 
     show_the_system_pods(stage)
-    expect(scheduler).to_contain_text("kube-scheduler.yaml")
+    expect(static_pod).to_have_accessible_name("scheduler on cp-1, leads")
     stage.play()
     change_a_flag_of_the_kubelet(stage)
     take_pictures(page, "ssh", at_own_size=True)
@@ -126,7 +126,7 @@ def test_machines_are_changed_over_ssh(site, page, take_pictures):
     take_pictures(page, "system-pods")
 
     stage.seek(39)
-    expect(scheduler).to_contain_text("kube-scheduler.yaml")
+    expect(static_pod).to_have_accessible_name("scheduler on cp-1, leads")
 
 
 def enter(stage: Stage, line: str, shown: str) -> None:
@@ -142,6 +142,7 @@ def show_the_system_pods(stage: Stage) -> None:
     stage.press("system")
     expect(dns.and_(stage.slips)).to_have_count(2)
     expect(dns.and_(stage.hexagons)).to_have_count(2)
+    expect(stage.drawing).to_contain_text("static pods, from the files in /etc/kubernetes/manifests")
 
 
 def change_a_flag_of_the_kubelet(stage: Stage) -> None:

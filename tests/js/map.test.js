@@ -186,6 +186,14 @@ describe('the record and the machines', () => {
     assert.deepEqual([shapesOf(drawing, 'slip').length, shapesOf(drawing, 'is-unlisted').length], [0, 7]);
   });
 
+  test('an earlier pod of the same name is not taken for the stored one', () => {
+    const earlier = { ...shop.tables.containers[`worker-2/${key}`], born: 1 };
+    const drawing = drawingOf(withRow(shop, 'containers', `worker-2/${key}/1`, earlier));
+
+    assert.equal(new Set(shapesOf(drawing, 'runs').map((shape) => shape.key)).size, 8);
+    assert.equal(shapesOf(drawing, 'is-unlisted').length, 1);
+  });
+
   test('a slip keeps its key from the tray to its column, so that it glides', () => {
     const [waiting, bound] = ['', 'worker-2'].map((node) =>
       shapesOf(drawingOf(withRow(shop, 'pods', key, { node })), 'slip').find(
@@ -251,6 +259,14 @@ describe('the control plane', () => {
     );
   });
 
+  test('beside the copies, a dark worker says what the cluster believes', () => {
+    const drawing = drawingOf(withRow(HEALTHY, 'machines', 'worker-2', { power: false }), {
+      focus: 'control-plane',
+    });
+
+    assert.match(wordsOf(drawing), /believed Ready/);
+  });
+
   test('a member that is behind has its old copy', () => {
     const pods = { 'shop/old': { app: 'web', hue: 1, node: 'worker-1', is_deleting: false } };
     const drawing = drawingOf(withRow(HEALTHY, 'copies', 'cp-3/etcd', { pods }), { focus: 'control-plane' });
@@ -260,7 +276,7 @@ describe('the control plane', () => {
   });
 
   test('a timer is a ring with its subject, unless the learner is asked who acts next', () => {
-    const broken = breakWorker(resize(1, 2, 2));
+    const broken = withRow(breakWorker(resize(1, 2, 2)), 'nodes', 'worker-1', { ready: 'True' });
 
     assert.match(wordsOf(drawingOf(broken)), /waits 30 s more for worker-1/);
     assert.deepEqual(shapesOf(drawingOf(broken, { viewer: { isAsked: true } }), 'timer'), []);
@@ -313,18 +329,24 @@ describe('visitors', () => {
     );
   });
 
-  test('a request that fails as it enters shows the load balancer, except in an incident', () => {
+  test('once the rules are repaired, earlier errors no longer count', () => {
+    const broken = breakWorker(resize(3, 4, 7));
+    const drawing = drawingOf(
+      withRow(broken, 'turning_points', '900', { event: 'errors_over', at: broken.at }),
+    );
+
+    assert.match(wordsOf(drawing), /Visitors reach living pods again/);
+    assert.ok(!shapesOf(drawing, 'visit').some((dot) => hasClass(dot, 'tone-fail')));
+  });
+
+  test('a request that fails as it enters has a cross there, and shows the load balancer', () => {
     const failing = withRow(breakWorker(resize(3, 4, 7)), 'traffic', 'users>web', {
       failed_on: ['worker-3'],
     });
-    const isMarked = (projection) =>
-      shapesOf(drawingOf(projection), 'marker').some(({ key }) => key === 'failed/worker-3');
+    const drawing = drawingOf(failing);
 
-    assert.match(wordsOf(drawingOf(failing)), /load balancer/);
-    assert.deepEqual([failing, withRow(failing, 'metrics', 'shop', { hides: true })].map(isMarked), [
-      true,
-      false,
-    ]);
+    assert.match(wordsOf(drawing), /load balancer/);
+    assert.ok(shapesOf(drawing, 'marker').some(({ key }) => key === 'failed/worker-3'));
   });
 });
 
@@ -339,6 +361,12 @@ describe('cast and controls', () => {
     );
     assert.equal(wordsOf(drawing).match(/kubelet/g).length, 1);
     assert.ok(drawing.texts.length <= 25);
+  });
+
+  test('no switch can be hit by mistake while the learner picks an answer', () => {
+    const viewer = { mayAct: true, picks: { among: ['machines/worker-*'] } };
+
+    assert.deepEqual(shapesOf(drawingOf(HEALTHY, { viewer }), 'switch'), []);
   });
 
   test('a new sandbox has at most 35 texts', () => {

@@ -55,6 +55,7 @@ function closeTopmost(page) {
   else if (page.depths.isOpen) closeMessages(page);
   else if (causes.trail.length) act(page, 'back');
   else if (drawer.tab === 'because' && page.usesCard) closePanel(page);
+  else if (page.playback.endingCard === 'open') act(page, 'close-ending');
   else if (!page.scene.isMap) act(page, 'scene:cluster');
   else if (drawer.tab === 'because' && !page.hasText) closePanel(page);
   else selection.reference = null;

@@ -79,11 +79,16 @@ function chooseNote({ input }, { address, program, state, isLit }) {
   // Rules are behind for a moment after every change. That matters only if the step is about them.
   if (state === 'runs' && isLit && viewer.cast && componentState(projection, now, row).behind)
     return { words: [t('stale rules'), t('stale')], tone: 'wait' };
+  const { full, writable } = rowOf(projection, 'metrics', 'shop') ?? {};
+  if (program === 'api-server' && full && !writable)
+    return { words: [t('cannot write: etcd is full'), t('etcd is full')], tone: 'fail' };
   if (state === 'runs' && program === 'api-server' && row.word !== 'serving' && row.word)
     return { words: row.word === 'no writes' ? [t('cannot write'), row.word] : [row.word], tone: 'fail' };
   const version = tables?.versions?.[address]?.version;
   if (version && isLit) return { words: [version, version.replace(/^v|\.\d+$/g, '')], tone: program };
-  const step = viewer.isAsked ? null : tables?.steps?.[program];
+  // A tour that builds the map tells in its own words what a part does after a fault.
+  const isTold = viewer.isAsked || (input.focus === 'overview' && !tables?.steps?.kubectl);
+  const step = isTold ? null : tables?.steps?.[program];
   return isLit && step?.address === address && step.result ? { words: [step.result], tone: program } : null;
 }
 
@@ -131,9 +136,9 @@ export function drawDisc(canvas, component, [x, y], radius, { hasCrown = false }
       ? canvas.text(radius, radius, '?', { size: 14, bold: true, color: 'soft', anchor: 'middle' })
       : icon(shape, radius * 0.45, radius * 0.45, radius * 1.1),
     hasCrown && drawBadge([radius * 1.75, radius * 0.2], 8, { tone: program, shape: Crown }),
-    state === 'stopped' && note?.tone === 'fail' && drawBadge([radius * 1.75, radius * 1.7], radius * 0.42),
+    note?.tone === 'fail' && drawBadge([radius * 1.75, radius * 1.7], radius * 0.42),
   ]);
-  if (note && state !== 'unknown') canvas.describe(`${name}: ${note.words[0]}.`);
+  if (note) canvas.describe(`${name}: ${note.words[0]}.`);
   drawOfferedSwitch(canvas, component, [x + radius + 4, y - radius + 2]);
   return box;
 }
@@ -162,7 +167,7 @@ function drawOfferedSwitch(canvas, { address, program }, centre) {
  */
 export function drawComponentName(canvas, { program, state, isLit }, point, style) {
   if (state === 'blank') return;
-  const size = isLit ? (style.size ?? 14) : 12;
+  const size = Math.min(style.size ?? 14, isLit ? Infinity : 12);
   const names = [...(NAMES[program] ?? [COMPONENTS[program].name]), ''];
   const color = isLit ? 'tone' : 'soft';
   canvas.label(`name/${program}`, point, names, { ...style, size, bold: isLit, tone: program, color });

@@ -3,8 +3,8 @@ import { CircleQuestionMark, Unplug, ZapOff } from 'lucide';
 import { t } from '../../../shared/i18n.js';
 import { classes, joinLabel } from '../../../shared/tag.js';
 import { rowOf } from '../../projection/projection.js';
-import { machineState } from '../../projection/states.js';
-import { bottomOf, centreOf, clamp, rightOf } from '../kit/boxes.js';
+import { machineState, NODE_STATUSES } from '../../projection/states.js';
+import { bottomOf, centreOf, clamp, overlaps, rightOf } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { drawPowerSwitch, SWITCH_WIDTH } from '../kit/controls.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
@@ -12,7 +12,7 @@ import { machineRow } from '../kit/machines.js';
 import { CHIP_HEIGHT, drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 import { drawComponentName, drawDisc, readComponent } from './components.js';
 import { drawKubeletLink } from './links.js';
-import { hidesMachines, isIntroduced, listRunningPods } from './model.js';
+import { hasSwitches, hidesMachines, isIntroduced, listRunningPods } from './model.js';
 import { drawHexagons } from './pods.js';
 
 /** @import { Box, Point } from '../kit/boxes.js' */
@@ -99,11 +99,11 @@ function arrangeWorker(canvas, name, box) {
  * @param {Box} box
  */
 export function drawMachineCard(canvas, name, box) {
-  const { projection, viewer } = canvas.input;
+  const { projection } = canvas.input;
   const row = machineRow(projection, name);
   const isHidden = hidesMachines(projection);
   const { label, lost, faults } = machineState(projection, name, row);
-  const hasSwitch = viewer.mayAct && !isHidden;
+  const hasSwitch = hasSwitches(canvas.input);
   const isSmall = box.width < 120 || box.height < 130;
   const switchWidth = isSmall ? clamp(box.width * 0.5, 22, 28) : SWITCH_WIDTH;
   const padding = box.width < 120 ? 4 : 10;
@@ -169,12 +169,14 @@ export function drawStatus(canvas, name, box, options) {
   if (!status) return;
   const { power, cable } = machineRow(canvas.input.projection, name);
   const shape = !power ? ZapOff : !cable ? Unplug : undefined;
-  const width = box.width - (box.width < 120 ? 0 : 12);
+  const margin = box.width < 120 ? 0 : 6;
+  // Beside the copies, the load balancer can be above the middle of a wide machine.
+  const width = options.showsBelief && box.width > 290 ? box.width / 2 - 22 : box.width - 2 * margin;
   const extra = shape ? 32 : 16;
   const text = status.words.find((words) => widthOf(words, { size: 12, bold: true }) + extra <= width) ?? '';
   if (!text && !shape) return;
   const chipWidth = widthOf(text, { size: 12, bold: true }) + (text ? extra : 26);
-  const corner = [rightOf(box) - (box.width - width) / 2 - chipWidth, box.y - CHIP_HEIGHT / 2 - 2];
+  const corner = [rightOf(box) - margin - chipWidth, box.y - CHIP_HEIGHT / 2 - 2];
   drawChip(canvas, `status/${name}`, corner, text, {
     tone: status.tone,
     icon: shape,
@@ -187,7 +189,13 @@ function chooseStatus(canvas, name, { components, showsBelief }) {
   const { projection } = canvas.input;
   const row = machineRow(projection, name);
   const { label, lost, faults, isHealthy } = machineState(projection, name, row);
-  if (lost) return { words: [label, row.power ? t('cut off') : t('off')], tone: 'fail' };
+  const node = rowOf(projection, 'nodes', name);
+  const belief = showsBelief && node ? NODE_STATUSES[node.ready] : '';
+  const shortLabel = row.power ? t('cut off') : t('off');
+  const withBelief = belief
+    ? [label, shortLabel].map((state) => t('{state}, believed {belief}', { state, belief }))
+    : [];
+  if (lost) return { words: [...withBelief, label, shortLabel], tone: 'fail' };
   if (faults.length) return { words: [label, faults[0], t('faulty')], tone: 'wait' };
   const noted = components.filter(({ note }) => note);
   const { note, program, wait, state } =
@@ -199,51 +207,47 @@ function chooseStatus(canvas, name, { components, showsBelief }) {
     return { words: [...named, ...note.words], tone: note.tone };
   }
   if (showsBelief && !isHealthy) return { words: [t('believed: {label}', { label }), label], tone: 'wait' };
-  if (rowOf(projection, 'nodes', name)?.unschedulable && showsBelief)
-    return { words: [t('cordoned')], tone: 'wait' };
+  if (node?.unschedulable && showsBelief) return { words: [t('cordoned')], tone: 'wait' };
 
   return null;
 }
 
 /**
- * Name each kind of component once: where the step is about it, or else where its name has the most room.
+ * Name each kind of component once: where the step is about it, or else on the first machine with power and
+ * room. Spread over the machines, the names were taken for their roles.
  *
  * @type {(canvas: Canvas, workers: Worker[]) => void}
  */
 function drawNames(canvas, workers) {
-  /** @type {{left: number, right: number}[]} */
+  /** @type {Box[]} */
   const taken = [];
-  const candidatesByProgram = PROGRAMS.map((program, position) => {
-    const candidates = workers.flatMap((worker) =>
-      worker.parts
-        .filter(({ component }) => component.program === program)
-        .map((part) => ({ ...part, worker })),
-    );
-    const preferred = Math.round((position * (candidates.length - 1)) / 2);
-    return [...candidates.splice(preferred, 1), ...candidates].sort(
-      (one, other) => Number(other.component.isLit) - Number(one.component.isLit),
-    );
-  });
-  for (const candidates of candidatesByProgram)
-    for (const { component, centre, worker } of candidates) {
-      const { box } = worker;
-      const size = box.width < 120 ? 12 : 14;
-      const width =
-        2 + widthOf(component.program, { size: component.isLit ? size : 12, bold: component.isLit });
-      const reach = Math.max((box.width - width) / 2 - 4, 0);
-      const x = clamp(
-        clamp(centre[0], centreOf(box)[0] - reach, centreOf(box)[0] + reach),
-        width / 2,
-        canvas.input.width - width / 2,
-      );
-      const span = { left: x - width / 2 - 3, right: x + width / 2 + 3 };
-      if (taken.some(({ left, right }) => left < span.right && span.left < right)) continue;
-      taken.push(span);
+  const parts = workers.flatMap((worker) => worker.parts.map((part) => ({ ...part, worker })));
+  const rank = (/** @type {Component} */ { isLit, state }) =>
+    2 * Number(isLit) + Number(state !== 'unpowered');
+  // The outer names come first, because the middle one can move aside.
+  for (const program of ['kubelet', 'kube-proxy', 'runtime']) {
+    const candidates = parts.filter(({ component }) => component.program === program);
+    for (const { component, centre, worker } of candidates.sort(
+      (one, other) => rank(other.component) - rank(one.component),
+    )) {
+      const { box, namesY } = worker;
+      const isLarge = component.isLit && box.width >= (canvas.input.viewer.cast ? 120 : 200);
+      const size = isLarge ? 14 : box.width >= 200 ? 12 : 11;
+      const width = widthOf(program, { size, bold: component.isLit }) + 7;
+      const reach = Math.max((box.width - width) / 2, 0);
+      const [middle] = centreOf(box);
+      const place = [0, -5, -10]
+        .map((shift) => clamp(centre[0] + shift, middle - reach, middle + reach) - width / 2)
+        .map((x) => ({ x: clamp(x, 0, canvas.input.width - width), y: 0, width, height: 1 }))
+        .find((candidate) => !taken.some((other) => overlaps(candidate, other)));
+      if (!place) continue;
+      taken.push(place);
       canvas.isDark = component.state === 'unpowered';
-      drawComponentName(canvas, component, [x, worker.namesY], { anchor: 'middle', size });
+      drawComponentName(canvas, component, [centreOf(place)[0], namesY], { anchor: 'middle', size });
       canvas.isDark = false;
       break;
     }
+  }
 }
 
 /**

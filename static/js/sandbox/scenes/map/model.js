@@ -14,6 +14,7 @@ import { podsOn } from '../kit/pods.js';
  *
  * @typedef {object} Pod
  * @property {string} key Such as "shop/web-5cc768c749-x7k2p".
+ * @property {string} id Its key, unless that is gone from the record or now belongs to another pod.
  * @property {string} app
  * @property {number} hue
  * @property {string} state In the record, one of `podState`. On a machine, one of RUNTIME_LABELS.
@@ -49,6 +50,14 @@ const COMPONENT_POD = new RegExp(`^kube-system/(kube-proxy|${Object.values(STATI
 export const hidesMachines = (projection) => Boolean(rowOf(projection, 'metrics', 'shop')?.hides);
 
 /**
+ * Whether machines have switches. While the learner picks an answer, a near miss must not cut the power.
+ *
+ * @param {Input} input
+ */
+export const hasSwitches = ({ projection, viewer }) =>
+  Boolean(viewer.mayAct) && !viewer.picks?.among.length && !hidesMachines(projection);
+
+/**
  * Whether a tour that builds the map part by part has got to a worker or a component.
  *
  * @param {Input} input
@@ -67,7 +76,7 @@ export const isIntroduced = ({ focus, viewer }, name) =>
 export const listStoredPods = ({ projection, now }, node) =>
   podsOn(projection, node).map(([key, row]) => {
     const { state } = podState(projection, now, { ...row, stopped: false });
-    return { key, app: row.app, hue: row.hue, state, label: row.word, isUsual: state === 'ready' };
+    return { id: key, key, app: row.app, hue: row.hue, state, label: row.word, isUsual: state === 'ready' };
   });
 
 /**
@@ -85,7 +94,8 @@ export function listRunningPods(projection, machine) {
     .map((row) => {
       const state = findRuntimeState(projection, row);
       const { pod: key, app, hue } = row;
-      return { key, app, hue, state, label: RUNTIME_LABELS[state], isUsual: state === 'running' };
+      const id = findStoredPod(projection, row) ? key : `${machine}/${key}/${row.born}`;
+      return { id, key, app, hue, state, label: RUNTIME_LABELS[state], isUsual: state === 'running' };
     });
 }
 
@@ -103,15 +113,29 @@ function listContainers({ tables }) {
   });
 }
 
-/** @type {(projection: Projection, row: ContainersRow) => keyof typeof RUNTIME_LABELS} */
-function findRuntimeState(projection, { node, pod, running, has_run }) {
-  if (!machineRow(projection, node).power) return 'dead';
+/**
+ * The record of some containers. A StatefulSet gives the name of a pod to the next one.
+ *
+ * @type {(projection: Projection, row: Pick<ContainersRow, 'node' | 'pod' | 'born'>) => PodRow | undefined}
+ */
+function findStoredPod(projection, { node, pod, born }) {
   const stored = rowOf(projection, 'pods', pod);
+  // A static pod runs before its record is created.
+  return stored?.node === node && (stored.born === born || stored.owner.startsWith('Node '))
+    ? stored
+    : undefined;
+}
+
+/** @type {(projection: Projection, row: ContainersRow) => keyof typeof RUNTIME_LABELS} */
+function findRuntimeState(projection, { node, pod, born, running, has_run }) {
+  if (!machineRow(projection, node).power) return 'dead';
+  const stored = findStoredPod(projection, { node, pod, born });
   if (!running && stored?.phase === 'Succeeded') return 'completed';
-  if (!running) return has_run ? 'exited' : 'starting';
-  if (stored?.node !== node) return 'unlisted';
+  if (!running) return has_run && stored?.phase !== 'Pending' ? 'exited' : 'starting'; // or between two init containers
+  if (!stored) return 'unlisted';
   if (stored.deleting !== null) return 'deleted';
-  return stored.ready ? 'running' : 'unready';
+  // The pods of a silent node are marked as not ready, whatever their probes say.
+  return stored.ready || rowOf(projection, 'nodes', node)?.ready === 'Unknown' ? 'running' : 'unready';
 }
 
 /**
@@ -167,6 +191,6 @@ export function statesDiffer(projection, names) {
   if (machines.some(({ lost, faults }) => lost || faults.length)) return true;
   const states = rowsOf(projection, 'components')
     .filter(([, row]) => row.program in STATIC_PODS)
-    .map(([, row]) => `${row.program} ${row.running} ${row.frozen}`);
+    .map(([, row]) => `${row.program} ${row.running} ${row.frozen} ${Boolean(row.left_out)}`);
   return new Set(states).size > Object.keys(STATIC_PODS).length;
 }

@@ -23,6 +23,7 @@ import { drawSlips } from './pods.js';
 // In px.
 const LINE_HEIGHT = 18;
 const BUTTON_SIZE = 24;
+const PILL_PITCH = 32;
 const HOSTED_WIDTH = 170; // for the pods of the control plane
 const NEW_POD_DURATION = 30e6; // microseconds
 
@@ -69,18 +70,29 @@ function drawTitle(canvas, { state, note }, point, width) {
 }
 
 /**
- * Draw the pods that are stored for machines of the control plane. Returns the width that they take.
+ * Draw the pods that have no column: those of the control plane, and of nodes without a machine.
+ * Returns the width that they take.
  *
  * @type {(canvas: Canvas, header: Box, left: number) => number}
  */
 function drawHostedPods(canvas, header, left) {
   const { input } = canvas;
-  const pods = machinesOf(input.projection, 'control-plane').flatMap((name) => listStoredPods(input, name));
+  const workers = ['', ...machinesOf(input.projection, 'worker')];
+  const nodes = new Set(rowsOf(input.projection, 'pods').map(([, { node }]) => node));
+  const pods = [...nodes]
+    .filter((node) => !workers.includes(node))
+    .flatMap((node) => listStoredPods(input, node));
   if (!pods.length) return 0;
   const width = Math.min(HOSTED_WIDTH, rightOf(header) - left - 12);
   const box = { x: rightOf(header) - width - 6, y: header.y + 4, width, height: header.height - 8 };
   drawCard(canvas, 'hosted', box, { layer: 'back', className: 'column', radius: 6 }, () =>
-    tag('title', null, t('Pods on the machines of the control plane')),
+    tag(
+      'title',
+      null,
+      t('Pods of other nodes: {nodes}', {
+        nodes: [...nodes].filter((node) => !workers.includes(node)).join(', '),
+      }),
+    ),
   );
   drawSlips(canvas, pods, inset(box, 3));
   return width + 6;
@@ -127,6 +139,18 @@ function drawWanted(canvas, wanted, room) {
 }
 
 /**
+ * Draw the pills of the cast one below the other, beside the copies of the record.
+ *
+ * @param {Canvas} canvas
+ * @param {Box} room
+ */
+export function drawLitWanted(canvas, room) {
+  const wanted = listWanted(canvas).filter(({ isLit }) => isLit);
+  for (const [index, workload] of wanted.slice(0, Math.max(room.height / PILL_PITCH, 0)).entries())
+    drawPill(canvas, workload, { ...room, y: room.y + index * PILL_PITCH, height: PILL_PITCH });
+}
+
+/**
  * Returns the width of the pill, or 0 if it does not fit.
  *
  * @type {(canvas: Canvas, wanted: Wanted, room: Box) => number}
@@ -161,26 +185,25 @@ function drawPill(canvas, { key, name, row }, room) {
 /** @type {(canvas: Canvas, layout: Layout) => void} */
 function drawTray(canvas, { tray, isNarrow }) {
   const pods = listStoredPods(canvas.input, '');
-  const hasTitle = pods.length > 0 || !canvas.input.viewer.cast;
+  if (!pods.length && canvas.input.viewer.cast) return;
   const className = classes('column tray', pods.length > 0 && 'tinted');
   const options = { layer: /** @type {const} */ ('back'), className, tone: 'wait', radius: 8 };
   const apps = [...new Set(pods.map(({ app }) => app))].join(', ');
   const hasNames = !isNarrow && tray.height >= 70;
   const titleWidth = isNarrow ? tray.width - 28 : tray.width - 8;
   drawCard(canvas, 'tray', tray, options, () => [
-    hasTitle &&
-      canvas.text(
-        titleWidth / 2 + 4,
-        isNarrow ? tray.height / 2 : 13,
-        [t('no worker yet'), t('no worker'), ''],
-        {
-          size: isNarrow ? 11 : 13,
-          bold: pods.length > 0,
-          color: pods.length ? 'tone' : 'soft',
-          anchor: 'middle',
-          width: titleWidth,
-        },
-      ),
+    canvas.text(
+      titleWidth / 2 + 4,
+      isNarrow ? tray.height / 2 : 13,
+      [t('pods without a worker'), t('no worker yet'), t('no worker'), ''],
+      {
+        size: isNarrow ? 11 : 12,
+        bold: pods.length > 0,
+        color: pods.length ? 'tone' : 'soft',
+        anchor: 'middle',
+        width: titleWidth,
+      },
+    ),
     hasNames &&
       canvas.text(tray.width / 2, tray.height - 10, [apps, ''], {
         size: 12,
@@ -207,7 +230,7 @@ function drawColumn(canvas, name, box) {
   const isWrong = node?.ready === 'True' && !(power && cable);
   const isReady = node?.ready === 'True';
   const isLit = isWrong || (projection.number > 0 && !isReady) || canvas.isInCast(`machines/${name}`);
-  const taints = node ? listTaints(node) : [];
+  const taints = node && canvas.input.focus !== 'overview' ? listTaints(node) : [];
   const remark = taints.length ? joinWordings(taints) : describeNews(canvas, pods);
   const hasRemarkLine = box.height >= 70;
   const titles = [`${name}: ${status}`, status, isReady ? '' : '?'];
@@ -265,7 +288,7 @@ const joinWordings = ([first, ...others]) => [
  */
 function describeNews({ input: { projection, now } }, pods) {
   const unusual = pods.findLast((pod) => !pod.isUsual && pod.state !== 'completed');
-  if (unusual?.state === 'starting') return [t('{app}: new, not started', unusual), t('new'), ''];
+  if (unusual?.label === 'starting') return [t('{app}: new, not started', unusual), t('new'), ''];
   if (unusual) return [`${unusual.app}: ${unusual.label}`, unusual.label, ''];
   const replacement = pods.findLast(({ key }) => {
     const row = rowOf(projection, 'pods', key);

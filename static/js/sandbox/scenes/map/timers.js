@@ -4,6 +4,7 @@ import { t } from '../../../shared/i18n.js';
 import { rowOf, rowsOf } from '../../projection/projection.js';
 import { listTimers } from '../../projection/timers.js';
 import { machineRow } from '../kit/machines.js';
+import { podsOn } from '../kit/pods.js';
 
 /** @import { Projection } from '../../projection/projection.js' */
 /** @import { Timer } from '../../projection/timers.js' */
@@ -14,6 +15,7 @@ import { machineRow } from '../kit/machines.js';
 /** A kubelet renews its Lease every 10 s, and the node controller looks every 5 s. In microseconds. */
 const USUAL_SILENCE_MAX = 16e6;
 const CHECK_PERIOD = 5e6;
+const TAINT_DELAY_MAX = 30e6; // after the node has become Unknown
 
 /**
  * The first wait of a component to end, or null.
@@ -22,15 +24,30 @@ const CHECK_PERIOD = 5e6;
  * @param {string} address
  * @returns {Wait | null}
  */
-export function findWait({ projection, now, viewer }, address) {
+export function findWait({ projection, now, viewer, tables }, address) {
   if (viewer.isAsked) return null; // it would tell who acts next
   const timers = listTimers(projection, now - CHECK_PERIOD).filter(([, { owner }]) => owner === address);
   for (const [key, timer] of timers.sort(([, one], [, other]) => one.due - other.due)) {
     const words = describeWait(projection, now, key, timer);
     if (words) return { fraction: Math.min((now - timer.armed) / (timer.due - timer.armed), 1), words };
   }
-  return null;
+  // At the instant of a taint, the controller has not started its timers yet.
+  const [node, toleration] = Object.entries(tables?.tolerations ?? {})[0] ?? [];
+  const isEvicting =
+    address.endsWith('/controller-manager') && rowOf(projection, 'components', address)?.leads;
+  if (!node || !toleration || !isEvicting) return null;
+  const { ready = 'True', since = 0 } = rowOf(projection, 'nodes', node) ?? {};
+  if (ready === 'True' || now - since > TAINT_DELAY_MAX) return null;
+  if (podsOn(projection, node).some(([, pod]) => pod.deleting !== null)) return null;
+  return { fraction: 0, words: describeEviction(node, inMinutes(toleration.seconds)) };
 }
+
+/** @type {(node: string, time: string) => string[]} */
+const describeEviction = (node, time) => [
+  t('deletes the pods of {node} in {time}', { node, time }),
+  t('deletes pods in {time}', { time }),
+  t('waits {time}', { time }),
+];
 
 /** @type {(projection: Projection, now: number, key: string, timer: Timer) => string[] | null} */
 function describeWait(projection, now, key, { about = '', owner = '', armed, due }) {
@@ -48,12 +65,7 @@ function describeWait(projection, now, key, { about = '', owner = '', armed, due
     ];
   }
   if (due <= now) return null;
-  if (key.includes(' eviction of ') && pod)
-    return [
-      t('deletes the pods of {node} in {time}', { node: pod.node, time }),
-      t('deletes pods in {time}', { time }),
-      t('waits {time}', { time }),
-    ];
+  if (key.includes(' eviction of ') && pod) return describeEviction(pod.node, time);
   if (key.startsWith('old lease ') && !hasLeader(projection, owner.split('/')[1]))
     return [t('may take over in {time}', { time }), t('waits {time}', { time })];
   if (key.includes('back-off') && pod)

@@ -159,6 +159,21 @@ def test_render_touches_only_what_has_changed(bare: Page):
     assert changes == [0, 2, True, True, False]
 
 
+def test_render_keeps_the_focus_on_a_shape_that_it_moves(bare: Page):
+    has_focus = bare.evaluate(
+        """() => {
+        const item = (key) => ({ tag: 'g', key, attributes: { tabindex: -1 }, children: [] });
+        const list = document.body.appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'svg'));
+        render(list, [item('a'), item('b')]);
+        list.lastChild.focus();
+        render(list, [item('b'), item('a')]);
+        return document.activeElement === list.firstChild;
+    }"""
+    )
+
+    assert has_focus
+
+
 def test_caption_covers_nothing_and_its_subject_is_in_view(site, page):
     stage = open_tape(page, site, {CUT_AT: "fault power_off machine=worker-4"}, until=CUT_AT + 30)
     stage.run_to("Unknown")

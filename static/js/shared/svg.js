@@ -2,6 +2,7 @@
  * Puts trees (see tag.js) on the page, as SVG or HTML. An element is reused for as long as its key stays, so it
  * keeps its focus and its animations. Rendering the same trees again changes nothing.
  */
+import { focusElement } from './dom.js';
 import { keepUnitsWithNumbers } from './format.js';
 import { animateEnter, animateLeave, animateMove } from './motion.js';
 
@@ -93,11 +94,21 @@ function updateChildren(parent, children, { isVerbatim }) {
     const { element } = rendered;
     updateAttributes(rendered, child.attributes);
     render(element, child.children, { isVerbatim: isVerbatim || VERBATIM_TAGS.has(child.tag) });
-    // An element that is already in its place must not be moved, or it would lose the focus.
     if (element === nextNode) nextNode = element.nextSibling;
-    else parent.insertBefore(element, nextNode);
+    else insertElement(parent, element, nextNode);
     if (!survivor) animateEnter(element, child.attributes);
   }
+}
+
+/**
+ * Insert or move an element. The browser would take the focus from one that is moved.
+ *
+ * @type {(parent: Element, element: Element, nextNode: Node | null) => void}
+ */
+function insertElement(parent, element, nextNode) {
+  const { activeElement } = document;
+  parent.insertBefore(element, nextNode);
+  if (element.contains(activeElement)) focusElement(activeElement, { preventScroll: true });
 }
 
 /**

@@ -136,6 +136,9 @@ def print_the_picture(stage: Stage) -> None:
     expect(stage.root.locator(".stage-bar")).to_be_hidden()
     expect(stage.root.locator(".dock")).to_be_hidden()
     expect(stage.machine("worker-4")).to_be_visible()
+    stage.send(do="inject", fault="power_off", machine="worker-4")
+    stage.expect_off("worker-4")
+    expect(stage.machine("worker-4").locator(".frame")).not_to_have_css("fill", "rgb(255, 255, 255)")
 
 
 def test_menu_stays_inside_a_low_window_and_closes(site, new_page):

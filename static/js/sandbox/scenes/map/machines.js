@@ -8,11 +8,11 @@ import { bottomOf, centreOf, clamp, overlaps, rightOf } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { drawPowerSwitch, SWITCH_WIDTH } from '../kit/controls.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
-import { machineRow } from '../kit/machines.js';
+import { hasSwitches, hidesMachines, machineRow } from '../kit/machines.js';
 import { CHIP_HEIGHT, drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 import { drawComponentName, drawDisc, readComponent } from './components.js';
 import { drawKubeletLink } from './links.js';
-import { hasSwitches, hidesMachines, isIntroduced, listRunningPods } from './model.js';
+import { isIntroduced, listRunningPods } from './model.js';
 import { drawHexagons } from './pods.js';
 
 /** @import { Box, Point } from '../kit/boxes.js' */
@@ -113,8 +113,9 @@ export function drawMachineCard(canvas, name, box) {
       ? box.width / 2 - 10
       : box.width - (hasSwitch ? switchWidth + padding + 1 : 0);
   const isLit = canvas.isInCast(`machines/${name}`);
+  const widest = name.replace(/\d/g, '0'); // so that all machines get the same wording
   const size = [isLit ? 15 : 13, 14, 13, 12].find(
-    (size) => widthOf(name, { size, bold: true }) <= room - padding,
+    (size) => widthOf(widest, { size, bold: true }) <= room - padding,
   );
   /** @type {TextStyle} */
   const style = {
@@ -132,9 +133,10 @@ export function drawMachineCard(canvas, name, box) {
     label: joinLabel(name, role, t('zone {zone}', row), state),
     className: classes('host machine', lost && 'lost', !row.power && 'unpowered', isHidden && 'is-unknown'),
   };
+  const fitsName = widthOf(widest, style) <= room - padding;
   const number = name.split('-').at(-1) ?? '';
   drawCard(canvas, `machines/${name}`, box, options, () => [
-    canvas.text(padding, y, [name, `${name[0]}${number}`, number], style),
+    canvas.text(padding, y, fitsName ? name : [`${name[0]}${number}`, number], style),
     ,
   ]);
   const centre = [rightOf(box) - padding - switchWidth / 2, box.y + y];

@@ -178,7 +178,7 @@ class Lesson:
             if len(tried) % 2:
                 self.stage.thing(shape).press("Enter")
             else:
-                self.stage.thing(shape).click(position={"x": 12, "y": 12})
+                self.stage.click_thing(shape)
             expect(self.step).to_have_attribute("data-picked", shape)
             expect(self.step.locator(".holds, .misread").first).to_be_visible()
             tried.append(shape)

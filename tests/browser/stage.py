@@ -83,6 +83,12 @@ class Picture:
     def machine(self, name: str) -> Locator:
         return self.thing(f"machines/{name}")
 
+    def click_thing(self, reference: str) -> None:
+        """Click a card near its corner, because other shapes can cover its middle, and the rest in the middle."""
+        shape = self.thing(reference)
+        is_card = shape.evaluate("shape => shape.matches('.panel')")
+        shape.click(position={"x": 12, "y": 12} if is_card else None)
+
     def click_machine(self, name: str) -> None:
         card = self.machine(name).locator(".frame")
         card.click(position=card.evaluate(NAME_OF_MACHINE))

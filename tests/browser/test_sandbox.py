@@ -33,9 +33,9 @@ def start_over(stage: Stage) -> None:
 
 def ask_for_one_more_pod(stage: Stage) -> None:
     stage.expect_ready_pods(7)
-    stage.scale_button("shop/web", 4).click()
-    expect(stage.part("toast")).to_contain_text("kubectl scale deployment web --replicas=4 -n shop")
-    expect(stage.thing("workloads/shop/web")).to_have_text("want 4 web")
+    stage.scale_button("shop/api", 4).click()
+    expect(stage.part("toast")).to_contain_text("kubectl scale deployment api --replicas=4 -n shop")
+    expect(stage.thing("workloads/shop/api")).to_have_text("want 4 api")
     stage.expect_ready_pods(8)
 
 

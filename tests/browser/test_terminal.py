@@ -114,10 +114,10 @@ def watch_while_another_tab_changes_the_cluster(stage: Stage) -> None:
 
 def test_machines_are_changed_over_ssh(site, page, take_pictures):
     stage = open_tape(page, site, {}, until=40, control_planes=1, workers=2)
-    static_pod = stage.thing("pods/kube-system/kube-scheduler-cp-1")
+    scheduler = stage.thing("components/cp-1/scheduler")
 
     show_the_system_pods(stage)
-    expect(static_pod).to_have_accessible_name("scheduler on cp-1, leads")
+    expect(stage.thing("pods/kube-system/kube-scheduler-cp-1")).to_be_visible()
     stage.play()
     change_a_flag_of_the_kubelet(stage)
     take_pictures(page, "ssh", at_own_size=True)
@@ -126,7 +126,7 @@ def test_machines_are_changed_over_ssh(site, page, take_pictures):
     take_pictures(page, "system-pods")
 
     stage.seek(39)
-    expect(static_pod).to_have_accessible_name("scheduler on cp-1, leads")
+    expect(scheduler).to_have_accessible_name("scheduler on cp-1, leads")
 
 
 def enter(stage: Stage, line: str, shown: str) -> None:

@@ -109,10 +109,9 @@ def test_sandbox_follows_the_preferences_of_the_browser(site, page):
 
 def see_numbered_steps_instead_of_motion(stage: Stage) -> None:
     stage.thing("components/worker-1/kubelet").click()
-    stage.send(do="kubectl", id="", line="create configmap greeting")
-    expect(stage.step_numbers.filter(has_text="2")).to_be_visible()
     stage.send(do="kubectl", id="", line="scale deployment web --replicas=4 -n shop")
-    expect(stage.metric("ready")).to_have_text("8 of 8")
+    stage.expect_ready_pods(8)
+    expect(stage.step_numbers.filter(has_text="2")).to_be_visible()
     assert stage.page.evaluate(MOVING) == 0
     assert stage.page.evaluate("played") == []
 
@@ -137,6 +136,9 @@ def print_the_picture(stage: Stage) -> None:
     expect(stage.root.locator(".stage-bar")).to_be_hidden()
     expect(stage.root.locator(".dock")).to_be_hidden()
     expect(stage.machine("worker-4")).to_be_visible()
+    stage.send(do="inject", fault="power_off", machine="worker-4")
+    stage.expect_off("worker-4")
+    expect(stage.machine("worker-4").locator(".frame")).not_to_have_css("fill", "rgb(255, 255, 255)")
 
 
 def test_menu_stays_inside_a_low_window_and_closes(site, new_page):

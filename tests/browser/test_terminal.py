@@ -117,7 +117,7 @@ def test_machines_are_changed_over_ssh(site, page, take_pictures):
     scheduler = stage.thing("components/cp-1/scheduler")
 
     show_the_system_pods(stage)
-    expect(scheduler).to_contain_text("kube-scheduler.yaml")
+    expect(stage.thing("pods/kube-system/kube-scheduler-cp-1")).to_be_visible()
     stage.play()
     change_a_flag_of_the_kubelet(stage)
     take_pictures(page, "ssh", at_own_size=True)
@@ -126,7 +126,7 @@ def test_machines_are_changed_over_ssh(site, page, take_pictures):
     take_pictures(page, "system-pods")
 
     stage.seek(39)
-    expect(scheduler).to_contain_text("kube-scheduler.yaml")
+    expect(scheduler).to_have_accessible_name("scheduler on cp-1, leads")
 
 
 def enter(stage: Stage, line: str, shown: str) -> None:
@@ -140,7 +140,9 @@ def show_the_system_pods(stage: Stage) -> None:
     dns = stage.things("pods/kube-system/coredns-")
     expect(dns).to_have_count(0)
     stage.press("system")
-    expect(dns).to_have_count(2)
+    expect(dns.and_(stage.slips)).to_have_count(2)
+    expect(dns.and_(stage.hexagons)).to_have_count(2)
+    expect(stage.drawing).to_contain_text("static pods, from the files in /etc/kubernetes/manifests")
 
 
 def change_a_flag_of_the_kubelet(stage: Stage) -> None:

@@ -58,7 +58,8 @@ def repair_in_another_way_than_the_solution(stage: Stage, task: Locator) -> None
 
 
 def open_a_tall_editor(stage: Stage) -> None:
-    stage.type("kubectl edit deployment coredns -n kube-system")
+    stage.paste("kubectl edit deployment coredns -n kube-system")
+    stage.prompt.press("Enter")  # `type` would wait for an output that the editor hides
     expect(stage.editor.locator(".cm-activeLine")).to_have_text("spec:")
     expect(stage.editor.locator(".cm-activeLine" + " + .cm-line" * 23)).to_be_in_viewport(ratio=1)
 

@@ -131,7 +131,7 @@ test('no sentence is shown once the clock has found no further turning point', (
   assert.equal(pointIf(true), null);
 });
 
-test('the clock counts whole seconds only while the Cluster scene plays at normal speed', () => {
+test('the clock counts whole seconds only while the map plays at normal speed', () => {
   const playing = { paused: false, speed: 1 };
 
   assert.ok(countsWholeSeconds(playing, 'cluster'));

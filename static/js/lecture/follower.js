@@ -1,4 +1,5 @@
 /** A page that follows a lecture: a learner's, or the projector. Picture and answer form follow the slide. */
+import { deriveCast, readClues } from '../lesson/cast.js';
 import { chooseSceneForPicks, listenForPicks, readPicks } from '../lesson/picks.js';
 import { listenForScales, paintScale } from '../lesson/prediction.js';
 import { FRAME_DURATION } from '../lesson/tour.js';
@@ -6,6 +7,8 @@ import { stage } from '../sandbox/main.js';
 import { Player } from '../sandbox/player.js';
 import { closestToTarget, requireElement } from '../shared/dom.js';
 import { prefersReducedMotion } from '../shared/motion.js';
+
+/** @import { Stage } from '../sandbox/api.js' */
 
 const VERDICT_INTERVAL = 25; // milliseconds for each follower; requests all at once would delay the next slide
 
@@ -52,14 +55,23 @@ function showScene() {
   const wanted = picks ? chooseSceneForPicks(picks.among, ofSlide) : ofSlide;
   if (String(wanted) !== String(Object.values(stage.scene))) stage.showScene(...wanted);
   stage.showPicks(picks);
+  stage.showStep(picks ? [] : deriveSlideCast(stage.projection, kind === 'stop' ? stage.subjects : []), '');
   stage.showCaptions(kind === 'stop');
+}
+
+/** @type {(projection: Stage['projection'], named: string[]) => string[]} */
+function deriveSlideCast({ tables }, named) {
+  const workloads = Object.keys(tables.workloads ?? {});
+  return deriveCast({ ...readClues(requireElement('#slide')), named, workloads });
 }
 
 function playRecording() {
   const { index, picture = {}, ...marks } = JSON.parse(readSlide().tour ?? '{}');
   const frames = player?.steps[player.findStep(picture) ?? index]?.frames;
   if (!player || !frames?.length) return;
-  Object.assign(player.viewer, marks);
+  const [{ focus, projection }] = frames;
+  const cast = focus === 'overview' ? null : deriveSlideCast(projection, marks.named ?? []);
+  Object.assign(player.viewer, marks, { cast });
   player.play(frames.slice(prefersReducedMotion() ? -1 : 0), () => FRAME_DURATION);
 }
 

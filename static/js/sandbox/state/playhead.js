@@ -63,7 +63,7 @@ export function instantAt(head, wall) {
 }
 
 /**
- * Whether whole seconds are exact enough, so that the page can be drawn less often. The Cluster scene, which
+ * Whether whole seconds are exact enough, so that the page can be drawn less often. The map, which
  * stays open longest, has no faster timers. The others do, such as the election timeout of etcd.
  *
  * @param {Playhead} head

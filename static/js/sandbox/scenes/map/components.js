@@ -85,7 +85,7 @@ function chooseNote({ input }, { address, program, state, isLit }) {
   if (state === 'runs' && program === 'api-server' && row.word !== 'serving' && row.word)
     return { words: row.word === 'no writes' ? [t('cannot write'), row.word] : [row.word], tone: 'fail' };
   const version = tables?.versions?.[address]?.version;
-  if (version && isLit) return { words: [version, version.replace(/^v|\.\d+$/g, '')], tone: program };
+  if (version) return { words: [version, version.replace(/^v|\.\d+$/g, '')], tone: program };
   // A tour that builds the map tells in its own words what a part does after a fault.
   const isTold = viewer.isAsked || (input.focus === 'overview' && !tables?.steps?.kubectl);
   const step = isTold ? null : tables?.steps?.[program];

@@ -15,7 +15,7 @@ import { bottomOf, clamp, grid, inset, rightOf } from '../kit/boxes.js';
  * @property {Box} strip At the bottom of the plane, for its machines.
  * @property {Box} gap Between the plane and the workers. Only lines cross it, so it holds the caption.
  * @property {Record<string, Box>} machines By worker.
- * @property {Box} window What the last visitor got.
+ * @property {Box} browser The window with what the last visitor got.
  * @property {number} streamY The middle of the stream below the machines.
  * @property {number} bottom
  */
@@ -93,7 +93,7 @@ export function computeLayout({ width, height }, workers, { hasPlane }) {
     strip: { ...inset(plane, padding + 6), y: bottomOf(plane) - heights.strip - 3, height: heights.strip },
     gap: { ...row, y: bottomOf(plane), height: heights.gap },
     machines: Object.fromEntries(workers.map((name, index) => [name, cells[index]])),
-    window: isNarrow
+    browser: isNarrow
       ? { x: margin, y: machinesBottom + 22, width: 52, height: 34 }
       : { x: windowX, y: machinesBottom - windowHeight - 12, width: gutter, height: windowHeight },
     streamY: machinesBottom + (isNarrow ? 13 : heights.stream - 14),

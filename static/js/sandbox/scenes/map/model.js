@@ -147,11 +147,15 @@ export const isRollingOut = (projection, pod) =>
   rowsOf(projection, 'pods').some(([, other]) => other.app === pod.app && other.version !== pod.version);
 
 /**
- * The tone of pods with a hue. A tour that builds the map has one workload, which gets the first colour.
+ * The tone of pods with a hue. If a tour that builds the map has one workload, it gets the first colour.
  *
  * @type {(input: Input, hue: number) => string}
  */
-export const toneOf = ({ focus }, hue) => `app${focus === 'overview' ? 1 : hue}`;
+export function toneOf({ focus, projection }, hue) {
+  if (focus !== 'overview') return `app${hue}`;
+  const hasOneHue = new Set(Object.values(projection.tables.pods ?? {}).map((pod) => pod.hue)).size === 1;
+  return `app${hasOneHue ? 1 : hue}`;
+}
 
 /**
  * Whether the machines of the control plane are drawn separately: the step is about them, or they differ.

@@ -58,9 +58,9 @@ function readMerged(canvas, names, program) {
 /** @type {(canvas: Canvas, layout: Layout, names: string[]) => Entrance} */
 function drawComponents(canvas, layout, names) {
   const { components: row, record, isNarrow } = layout;
-  const radius = Math.round(clamp(row.height * (isNarrow ? 0.24 : 0.35), 14, 24));
+  const radius = Math.round(clamp(row.height * (isNarrow ? 0.24 : 0.33), 14, 24));
   const [x] = centreOf(row);
-  const y = row.y + (isNarrow ? radius + 10 : row.height * 0.6);
+  const y = row.y + (isNarrow ? radius + 10 : row.height * 0.54);
   const distance = isNarrow ? row.width * 0.33 : clamp(row.width * 0.27, 136, 280);
   const server = readMerged(canvas, names, 'api-server');
   const toRecord = [
@@ -148,12 +148,15 @@ function drawStrip(canvas, layout, names) {
   if (names.length === 1 && rowOf(projection, 'components', `${names[0]}/kubelet`))
     for (const program of ['runtime', 'kubelet']) {
       const component = readComponent(canvas, `${names[0]}/${program}`);
+      const style = { size: 12, color: /** @type {const} */ ('tone'), tone: program, bold: component.isLit };
+      if (!isNarrow && component.isLit)
+        right = canvas.label(`plane-name/${program}`, [right, y], program, { ...style, anchor: 'end' }).x - 6;
       drawDisc(canvas, component, [right - 10, y], 10);
-      right -= 26;
+      right -= 28;
     }
   const hosts = names.filter((name) => listRunningPods(projection, name).length);
   hosts.forEach((machine, index) => {
-    const width = Math.min((right - left) / hosts.length, 90);
+    const width = clamp((right - left) / hosts.length, 18, 90);
     const box = { ...strip, x: right - (hosts.length - index) * width, width };
     drawHexagons(canvas, listRunningPods(projection, machine), box, { machine });
   });

@@ -31,7 +31,7 @@ const GOODS = [Shirt, Coffee, Book];
  * @param {Traffic} traffic
  */
 export function drawVisitors(canvas, layout, workers, traffic) {
-  drawWindow(canvas, layout.window, traffic);
+  drawWindow(canvas, layout.browser, traffic);
   drawFigure(canvas, layout, traffic);
   if (!traffic.count && !traffic.isJustRepaired) return;
   const { projection, viewer } = canvas.input;
@@ -72,7 +72,7 @@ export function drawVisitors(canvas, layout, workers, traffic) {
         'fail',
       );
   }
-  const entry = [centreOf(layout.window)[0], layout.streamY];
+  const entry = [centreOf(layout.browser)[0], layout.streamY];
   if (traffic.errors && !failingHosts.length) drawMarker(canvas, 'failed', entry, null, 'fail');
   else if (hasHop && !layout.isNarrow) drawBalancer(canvas, entry);
   if (proxy) drawRules(canvas, proxy, workers);
@@ -87,10 +87,10 @@ const isReachable = (projection, name) =>
  *
  * @type {(layout: Layout, machine: Box) => Point[]}
  */
-function tracePipe({ window, streamY, isNarrow }, machine) {
+function tracePipe({ browser, streamY, isNarrow }, machine) {
   const [x] = centreOf(machine);
-  const [startX] = centreOf(window);
-  const startY = isNarrow ? window.y : bottomOf(window);
+  const [startX] = centreOf(browser);
+  const startY = isNarrow ? browser.y : bottomOf(browser);
   const end = bottomOf(machine) - (machine.width >= OPEN_FOOTER_FROM ? measureFooter(machine) - 6 : -5);
   const across = Math.sign(x - startX) * Math.min(6, Math.abs(x - startX) / 2);
   return [
@@ -181,15 +181,15 @@ function describeVisitors(projection, { count, errors, isJustRepaired }) {
 }
 
 /** @type {(canvas: Canvas, layout: Layout, traffic: Traffic) => void} */
-function drawFigure(canvas, { window, isNarrow }, traffic) {
+function drawFigure(canvas, { browser, isNarrow }, traffic) {
   const { projection } = canvas.input;
   const { lines, tone } = describeVisitors(projection, traffic);
   const sentence = lines.join(' ').trim();
   /** @type {TextStyle} */
-  const style = { size: window.width < 130 && !isNarrow ? 13 : 15, bold: true, color: 'tone' };
+  const style = { size: browser.width < 130 && !isNarrow ? 13 : 15, bold: true, color: 'tone' };
   const box = isNarrow
-    ? { ...window, x: rightOf(window) + 10, width: 0 }
-    : { x: centreOf(window)[0], y: window.y - 42, width: 0, height: 38 };
+    ? { ...browser, x: rightOf(browser) + 10, width: 0 }
+    : { x: centreOf(browser)[0], y: browser.y - 42, width: 0, height: 38 };
   const attributes = { 'data-visitors': sentence };
   canvas.shape('figure', box, { tone, className: 'label', attributes }, () =>
     isNarrow

@@ -276,7 +276,7 @@ describe('the control plane', () => {
   });
 
   test('a timer is a ring with its subject, unless the learner is asked who acts next', () => {
-    const broken = withRow(breakWorker(resize(1, 2, 2)), 'nodes', 'worker-1', { ready: 'True' });
+    const broken = withRow(breakWorker(resize(1, 2, 2)), 'nodes', 'worker-1', { ready: 'True', renewed: 0 });
 
     assert.match(wordsOf(drawingOf(broken)), /waits 30 s more for worker-1/);
     assert.deepEqual(shapesOf(drawingOf(broken, { viewer: { isAsked: true } }), 'timer'), []);

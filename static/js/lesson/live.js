@@ -211,6 +211,7 @@ export class LivePicture {
   /** @param {Step} step */
   #showCast(step) {
     const stage = this.#stage;
+    if ('workbench' in step.element.dataset) return stage.showStep(null, ''); // the learner chooses what matters
     const command = this.#task.findOfferedLine(step);
     const clues = readClues(step.element);
     const workloads = Object.keys(stage.projection.tables.workloads ?? {});

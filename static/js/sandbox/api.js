@@ -218,7 +218,7 @@ export class Stage {
   /**
    * Say what the step is about, and which control in the picture it asks for.
    *
-   * @param {string[]} cast Patterns of references.
+   * @param {string[] | null} cast Patterns of references. Null lights everything.
    * @param {string} offer The action of that control, or "".
    */
   showStep(cast, offer) {

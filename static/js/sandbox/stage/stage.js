@@ -80,7 +80,7 @@ export function drawStage(page, now, { width, height }) {
     now,
     width,
     height: height - captionRow.height,
-    viewer: describeViewer(page, namedReferences),
+    viewer: { ...describeViewer(page, namedReferences), hasCaption: point !== null },
   };
 
   const isNewCaption = showCaption(page, point);

@@ -37,6 +37,7 @@
  * @property {string[] | null} [cast] Patterns of the few things that the step is about; see lesson/cast.js.
  *   All else is pale. Without a cast, everything is lit.
  * @property {string} [offer] The action of the control that the step asks for, such as "power:off:worker-2".
+ * @property {boolean} [hasCaption] Whether a caption lies on the picture.
  * @property {Picks | null} [picks]
  * @property {boolean} [isAsked] A block `point` is open, so the picture must not tell who does what.
  * @property {string[]} [introduced] What a tour has introduced: workers, components and "static-pods".

@@ -155,7 +155,7 @@ export function drawComponentName(canvas, { program, state, isLit }, point, styl
   if (state === 'blank') return;
   const size = Math.min(style.size ?? 14, isLit ? Infinity : 12);
   const names = [...(NAMES[program] ?? [COMPONENTS[program].name]), ''];
-  const color = isLit ? 'tone' : 'soft';
+  const color = isLit && state !== 'unpowered' ? 'tone' : 'soft';
   canvas.label(`name/${program}`, point, names, { ...style, size, bold: isLit, tone: program, color });
 }
 

@@ -320,11 +320,12 @@ function drawBalancer(canvas, [x, y], names, gap) {
     tag('circle', { class: 'face', cx: radius, cy: radius, r: radius }),
     icon(Scale, radius - 8, radius - 8),
   ]);
-  canvas.label('balancer-name', [x + radius + 8, bottomOf(gap) - 21], t('load balancer'), {
-    size: 12,
-    color: 'soft',
-    className: 'halo',
-  });
+  if (!canvas.isPhone || !canvas.input.viewer.hasCaption)
+    canvas.label('balancer-name', [x + radius + 8, bottomOf(gap) - 21], t('load balancer'), {
+      size: 12,
+      color: 'soft',
+      className: 'halo',
+    });
   canvas.describe(label);
   const isUp = rowOf(projection, 'metrics', 'shop')?.servers !== 0;
   return { point: [x, y], fork: [x, y], isUp };

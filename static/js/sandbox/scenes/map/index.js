@@ -21,23 +21,32 @@ import { drawVisitors } from './visitors.js';
  * @returns {Drawing}
  */
 export function drawMap(input) {
-  const { zoom, size } = chooseZoom(input);
+  const isOneMachine = !isIntroduced(input, 'etcd') && listWorkers(input).length === 1;
+  const { zoom, size } = chooseZoom(input, { isOneMachine });
   return scaleDrawing(drawAtUsualSize({ ...input, ...size }), zoom);
 }
+
+/** @param {Input} input */
+const listWorkers = (input) =>
+  machinesOf(input.projection, 'worker').filter((name) => isIntroduced(input, name));
 
 /** @type {(input: Input) => Drawing} */
 function drawAtUsualSize(input) {
   const canvas = new Canvas(input);
   const hasPlane = isIntroduced(input, 'etcd') && machinesOf(input.projection, 'control-plane').length > 0;
-  const names = machinesOf(input.projection, 'worker').filter((name) => isIntroduced(input, name));
-  const layout = computeLayout(input, names, { hasPlane });
+
+  const layout = computeLayout(input, listWorkers(input), { hasPlane });
   const hasCopies = showsCopies(input);
   const drawControlPlane = hasCopies ? drawCopies : drawPlane;
   const entrance = hasPlane ? drawControlPlane(canvas, layout) : null;
-  if (entrance) drawKubectl(canvas, layout, entrance);
+  // Beside the copies, the load balancer is in the gap. A caption is to its left, in the place of kubectl.
+  const isGapShared = hasCopies && entrance !== null && !layout.isNarrow;
+  const { gap, plane } = layout;
+  const captionSlot = isGapShared ? { ...gap, x: plane.x, width: entrance.point[0] - plane.x - 20 } : gap;
+  if (entrance && !(isGapShared && input.viewer.hasCaption)) drawKubectl(canvas, layout, entrance);
   const traffic = readTraffic(input.projection);
   const workers = drawWorkers(canvas, layout, { entrance, failing: traffic.failing, showsBelief: hasCopies });
   drawVisitors(canvas, layout, workers, traffic);
   describeSteps(canvas);
-  return { ...canvas.finish(layout.bottom), height: input.height, captionSlot: layout.gap };
+  return { ...canvas.finish(layout.bottom), height: input.height, captionSlot };
 }

@@ -22,6 +22,7 @@ import { bottomOf, clamp, grid, inset, rightOf } from '../kit/boxes.js';
 
 /** The picture that has room for all detail. */
 const USUAL_SIZE = { width: 896, height: 504 };
+const ONE_MACHINE_SIZE = { width: 640, height: 380 };
 const LOW_HEIGHT = 300;
 const NARROW_LOW_HEIGHT = 372;
 const ZOOM = { min: 0.75, max: 2.2 };
@@ -36,10 +37,12 @@ const isNarrowPicture = ({ width, height }) => width < (height < NARROW_LOW_HEIG
  * is larger. In a very low window it is smaller, because that is better than scrolling.
  *
  * @param {Size} picture
+ * @param {{isOneMachine?: boolean}} [options] Whether a tour has introduced nothing else yet.
  */
-export function chooseZoom(picture) {
+export function chooseZoom(picture, { isOneMachine = false } = {}) {
+  const usual = isOneMachine ? ONE_MACHINE_SIZE : USUAL_SIZE;
   const lowHeight = isNarrowPicture(picture) ? NARROW_LOW_HEIGHT : LOW_HEIGHT;
-  const growth = Math.min(picture.width / USUAL_SIZE.width, picture.height / USUAL_SIZE.height);
+  const growth = Math.min(picture.width / usual.width, picture.height / usual.height);
   const zoom = clamp(
     picture.height < lowHeight ? picture.height / lowHeight : Math.max(growth, 1),
     ZOOM.min,

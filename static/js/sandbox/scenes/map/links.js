@@ -122,7 +122,7 @@ export function drawKubectl(canvas, { plane, gap, isNarrow }, entrance) {
   );
   const path = [...rise, ...arrival];
   canvas.route('workstation/kubectl', '*/api-server', path);
-  if (!step && (isNarrow || !canvas.isInCast('kubectl'))) return;
+  if (isNarrow ? !step || canvas.input.viewer.hasCaption : !step && !canvas.isInCast('kubectl')) return;
   canvas.shape('kubectl', box, { tone: 'you', aliases: ['kubectl'], radius: height / 2 }, () => [
     tag('rect', { class: 'frame', width, height, rx: height / 2 }),
     icon(SquareTerminal, 9, height / 2 - 7, 14),

@@ -238,7 +238,7 @@ function drawNames(canvas, workers) {
       const width = widthOf(program, { size, bold: component.isLit }) + 7;
       const reach = Math.max((box.width - width) / 2, 0);
       const [middle] = centreOf(box);
-      const place = [0, -5, -10]
+      const place = [0, -2, -4, -6, -8, -10, -12]
         .map((shift) => clamp(centre[0] + shift, middle - reach, middle + reach) - width / 2)
         .map((x) => ({ x: clamp(x, 0, canvas.input.width - width), y: 0, width, height: 1 }))
         .find((candidate) => !taken.some((other) => overlaps(candidate, other)));

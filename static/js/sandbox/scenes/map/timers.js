@@ -56,7 +56,9 @@ function describeWait(projection, now, key, { about = '', owner = '', armed, due
   const pod = rowOf(projection, 'pods', subject);
   if (key.includes(' silence of ')) {
     if (now - armed < USUAL_SILENCE_MAX && canReport(projection, subject)) return null;
-    if (rowOf(projection, 'nodes', subject)?.ready === 'Unknown') return null;
+    const node = rowOf(projection, 'nodes', subject);
+    // The wait starts again if the controller has not yet seen the last heartbeat.
+    if (node?.ready === 'Unknown' || (node?.renewed ?? 0) > armed) return null;
     if (due <= now) return [t('has waited long enough for {node}', { node: subject }), t('time is up')];
     return [
       t('waits {time} more for {node} to report', { node: subject, time }),

@@ -93,7 +93,9 @@ export function drawKubeletLink(canvas, entrance, kubelet, point) {
   canvas.route(kubelet.address, '*/api-server', path);
   canvas.route(`${machine}/kube-proxy`, '*/api-server', path);
   if (!power) return;
-  const options = { from: kubelet, numberAt: 0.12, isCut: !cable || !entrance.isUp };
+  // The number is at the fork, because the labels of the machines reach into the gap.
+  const numberAt = lengthOf(path.slice(0, -1)) / lengthOf(path);
+  const options = { from: kubelet, numberAt, isCut: !cable || !entrance.isUp };
   drawLink(canvas, kubelet.address, cable ? path : path.slice(0, 7), options);
 }
 

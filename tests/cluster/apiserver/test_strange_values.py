@@ -75,7 +75,8 @@ def send_strange_object(api, pick):
         api.call("GET", path)
         status = mutated(pick, shape.fields["status"], api.answer.body.get("status"))
         code = api.call("PATCH", f"{path}/status", {"status": status}, MERGE)
-    assert code < 500, api.answer.body
+    # The real API server, too, answers 500 if an item of a strategic merge patch lacks its merge key.
+    assert code < 500 or "does not contain declared merge key" in api.answer.body["message"], api.answer.body
     api.call("GET", f"{collection}?as=Table")
 
 

@@ -18,6 +18,8 @@ FILLED = re.compile(r"\bprimary\b")  # without this class, a button is an outlin
 # The visible controls outside the picture. A word in the text is not counted.
 COUNT_CONTROLS = """() => [...document.querySelectorAll('a, button, summary, input, select, textarea, [role=slider]')]
   .filter((control) => control.checkVisibility() && !control.closest('svg.picture, .skip, .prose')).length"""
+# The lesson is drawn again before the server can answer, as it is on a slow network.
+CLICK_AND_DRAW = "button => { button.click(); document.dispatchEvent(new Event('change')); }"
 
 
 def test_learner_cuts_the_power_and_explains_the_recovery(site, classroom, take_pictures):
@@ -201,9 +203,9 @@ def change_the_overdue_prediction(lesson: Lesson) -> None:
 
 
 def go_back_and_reload(lesson: Lesson, address: str, instant: float) -> None:
-    lesson.page.get_by_role("button", name="Back", exact=True).click()
-    lesson.expect_step(address)
+    lesson.page.get_by_role("button", name="Back", exact=True).evaluate(CLICK_AND_DRAW)
     lesson.stage.wait_for_instant(instant)
+    lesson.expect_step(address)
     lesson.page.reload()
     lesson.wait_for_change()
     assert (lesson.address, lesson.stage.now) == (address, instant)

@@ -169,7 +169,7 @@ export class LivePicture {
   #visit(at) {
     const stage = this.#stage;
     this.#visitedAt = Math.min(at, stage.end);
-    if (this.#visitedAt !== stage.now && stage.mayTravel) stage.send({ do: 'go', at: this.#visitedAt });
+    if (this.#visitedAt !== stage.now && stage.mayTravel) stage.goTo(this.#visitedAt);
   }
 
   #returnToPresent() {

@@ -4,6 +4,7 @@ import { act } from './actions/index.js';
 import { openEditor, typeCommand } from './actions/terminal.js';
 import { createInlineTerminal } from './panels/terminals.js';
 import { sendAndApproach } from './requests/approach.js';
+import { goTo } from './requests/go.js';
 import { send } from './requests/send.js';
 import { listPredictionMarks } from './panels/labels.js';
 import { drawResultLine } from './panels/result.js';
@@ -115,6 +116,15 @@ export class Stage {
    */
   send(request) {
     return this.#page.send(request);
+  }
+
+  /**
+   * Go to an instant. Until the server answers, `isRunningToStop` is true.
+   *
+   * @param {number} at
+   */
+  goTo(at) {
+    goTo(this.#page, at);
   }
 
   /**

@@ -1,7 +1,7 @@
 /** Actions that control the clock and move in time. */
 import { formatNumber, t } from '../../shared/i18n.js';
 import { showToast } from '../state/toast.js';
-import { approach } from '../requests/approach.js';
+import { approach, approachOnce } from '../requests/approach.js';
 import { goTo } from '../requests/go.js';
 import { send } from '../requests/send.js';
 import { findCurrentTurningPoint, listTurningPoints } from '../state/turning_points.js';
@@ -36,7 +36,7 @@ export const playbackActions = {
     if (what === 'cause') stepToCause(page, back);
     else send(page, { do: 'step', what: 'event', back });
   },
-  next: (page) => approach(page),
+  next: approachOnce,
   again(page) {
     goTo(page, Math.max(page.projection.at - REPLAY_FROM, 0));
     approach(page, { slower: true });

@@ -1,7 +1,7 @@
 /** Requests that run the clock to the next turning point, alone or after a command. */
 import { prefersReducedMotion } from '../../shared/motion.js';
 import { findCurrentTurningPoint } from '../state/turning_points.js';
-import { send, trySend } from './send.js';
+import { send, sendAndExpect, trySend } from './send.js';
 
 /** @import { Request } from '../../shared/protocol.js' */
 /** @import { Page } from '../state/page.js' */
@@ -19,6 +19,22 @@ export function approach(page, { slower = false, seconds = APPROACH_SECONDS } = 
     seconds: prefersReducedMotion() && !slower ? 0 : seconds,
     slower,
   });
+}
+
+/**
+ * Run to the next turning point, unless such a request is on its way. The server may reach one turning point
+ * before it reads the second click, and would then skip it.
+ *
+ * @param {Page} page
+ */
+export function approachOnce(page) {
+  const { playback } = page;
+  if (playback.isApproachRequested) return;
+  const seconds = prefersReducedMotion() ? 0 : APPROACH_SECONDS;
+  const onAnswer = () => {
+    playback.isApproachRequested = false;
+  };
+  playback.isApproachRequested = sendAndExpect(page, { do: 'approach', seconds }, onAnswer, send);
 }
 
 /**

@@ -22,6 +22,8 @@ export class Playback {
   announcedSeek = null;
   /** Whether the cluster runs as fast as possible until a condition holds. */
   isSearching = false;
+  /** Whether the user has asked for the next turning point, and the server has not answered. */
+  isApproachRequested = false;
   /** Whether it runs to the next turning point. */
   isApproaching = false;
   /** Whether the clock stopped because no turning point follows. */
